@@ -138,8 +138,18 @@ RULES: Mapping[Kind, Rule] = {
     Kind.DEVIATION_PROPOSED: Rule(
         N_("Second person needed"), N_("{name} proposed a special decision for “{about}”: {because}")
     ),
+    Kind.VETO_DECIDED: Rule(N_("Veto for false records"), N_("{outcome} in the assessment of {about}: {because}")),
     Kind.FINDING_RAISED: Rule(N_("Finding to correct"), N_("Correct by {due_on}: {about}")),
     Kind.FINDING_WITHDRAWN: Rule(N_("Finding withdrawn"), N_("Withdrawn: {about}. {because}")),
+    Kind.FINDING_MAINTAINED: Rule(N_("Finding maintained"), N_("The objection to “{about}” was not upheld: {because}")),
+    Kind.RECORDS_FALSE: Rule(
+        N_("Records found false"),
+        N_("{count} records of {name} were found to be false and no longer count. An objection is possible: {about}"),
+    ),
+    Kind.RECORDS_CLEARED: Rule(
+        N_("Records no longer named as false"),
+        N_("“{about}” no longer names {count} records of {name} as false: {because}"),
+    ),
     Kind.FINDING_HANDED_IN: Rule(
         N_("Correction to accept"), N_("Correction submitted, ready for you to accept: {about}")
     ),

@@ -23,6 +23,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Post
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.records.doubts import has_doubtful_times
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.reviews.models import has_state
 from taizhang.kernel.workflow import State
@@ -204,6 +205,7 @@ def _find_attendances(
 ) -> QuerySet[Attendance]:
     return Attendance.objects.filter(
         has_state("activity__submission", STANDING_STATES, known_on),
+        ~is_false(known_on, "activity"),
         _is_of(people),
         _is_known(known_on, "activity__"),
         presence=Presence.PRESENT,

@@ -5,6 +5,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.orgs.models import Person
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Attendance, Presence
 from taizhang.kernel.workflow import State
 from taizhang.web.records.labels import why
@@ -20,7 +21,9 @@ PRESENCES = {
 def find_attendances(person: Person) -> QuerySet[Attendance]:
     """Find a person's lines on the rolls of records that were not returned or withdrawn, newest first."""
     standing = (State.SUBMITTED, State.APPROVED)
-    own_attendances = Attendance.objects.filter(person=person, activity__submission__state__in=standing)
+    own_attendances = Attendance.objects.filter(
+        ~is_false(None, "activity"), person=person, activity__submission__state__in=standing
+    )
     return own_attendances.select_related("activity", "activity__submission").order_by("-activity__held_on", "-pk")
 
 

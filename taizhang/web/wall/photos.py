@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -24,7 +25,7 @@ def find_photo(request: PageRequest, place: Placement) -> Photo | None:
         key = UUID(request.GET.get("photo", ""))
     except ValueError:
         return None
-    records = Activity.objects.approved().known_on(request.on)
+    records = Activity.objects.approved().exclude(is_false()).known_on(request.on)
     records = records.filter(evidence=key, evidence__media_type__startswith="image/")
     record = within(request, records, Permission.RECORDS_VIEW).filter(org_path__startswith=place.path).first()
     return Photo(reverse("records:file", args=[record.pk, key]), record) if record else None

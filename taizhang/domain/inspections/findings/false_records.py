@@ -1,14 +1,20 @@
 """Read the findings about false records, for pages, scores and documents."""
 
-from datetime import date
+from datetime import date, timedelta
 
-from django.db.models import Count, F, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
+from django.utils.timezone import localdate
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.inspections.models import Finding, FindingQuerySet, Shortfall
-from taizhang.domain.records.false_records import FalseRecord
+from taizhang.domain.records.false_records import FalseRecord, FalseRecordQuerySet
+from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet
+from taizhang.domain.reviews.models import Step
 from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.workflow import Move
+
+LOOK_BACK = timedelta(days=400)  # An inspection in January covers the whole of the last year.
 
 
 def find_false_record_findings(path: str, period: Period | Span, on: date) -> FindingQuerySet:
@@ -24,3 +30,20 @@ def find_false_record_findings(path: str, period: Period | Span, on: date) -> Fi
     findings = Finding.objects.filter(concerns_period, shortfall=Shortfall.NOT_TRUE, raised_at__lt=end)
     findings = findings.exclude(withdrawn_at__lt=end).annotate(record_count=Coalesce(Subquery(count), 0))
     return findings.placed(F("seen_on")).under(path)
+
+
+def find_named(finding: Finding) -> FalseRecordQuerySet:
+    """Find the false records that a finding names now."""
+    return FalseRecord.objects.standing().filter(finding_id=finding.pk)
+
+
+def find_nameable_records(finding: Finding) -> ActivityQuerySet:
+    """Find the records that a finding may name, with `was_revoked`; taking one back since it was seen hides nothing."""
+    steps = Step.objects.filter(submission=OuterRef("submission"), at__date__gte=finding.seen_on)
+    records = Activity.objects.filter(
+        Q(submission__state__in=STANDING_STATES) | Q(Exists(steps)),
+        Q(held_on__lte=localdate(finding.raised_at)) | Q(recorded_at__lte=finding.raised_at),
+        organization=finding.organization_id,
+        held_on__gte=finding.seen_on - LOOK_BACK,
+    )
+    return records.annotate(was_revoked=Exists(steps.filter(move=Move.REOPEN))).select_related("submission")

@@ -58,6 +58,7 @@ OPEN_STATES = (
     FindingState.UNDER_WAY,
     FindingState.RETURNED,
 )  # with the organisation, not with the office
+STANDING_STATES = (*OPEN_STATES, FindingState.HANDED_IN, FindingState.CLOSED)
 IS_OPEN = reduce(or_, (_STATES[state] for state in OPEN_STATES))
 
 

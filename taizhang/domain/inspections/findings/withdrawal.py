@@ -2,16 +2,24 @@
 
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.duties.givers import find_required_rows
+from taizhang.domain.inspections.findings.false_records import find_named
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 
+ANSWER_VERB = "findings.answer-objection"
+
 
 def find_withdrawal_obstacle(finding: Finding, authority: Authority) -> Refused | None:
-    """Return the refusal for an office below one that raised a finding, escalated it or requires its correction."""
+    """Return the refusal for an office below one that raised, escalated or confirmed a finding, or relies on it."""
     deductions = PointEntry.objects.standing().filter(source_id=finding.pk).values_list("posted_by_id", "posted_at")
     letters = finding.letters.standing().values_list("issued_by_id", "issued_at")
-    for person_id, at in ((finding.raised_by_id, finding.raised_at), *deductions.order_by().union(letters.order_by())):
+    named = find_named(finding).values_list("by_id", "at")
+    decisions = deductions.order_by().union(letters.order_by(), named.order_by())
+    for person_id, at in ((finding.raised_by_id, finding.raised_at), *decisions):
         if obstacle := authority.find_obstacle(finding.organization_id, person_id, at):
             return obstacle
+    subject = {finding.pk: finding.organization_id}
+    if finding.records_named_at and (answers := authority.find_audited_decisions(subject, ANSWER_VERB)):
+        return answers[finding.pk]
     return find_required_rows([finding.pk], authority).get(finding.pk)

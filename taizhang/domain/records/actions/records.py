@@ -27,6 +27,7 @@ from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.domain.records.context import RecordedEntry
 from taizhang.domain.records.doubts import is_empty
 from taizhang.domain.records.entry import DUES_NOT_GIVEN, DecisionEntry, RecordEntry, share_as_json
+from taizhang.domain.records.false_records import refuse_false_records
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Draft, Evidence, Mention
 from taizhang.domain.records.plan import Plan, is_recorded_late, plan_entries
 from taizhang.domain.records.queries import calculate_digests
@@ -258,6 +259,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     if activity.source_address and not from_source:
         raise _build_source_refusal(activity.source_address)
     _refuse_revision(submission, by)
+    refuse_false_records([submission.pk])
     before = take_snapshot(activity)
     submitted = SubmittedRoll.load(activity)
     plan = plan_entries([(entry, by)], {entry.id: submitted})[0]

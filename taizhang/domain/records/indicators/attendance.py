@@ -18,6 +18,7 @@ from taizhang.domain.indicators.definitions import Indicator, Remark, RowAggrega
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.people import list_person_dimensions
 from taizhang.domain.orgs.models import PlacedQuerySet
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.indicators.gatherings import list_gathering_dimensions
 from taizhang.domain.records.models import Activity, Attendance, Presence
 
@@ -95,7 +96,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
 
 
 def _select_lines(condition: Q, extent: Extent) -> QuerySet[Any]:
-    gatherings = Activity.objects.standing_on(extent.on).in_period(extent.days)
+    gatherings = Activity.objects.standing_on(extent.on).exclude(is_false(extent.on)).in_period(extent.days)
     lines = RollQuerySet(Attendance).filter(condition, activity__in=gatherings.values("pk"))
     # Repeating the days here bounds the next join too.
     lines = lines.filter(activity__held_on__range=(extent.days.first, extent.days.last))

@@ -19,6 +19,7 @@ from taizhang.domain.points.balances import organization_balance, person_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
 from taizhang.domain.records.attendance import NAME_LIST_LABELS, RecordRequirements
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Attendance, Presence
 from taizhang.domain.reports.fields.gatherings import BY_NAME, GatheringRows
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope, Subject
@@ -219,7 +220,7 @@ def read_held_activities(scope: Scope) -> Sequence[FieldValues]:
 
 
 def _select_held(organization_id: UUID, period: Period, on: date) -> QuerySet[Activity]:
-    rows = Activity.objects.standing_on(on).in_period(period)
+    rows = Activity.objects.standing_on(on).exclude(is_false(on)).in_period(period)
     return rows.filter(organization=organization_id).order_by("held_on", "pk")
 
 

@@ -17,7 +17,9 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.packs import pack_in_force
-from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.findings.actions.false_records import clear_false_records
+from taizhang.domain.inspections.findings.false_records import find_named
+from taizhang.domain.inspections.findings.models import OPEN_STATES, STANDING_STATES
 from taizhang.domain.inspections.findings.responsible_office import (
     build_finding_note,
     find_responsible_office,
@@ -128,9 +130,9 @@ def raise_reported_finding(*, entry: FindingEntry, sighting: FindingSource, by: 
 
 @action
 def withdraw_finding(*, finding: Finding, because: str, by: Actor) -> Finding:
-    """Take a finding back, with a reason: points that were taken off for it come back, its letters hold no longer."""
+    """Take a finding back, with a reason: its deduction and letters end, and the records that it names count again."""
     because = require_reason(because)
-    finding = lock_finding(finding, *(state for state in FindingState if state is not FindingState.WITHDRAWN))
+    finding = lock_finding(finding, *STANDING_STATES)
     if obstacle := find_withdrawal_obstacle(finding, Authority(by, Permission.FINDINGS_RAISE)):
         raise obstacle
     if finding.state in (FindingState.HANDED_IN, FindingState.RETURNED):
@@ -138,6 +140,8 @@ def withdraw_finding(*, finding: Finding, because: str, by: Actor) -> Finding:
     reverse_sources(source_ids=[finding.pk], because=because, by=by)
     recalled = {"recalled_at": by.at, "recalled_by_name": by.name, "recalled_because": because}
     finding.letters.standing().update(**recalled)
+    if record_ids := list(find_named(finding).values_list("activity", flat=True)):
+        clear_false_records(finding=finding, record_ids=record_ids, because=because, by=by)
     finding.withdrawn_at = by.at
     finding.withdrawn_by_name = by.name
     finding.withdrawn_because = because

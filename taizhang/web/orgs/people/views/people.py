@@ -15,6 +15,7 @@ from taizhang.domain.assessments.member_points import select_any_scheme
 from taizhang.domain.orgs.models import Exemption, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ground, Sex, Standing
 from taizhang.domain.points.balances import person_balance
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import Refused
@@ -160,7 +161,9 @@ def _as_then(rows: Any, request: PageRequest) -> list[Any]:
 def _attended(found: Person, request: PageRequest) -> dict[str, int]:
     """Count the gatherings of the year, as the ledger does: expected, present, on leave, absent; one query."""
     year = Q(activity__held_on__year=request.on.year, activity__held_on__lte=request.on)
-    rows = Attendance.objects.filter(year, person=found, activity__submission__state__in=STANDING_STATES)
+    rows = Attendance.objects.filter(
+        year, ~is_false(None, "activity"), person=found, activity__submission__state__in=STANDING_STATES
+    )
     if request.on < request.today:
         rows = rows.filter(activity__recorded_at__lt=end_of_day(request.on))
     counts = Q(counts=True)
