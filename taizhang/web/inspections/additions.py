@@ -1,9 +1,11 @@
 """Offer on the home of an office what it starts most often, and name overdue findings before an assessment."""
 
 from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import partial
+from uuid import UUID
 
-from django.db.models import Model
+from django.db.models import F, Model
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -23,6 +25,22 @@ from taizhang.web.ui.pages import PageRequest
 TYPED_FINDINGS = ("mark:deduction:overdue", "mark:deduction:findings")  # as the supplied schemes name them
 
 
+@dataclass(frozen=True, slots=True)
+class UnnamedFinding:
+    """A finding whose office has yet to say which records are false."""
+
+    pk: UUID
+    words: str
+    org_name: str | None
+
+
+def describe_unnamed(findings: list[UnnamedFinding]) -> Iterator[ToDo]:
+    """Ask for the records of each such finding."""
+    for finding in findings:
+        what = gettext("Say which records of {name} are false").format(name=finding.org_name or "")
+        yield ToDo(what, finding.words, reverse("findings:finding", args=[finding.pk]), "flag")
+
+
 def list_inspection_shortcuts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Add a link for each that the desk may start and that the district uses; a past day has none."""
     shortcuts: list[tuple[Permission, str, str, type[Model]]] = [
@@ -37,10 +55,12 @@ def list_inspection_shortcuts(request: PageRequest, desk: Desk) -> Iterator[Addi
 
 
 def list_overdue_findings(request: PageRequest, assessed: AssessedPeriod) -> Iterator[Addition]:
-    """Add the findings whose last day was in the period, and which are still to be corrected."""
+    """Add the period's overdue findings, and those that may concern its records but name none yet."""
     if policy.may(request.account, Permission.FINDINGS_VIEW, assessed.place.organization_id, on=request.today):
         rows = Finding.objects.placed(request.today).under(assessed.place.path)
         yield Lookup(rows.due_in(assessed.period).overdue(request.today), Counted, partial(_describe_overdue, assessed))
+        unnamed = Finding.objects.awaiting_records().filter(seen_on__gte=assessed.period.first)
+        yield Lookup(unnamed.placed(F("seen_on")).under(assessed.place.path), UnnamedFinding, describe_unnamed)
 
 
 def _describe_overdue(assessed: AssessedPeriod, findings: list[Counted]) -> Iterator[ToDo]:

@@ -1,5 +1,6 @@
 """The kinds of decision that are taken on the page of reviews besides records, in the order of their tabs."""
 
 from taizhang.web.reviews.decisions import DecisionKind
+from taizhang.web.reviews.finding_objections import FINDING_OBJECTIONS
 
-KINDS: tuple[DecisionKind, ...] = ()
+KINDS: tuple[DecisionKind, ...] = (FINDING_OBJECTIONS,)

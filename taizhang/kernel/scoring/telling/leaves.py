@@ -54,6 +54,7 @@ UNITS = {
     "attendance": "人次",
     "attended": "次",
     "findings": "项",
+    "records": "条",
     "approvals": "条",
 }
 

@@ -12,6 +12,7 @@ from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.cases.texts import LONGEST_TEXT
 from taizhang.domain.inspections.findings.actions import rectification
 from taizhang.domain.inspections.findings.actions.escalation import deduct_points
+from taizhang.domain.inspections.findings.actions.false_records import name_false_records
 from taizhang.domain.inspections.findings.actions.findings import (
     FindingEntry,
     RecheckEntry,
@@ -25,6 +26,7 @@ from taizhang.domain.inspections.findings.actions.findings import (
     withdraw_finding,
 )
 from taizhang.domain.inspections.findings.actions.rectification import RectificationPlan
+from taizhang.domain.inspections.findings.false_records import find_named
 from taizhang.domain.inspections.findings.responsible_office import find_responsible_people
 from taizhang.domain.inspections.models import Finding as Found
 from taizhang.domain.inspections.models import Severity, Shortfall
@@ -69,6 +71,7 @@ from taizhang.web.inspections.findings.views.new_findings import (
 from taizhang.web.ui.pages import PageRequest, find_organization
 
 Words = Annotated[Prose, Limit(MAX_TEXT_LENGTH)]
+Records = Annotated[list[UUID], Field(max_length=1000, description="The false records, if `shortfall` is `not-true`")]
 
 
 class FindingLine(Schema):
@@ -118,6 +121,15 @@ class LookedAgain(Schema):
     words: str
 
 
+class FindingObjectionLine(Schema):
+    """An objection to the naming of false records; `upheld` is null until it is answered."""
+
+    at: datetime
+    words: str
+    upheld: bool | None
+    answer: str
+
+
 class Finding(FindingLine):
     """One of them with what is done about it, and every step so far."""
 
@@ -132,6 +144,8 @@ class Finding(FindingLine):
     came_back_of: str | None
     came_back: str | None = Field(description="What the re-check found when the problem came back")
     points: list[str] = Field(description="What was taken off for it")
+    records: list[UUID] | None = Field(description="The records that it names as false; null until its office has said")
+    objections: list[FindingObjectionLine]
 
 
 @get("findings", "findings", VIEW, Page[FindingLine], asks=FindingFilter)
@@ -172,6 +186,8 @@ def finding(request: PageRequest, key: UUID) -> Finding:
             api_address(f"points/entries/{entry.pk}")
             for entry in PointEntry.objects.standing().filter(source_id=row.pk)
         ],
+        records=[named.activity_id for named in find_named(row)] if row.records_named_at else None,
+        objections=list(row.objections.filter(withdrawn_at=None)) if row.records_named_at else [],
     )
 
 
@@ -241,6 +257,7 @@ class SeenSent(FindingSent):
     """Which item of the checklist was not met."""
 
     item: Word
+    records: Records | None = None
 
 
 class SelfCheckSent(FindingSent):
@@ -257,6 +274,7 @@ class AccountSent(SelfCheckSent):
 
     came_to_light: Literal["complaint", "review", "records"]
     seen_by: Annotated[Word, Field(max_length=MAX_WITNESS_LENGTH)]
+    records: Records | None = None
 
 
 @post("visits/{uuid:key}/findings", "finding_of_visit", RAISE, Finding)
@@ -267,8 +285,9 @@ def of_visit(request: PageRequest, key: UUID, body: SeenSent) -> Finding | Creat
         if not before:
             refuse_used_identifier(Found.objects.filter(pk=body.id))
             observations = tuple(row.pk for row in find_unraised_observations(visit).get(body.item, ()))
-            entry = FindingEntry(**body.model_dump(exclude={"item"}), observations=observations)
-            raise_visit_findings(visit=visit, entries=[entry], by=request.by)
+            entry = FindingEntry(**body.model_dump(exclude={"item", "records"}), observations=observations)
+            (raised,) = raise_visit_findings(visit=visit, entries=[entry], by=request.by)
+            _name_records(request, raised, body)
         answer = finding(request, body.id)
     return answer if before else Created(answer)
 
@@ -290,9 +309,14 @@ def _told(request: PageRequest, body: SelfCheckSent) -> Finding | Created:
     with run_once(request, body) as before:
         if not before:
             refuse_used_identifier(Found.objects.filter(pk=body.id))
-            raise_from_form(request, of, body.model_dump())
+            _name_records(request, raise_from_form(request, of, body.model_dump()), body)
         answer = finding(request, body.id)
     return answer if before else Created(answer)
+
+
+def _name_records(request: PageRequest, raised: Found, body: FindingSent) -> None:
+    if record_ids := getattr(body, "records", None):
+        name_false_records(finding=raised, record_ids=record_ids, by=request.by)
 
 
 class UndertakingSent(Sent):

@@ -1,5 +1,6 @@
 """Build the page of a finding: its history, and the forms a reader may use."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -22,6 +23,7 @@ from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obst
 from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, find_manual_rules
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.reports.documents import letter_heading
 from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import Refused
@@ -133,6 +135,7 @@ def build_history(finding: Finding) -> list[Event]:
         _list_letters,
         _list_points,
         _list_rechecks,
+        *((_list_false_records, _list_objections) if finding.records_named_at else ()),
         _list_withdrawal,
     )
     return sorted(chain.from_iterable(part(finding) for part in parts), key=lambda event: event.at)
@@ -203,3 +206,20 @@ def _list_withdrawal(finding: Finding) -> Iterator[Event]:
     if finding.withdrawn_at:
         what = pgettext("finding", "withdrawn")
         yield Event(finding.withdrawn_at, finding.withdrawn_by_name, what, finding.withdrawn_because)
+
+
+def _list_false_records(finding: Finding) -> Iterator[Event]:
+    rows = FalseRecord.objects.filter(finding_id=finding.pk)
+    for (at, name), count in Counter((row.at, row.by_name) for row in rows).items():
+        yield Event(at, name, gettext("named {count} records as false").format(count=count), kind="wrong")
+    cleared = Counter((row.ended_at, row.ended_by_name, row.ended_because) for row in rows if row.ended_at)
+    for (at, name, because), count in cleared.items():
+        yield Event(at, name, gettext("cleared {count} records").format(count=count), because)
+
+
+def _list_objections(finding: Finding) -> Iterator[Event]:
+    for objection in finding.objections.filter(withdrawn_at=None):
+        yield Event(objection.at, objection.by_name, gettext("objected to a finding"), objection.words)
+        if objection.answered_at:
+            what = gettext("Uphold the objection") if objection.upheld else gettext("Maintain the finding")
+            yield Event(objection.answered_at, objection.answered_by_name, what, objection.answer)

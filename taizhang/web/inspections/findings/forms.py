@@ -24,6 +24,14 @@ class ReasonForm(forms.Form):
     because = build_input_field(GENERAL_REASON)
 
 
+class ObjectionAnswerForm(ReasonForm):
+    """Whether an objection is upheld, and why."""
+
+    verdict = forms.ChoiceField(
+        label=_("Answer"), choices=[("uphold", _("Uphold the objection")), ("maintain", _("Maintain the finding"))]
+    )
+
+
 class WordsForm(forms.Form):
     """A text, which the action itself may require, and an optional file."""
 
@@ -104,7 +112,11 @@ class FindingForm(forms.Form):
         widget=TextArea({"rows": 2}),
         help_text=_("Write it so that the reader knows what to correct. Do not name members."),
     )
-    shortfall = forms.ChoiceField(label=pgettext_lazy("finding", "In which way"), choices=Shortfall.choices)
+    shortfall = forms.ChoiceField(
+        label=pgettext_lazy("finding", "In which way"),
+        choices=Shortfall.choices,
+        help_text=_("If records are untrue, the office then ticks them on the page of the finding."),
+    )
     severity = forms.ChoiceField(label=pgettext_lazy("finding", "Weight"), choices=Severity.choices)
     due_on = DayField(label=pgettext_lazy("finding", "To be corrected by"))
 

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from taizhang.web.inspections.findings import lists
-from taizhang.web.inspections.findings.views import findings, letters, new_findings
+from taizhang.web.inspections.findings.views import false_records, findings, letters, new_findings
 
 app_name = "findings"
 ONE = "findings/<uuid:key>/"
@@ -31,6 +31,11 @@ urlpatterns = [
     path(ONE + "withdrawal/", findings.finding_withdrawal, name="withdrawal"),
     path(ONE + "recheck/", findings.new_recheck, name="recheck"),
     path(ONE + "recheck/undoing/", findings.recheck_withdrawal, name="recheck_undoing"),
+    path(ONE + "records/", false_records.naming, name="naming"),
+    path(ONE + "records/withdrawal/", false_records.clearing, name="clearing"),
+    path(ONE + "objection/", false_records.objection, name="objection"),
+    path(ONE + "objection/withdrawal/", false_records.objection_withdrawal, name="objection_withdrawal"),
+    path(ONE + "objection/answer/", false_records.objection_answer, name="objection_answer"),
     path(ONE + "letters/", letters.new_letter, name="new_letter"),
     path(LETTER, letters.letter, name="letter"),
     path(LETTER + "file/", letters.letter_file, name="letter_file"),

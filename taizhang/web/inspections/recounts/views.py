@@ -22,6 +22,7 @@ from taizhang.domain.inspections.visits.recounts import (
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
+from taizhang.web.inspections.findings.lookups import RAISE, is_permitted
 from taizhang.web.inspections.lookups import find_reportable_visit, find_reportable_visits, find_visit
 from taizhang.web.inspections.recounts.forms import RecountForm
 from taizhang.web.inspections.recounts.lists import RECOUNT_LISTING, RecountFilter
@@ -119,6 +120,7 @@ def _render_recounts(request: PageRequest, visit: Visit, form: RecountForm | Non
     context: dict[str, Any] = {
         "visit": visit,
         "visited": office_names([visit.organization_id], visit.visits_on)[visit.organization_id],
+        "may_raise": is_permitted(request, RAISE) and is_permitted(request, RAISE, visit.plan.organization_id),
         "compared": [(record, _build_form(record, form) if may else None) for record in compared],
         "recounted": sum_recounts(visit.recounts.standing()),
         "offered": [

@@ -34,6 +34,7 @@ from taizhang.web.assessments.scores.views.assessments import (
 )
 from taizhang.web.assessments.scores.views.below import render_scores_below
 from taizhang.web.assessments.scores.views.closing import describe_closing, find_closable_periods
+from taizhang.web.assessments.scores.views.false_records import describe_false_records
 from taizhang.web.assessments.scores.views.scores import describe_own_score
 from taizhang.web.duties.lookups import find_chosen_or_past, find_chosen_organization
 from taizhang.web.orgs.context import has_permission_over
@@ -160,6 +161,9 @@ def _build_context(choice: Choice, view: str = "", assessment: Assessment | None
         "scheme_title": scheme_title(version) if version else "",
         "assessment": assessment,
         "closing": describe_closing(choice, version) if version and is_closable else None,
+        "false_records": describe_false_records(choice, version, assessment)
+        if version and (assessment or is_closable)
+        else {},
         "may_mark": bool(version and _asks_for_marks(version) and choice.may(Permission.SCORES_MARK)),
         "may_answer": choice.may(Permission.SCORES_ANSWER),
         "may_record": choice.may(Permission.RECORDS_WRITE),

@@ -59,6 +59,7 @@ from taizhang.web.inspections.findings.lookups import (
     find_visible_findings,
     find_visible_letters,
 )
+from taizhang.web.inspections.findings.views.false_records import describe_false_records
 from taizhang.web.inspections.lookups import find_visible_tours, find_visible_visits
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.editing import edits, merge_form, render_conflicts
@@ -140,6 +141,7 @@ def finding(request: PageRequest, key: UUID) -> HttpResponse:
         "tour": find_visible_tours(request).filter(stops=found.stop_id).first() if found.stop_id else None,
         "before": found.came_back_of,
         "again": found.came_back.standing().first(),
+        "false_records": describe_false_records(request, found),
         "story": build_history(found),
         "returned": find_return(found.rectification.submission),
     }

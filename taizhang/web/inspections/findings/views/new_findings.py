@@ -17,7 +17,7 @@ from taizhang.domain.inspections.findings.actions.findings import (
     raise_reported_finding,
     raise_visit_findings,
 )
-from taizhang.domain.inspections.models import CameToLight, Finding, Observation, Plan, Visit
+from taizhang.domain.inspections.models import CameToLight, Finding, Observation, Plan, Shortfall, Visit
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.visits.models import VisitQuerySet
 from taizhang.domain.inspections.visits.observations import find_unmet_observations
@@ -160,7 +160,8 @@ def _redirect_to_visit(request: PageRequest, visit: Visit, findings: list[Findin
         % {"numbers": numbers},
         undo=undo,
     )
-    return see_other(reverse("findings:finding", args=[findings[0].pk]))
+    asks_for_records = (finding for finding in findings if finding.shortfall == Shortfall.NOT_TRUE)
+    return see_other(reverse("findings:finding", args=[next(asks_for_records, findings[0]).pk]))
 
 
 @page(RAISE, methods=("GET", "POST"))
@@ -200,6 +201,7 @@ def _describe_record(request: PageRequest) -> dict[str, Any]:
     return {
         "organization": record.organization.code,
         "institution": record.institutions[0] if len(record.institutions) == 1 else None,
+        "shortfall": request.GET.get("shortfall"),
         "account": account % {"title": record.title, "day": format_day(record.held_on)},
     }
 

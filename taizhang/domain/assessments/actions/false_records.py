@@ -1,0 +1,86 @@
+"""Decide the veto for false records, and let the results that are not yet published follow what was found."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, lock_audit_trail, note
+from taizhang.core.actor import Actor
+from taizhang.core.reasons import MARK_REASON, require_reason
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.assessments import recalculate_organizations
+from taizhang.domain.assessments.false_records import FABRICATION, has_veto, list_assessments_of
+from taizhang.domain.assessments.models import Mark, Stage
+from taizhang.domain.assessments.rules import (
+    lock_assessment,
+    require_outsider,
+    require_requested_mark,
+    require_stage,
+)
+from taizhang.domain.assessments.scores import load_scheme
+from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.records.false_records import FalseRecord
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.periods import Period
+
+
+@action
+def decide_veto(*, organization_id: UUID, period: Period, applies: bool, because: str, by: Actor) -> Mark:
+    """Apply or decline the veto, in place of an earlier decision. Unlike other marks, it is open until publication."""
+    because = require_reason(because, MARK_REASON)
+    require_outsider([organization_id], by)
+    require_requested_mark(FABRICATION, period, by.on)
+    if not FalseRecord.objects.in_period(period).filter(activity__organization=organization_id).exists():
+        raise Refused(
+            N_("No finding names a record of this organisation in {period}."),
+            N_("Choose from the records on the page of the finding."),
+            code="assessments.no-false-records",
+            period=period,
+        )
+    judging = list_assessments_of(organization_id, [period.last])
+    closed = [
+        lock_assessment(row) for row in judging if row.period == str(period) and has_veto(load_scheme(row.scheme))
+    ]
+    for assessment in closed:
+        require_stage(assessment, [Stage.PREVIEW, Stage.SECOND])
+    lock_audit_trail()  # Marks are given one at a time, and never while a period is being closed.
+    subject = {"organization_id": organization_id, "period": str(period), "measure": FABRICATION}
+    earlier = Mark.objects.standing().filter(**subject)
+    was_applied = earlier.filter(numerator__gt=0).exists()
+    earlier.update(taken_back_at=by.at, taken_back_by_name=by.name, taken_back_because=because)
+    values = {"numerator": int(applies), "denominator": 1, "because": because}
+    mark: Mark = Mark.objects.create(**subject, **values, by_id=by.person_id, by_name=by.name, at=by.at)
+    note(
+        Note("marks.give", mark, by, label=str(mark), details={"measure": FABRICATION, "period": mark.period, **values})
+    )
+    if applies != was_applied:
+        _notify(mark, period, by)
+        for assessment in closed:
+            recalculate_organizations(assessment, [organization_id], by)
+    return mark
+
+
+def recalculate_unpublished(records: Sequence[Activity], by: Actor, **_signal: Any) -> None:
+    """Calculate an organisation and its reviewers again, within the action that named or cleared its records."""
+    organization_id = records[0].organization_id
+    concerned = {organization_id, *(record.submission.reviewer_id for record in records)}
+    for row in list_assessments_of(organization_id, (record.held_on for record in records)):
+        assessment = lock_assessment(row)
+        if assessment.published_at is None:
+            recalculate_organizations(assessment, concerned, by)
+
+
+def _notify(mark: Mark, period: Period, by: Actor) -> None:
+    key = mark.organization_id
+    outcome = N_("The veto applies") if mark.numerator else N_("The veto does not apply")
+    notify(
+        people=holders_below(Permission.SCORES_OBJECT, path="/", on=by.on, among=[key]).get(key, []),
+        kind=Kind.VETO_DECIDED,
+        about=About("mark", mark.pk, period.words("zh")),
+        link=f"/scores/marks/{mark.pk}/",
+        values={"outcome": Word(outcome), "because": mark.because},
+        by=by,
+    )

@@ -1,0 +1,113 @@
+"""Find what false records leave an assessing office to decide: vetoes, and corrections of published results."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Assessment, Deviation, Mark, Override, Result
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.records.false_records import FalseRecord
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import Scheme
+
+FABRICATION = "mark:veto:fabrication"  # as the supplied schemes name it; 1 applies the veto, and 0 declines it
+
+
+@dataclass(frozen=True, slots=True)
+class VetoQuestion:
+    """An organisation of which records were named as false in a period, and the last decision about its veto."""
+
+    organization_id: UUID
+    name: str
+    rows: list[FalseRecord]  # including those that have ended
+    mark: Mark | None
+
+    @property
+    def count(self) -> int:
+        """The number of its records that are false now."""
+        return len({row.activity_id for row in self.rows if row.ended_at is None})
+
+    @property
+    def code(self) -> str:
+        """The organisation's code."""
+        return self.rows[0].activity.organization.code
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it is undecided, was declined before more was found, or was applied for what has been withdrawn."""
+        mark = self.mark
+        if mark is not None and mark.numerator:
+            return not self.count and any(row.ended_at and row.ended_at >= mark.at for row in self.rows)
+        if mark is None or not _is_by_assessor(mark):
+            return self.count > 0
+        return any(row.ended_at is None and row.at > mark.at for row in self.rows)
+
+
+def has_veto(scheme: Scheme) -> bool:
+    """Check whether a scheme has the veto for fabrication."""
+    return any(veto.measure == FABRICATION for veto in scheme.vetoes)
+
+
+def list_veto_questions(path: str, period: Period, scheme: Scheme) -> list[VetoQuestion]:
+    """List the questions below a path, decided or not; there are none if the scheme has no veto for fabrication."""
+    if not has_veto(scheme):
+        return []
+    named: Any = FalseRecord.objects.in_period(period).placed(period.last).under(path).exclude(org_path=path)
+    groups: dict[tuple[UUID, str], list[FalseRecord]] = defaultdict(list)
+    for row in named.select_related("activity__organization").order_by("org_path", "at"):
+        groups[row.activity.organization_id, row.org_name].append(row)
+    decisions = Mark.objects.standing().filter(measure=FABRICATION, period=str(period))
+    marks = {mark.organization_id: mark for mark in decisions} if groups else {}
+    questions = (VetoQuestion(key, name, rows, marks.get(key)) for (key, name), rows in groups.items())
+    return [question for question in questions if question.count or question.is_open]
+
+
+def require_veto_decisions(office_id: UUID, period: Period, scheme: Scheme) -> None:
+    """Refuse to close or publish a period while such a question is open."""
+    questions = list_veto_questions(find_nearest_place(office_id, period.last).path, period, scheme)
+    if names := [question.name for question in questions if question.is_open]:
+        raise Refused(
+            N_("The veto for false records has not been decided for {names}."),
+            N_("Apply it or decline it with a reason, on the page of the assessment."),
+            code="assessments.veto-undecided",
+            names=names,
+        )
+
+
+def list_assessments_of(organization_id: UUID, days: Iterable[date]) -> list[Assessment]:
+    """List the assessments that judged an organisation for any of some days, the shorter periods first."""
+    judged = Result.objects.filter(organization=organization_id).values("assessment")
+    periods = {row: Period.parse(row.period) for row in Assessment.objects.filter(pk__in=judged)}
+    concerned = {row for day in days for row, period in periods.items() if day in period.span}
+    return sorted(concerned, key=lambda row: (periods[row].span.days, row.period, row.pk))
+
+
+def find_outdated_results(assessment: Assessment, path: str) -> dict[UUID, str]:
+    """Name the organisations below a path whose false records have changed since their result was last published."""
+    if assessment.published_at is None:
+        return {}
+    period = Period.parse(assessment.period)
+    named = FalseRecord.objects.in_period(period).placed(period.last).under(path).order_by("org_path")
+    rows = list(named.values_list("activity__organization", "org_name", "at", "ended_at"))
+    corrections = Override.objects.filter(assessment=assessment, kind=Deviation.CORRECTION).exclude(confirmed_at=None)
+    corrected = dict(corrections.order_by("confirmed_at").values_list("organization", "confirmed_at")) if rows else {}
+    outdated = {}
+    for key, name, at, ended_at in rows:
+        known_at = max(assessment.published_at, corrected.get(key) or assessment.published_at)
+        was_false = at <= known_at and (ended_at is None or ended_at > known_at)
+        if was_false != (ended_at is None):
+            outdated[key] = name
+    return outdated
+
+
+def _is_by_assessor(mark: Mark) -> bool:
+    """Check that an office that closes periods gave a mark: a township cannot decline the veto of its own branch."""
+    authority = Authority(Actor(mark.by_name, mark.at, person_id=mark.by_id), Permission.SCORES_CLOSE)
+    return mark.by_id is None or bool(authority.grants)

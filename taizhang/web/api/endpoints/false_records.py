@@ -1,0 +1,116 @@
+"""False records: named by a finding, objected to, and considered for the veto."""
+
+from functools import partial
+from uuid import UUID
+
+from pydantic import Field
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.false_records import decide_veto
+from taizhang.domain.inspections.findings.actions.false_records import clear_false_records, name_false_records
+from taizhang.domain.inspections.findings.actions.objections import (
+    answer_finding_objection,
+    object_to_finding,
+    withdraw_finding_objection,
+)
+from taizhang.kernel.period_words import read_period
+from taizhang.web.api.endpoint import post
+from taizhang.web.api.endpoints.findings import Finding, Records, Words, change_finding
+from taizhang.web.api.responses import Created
+from taizhang.web.api.schemas import Because, Sent, Word
+from taizhang.web.inspections.findings.lookups import (
+    RAISE,
+    RECTIFY,
+    find_finding,
+    find_office_finding,
+    find_rectifiable_finding,
+)
+from taizhang.web.ui.pages import PageRequest
+
+
+class FalseRecordsSent(Sent):
+    """The records to add. An empty list says that the finding concerns no further record."""
+
+    records: Records
+
+
+class ClearedRecordsSent(Because):
+    """The records that were named by mistake, and the reason in at most 200 characters."""
+
+    records: Records
+
+
+class FindingObjectionSent(Sent):
+    """Which records are true, and what shows it."""
+
+    words: Words
+
+
+class FindingAnswerSent(Because):
+    """Whether the objection is upheld, and the reason in at most 200 characters."""
+
+    upheld: bool = Field(strict=True)
+
+
+class VetoSent(Because):
+    """Whether the veto for false records applies in a period, and why."""
+
+    period: Word
+    applies: bool = Field(strict=True)
+
+
+@post("findings/{uuid:key}/records", "finding_naming", RAISE, Finding, matched=True)
+def naming(request: PageRequest, key: UUID, body: FalseRecordsSent) -> Finding | Created:
+    """Name records as false: they stop meeting their duties, and count for the deduction."""
+    finding = find_office_finding(request, key)
+    act = partial(name_false_records, finding=finding, record_ids=body.records, by=request.by)
+    return change_finding(request, finding, body, act)
+
+
+@post("findings/{uuid:key}/records/withdrawal", "finding_clearing", RAISE, Finding, matched=True)
+def clearing(request: PageRequest, key: UUID, body: ClearedRecordsSent) -> Finding | Created:
+    """Take records off a finding, so that they count again."""
+    finding = find_office_finding(request, key)
+    act = partial(clear_false_records, finding=finding, record_ids=body.records, because=body.because, by=request.by)
+    return change_finding(request, finding, body, act)
+
+
+@post("findings/{uuid:key}/objection", "finding_objection", RECTIFY, Finding, matched=True)
+def objection(request: PageRequest, key: UUID, body: FindingObjectionSent) -> Finding | Created:
+    """Object to a finding that names false records."""
+    finding = find_rectifiable_finding(request, key)
+    act = partial(object_to_finding, finding=finding, words=body.words, by=request.by)
+    return change_finding(request, finding, body, act)
+
+
+@post("findings/{uuid:key}/objection/withdrawal", "finding_objection_withdrawal", RECTIFY, Finding, matched=True)
+def objection_withdrawal(request: PageRequest, key: UUID, body: Sent) -> Finding | Created:
+    """Withdraw the objection before it is answered."""
+    finding = find_rectifiable_finding(request, key)
+    act = partial(withdraw_finding_objection, finding=finding, by=request.by)
+    return change_finding(request, finding, body, act)
+
+
+@post(
+    "findings/{uuid:key}/objection/answer", "finding_objection_answer", Permission.SCORES_ANSWER, Finding, matched=True
+)
+def objection_answer(request: PageRequest, key: UUID, body: FindingAnswerSent) -> Finding | Created:
+    """Answer the objection. Upholding it withdraws the finding."""
+    finding = find_finding(request, key)
+    act = partial(answer_finding_objection, finding=finding, upheld=body.upheld, because=body.because, by=request.by)
+    return change_finding(request, finding, body, act)
+
+
+@post("findings/{uuid:key}/veto", "finding_veto", Permission.SCORES_CLOSE, Finding, matched=True)
+def veto(request: PageRequest, key: UUID, body: VetoSent) -> Finding | Created:
+    """Apply or decline the veto for the finding's organisation. The decision is stored as a mark."""
+    finding = find_finding(request, key)
+    act = partial(
+        decide_veto,
+        organization_id=finding.organization_id,
+        period=read_period(body.period),
+        applies=body.applies,
+        because=body.because,
+        by=request.by,
+    )
+    return change_finding(request, finding, body, act)

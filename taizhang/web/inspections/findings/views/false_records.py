@@ -1,0 +1,129 @@
+"""Show and change the records that a finding names as false, and take the objections to that."""
+
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.false_records import find_outdated_results, list_assessments_of
+from taizhang.domain.assessments.models import Assessment
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.inspections.findings.actions import objections
+from taizhang.domain.inspections.findings.actions.false_records import clear_false_records, name_false_records
+from taizhang.domain.inspections.findings.false_records import find_nameable_records, find_named
+from taizhang.domain.inspections.models import Finding, Shortfall
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.cases.forms import clean_form
+from taizhang.web.duties.labels import duty_name
+from taizhang.web.inspections.findings.forms import ObjectionAnswerForm
+from taizhang.web.inspections.findings.lookups import (
+    RAISE,
+    RECTIFY,
+    find_finding,
+    find_office_finding,
+    find_rectifiable_finding,
+    is_permitted,
+    is_responsible_office,
+)
+from taizhang.web.ui.http import redirect_back, see_other, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest, page
+
+ANSWER = Permission.SCORES_ANSWER  # The office that answers objections to results answers these too.
+
+
+def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, Any] | None:
+    """Build the context of inspections/findings/false_records.html, if a finding can name records."""
+    if finding.shortfall != Shortfall.NOT_TRUE or finding.withdrawn_at:
+        return None
+    keys = find_named(finding).values("activity")
+    named = list(Activity.objects.filter(pk__in=keys).prefetch_related("duties"))
+    others = find_nameable_records(finding).exclude(pk__in=keys).prefetch_related("duties")
+    offered = list(others) if is_responsible_office(request, finding) else []
+    return {
+        "name_duties": _name_duties,
+        "named": named,
+        "offered": offered,
+        "outdated": [
+            row for row in _list_published(finding, named) if finding.organization_id in find_outdated_results(row, "/")
+        ],
+        "published": _list_published(finding, offered),
+        "objection": finding.objections.waiting().first(),
+        "may_object": objections.may_object(finding),
+        "may_answer": is_permitted(request, ANSWER),
+    }
+
+
+@page(RAISE, methods=("POST",))
+def naming(request: PageRequest, key: UUID) -> HttpResponse:
+    """Name the ticked records as false; `none` says that the finding concerns no record."""
+    finding = find_office_finding(request, key)
+    record_ids = set(read_identifiers(request.POST.getlist("records")))
+    if not record_ids and "none" not in request.POST:
+        raise Refused(
+            N_("No record was ticked."),
+            N_("Choose from the records on the page of the finding."),
+            code="findings.records",
+        )
+    name_false_records(finding=finding, record_ids=record_ids, by=request.by)
+    return _show_count(request, finding)
+
+
+@page(RAISE, methods=("POST",))
+def clearing(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take the ticked records off the finding."""
+    finding = find_office_finding(request, key)
+    record_ids = set(read_identifiers(request.POST.getlist("records")))
+    clear_false_records(finding=finding, record_ids=record_ids, because=request.POST.get("because", ""), by=request.by)
+    return _show_count(request, finding)
+
+
+@page(RECTIFY, methods=("POST",))
+def objection(request: PageRequest, key: UUID) -> HttpResponse:
+    """Object to the finding."""
+    finding = find_rectifiable_finding(request, key)
+    objections.object_to_finding(finding=finding, words=request.POST.get("words", ""), by=request.by)
+    show_message(
+        request, gettext("The objection awaits the assessing office. Until it is upheld, the records do not count.")
+    )
+    return see_other(reverse("findings:finding", args=[key]))
+
+
+@page(RECTIFY, methods=("POST",))
+def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Withdraw that objection."""
+    objections.withdraw_finding_objection(finding=find_rectifiable_finding(request, key), by=request.by)
+    show_message(request, gettext("The objection has been withdrawn."))
+    return see_other(reverse("findings:finding", args=[key]))
+
+
+@page(ANSWER, methods=("POST",))
+def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
+    """Uphold the objection, or maintain the finding."""
+    finding = find_finding(request, key)
+    answer = clean_form(ObjectionAnswerForm(request.POST))
+    upheld = answer["verdict"] == "uphold"
+    objections.answer_finding_objection(finding=finding, upheld=upheld, because=answer["because"], by=request.by)
+    show_message(request, gettext("Finding withdrawn") if upheld else gettext("Finding maintained"))
+    return redirect_back(request, reverse("findings:finding", args=[key]))
+
+
+def _list_published(finding: Finding, records: list[Activity]) -> list[Assessment]:
+    assessments = list_assessments_of(finding.organization_id, (record.held_on for record in records))
+    return [assessment for assessment in assessments if assessment.published_at]
+
+
+def _show_count(request: PageRequest, finding: Finding) -> HttpResponse:
+    show_message(
+        request, gettext("Saved. The finding names {count} records as false.").format(count=find_named(finding).count())
+    )
+    return see_other(reverse("findings:finding", args=[finding.pk]))
+
+
+def _name_duties(record: Activity) -> str:
+    pack = find_pack(record.held_on)
+    return gettext(", ").join(duty_name(duty, pack) for duty in record.duties.all())

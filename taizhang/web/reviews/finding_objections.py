@@ -1,0 +1,60 @@
+"""Objections to findings that name false records, as decisions of the district's office."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.db.models import F, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.reasons import GENERAL_REASON
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.inspections.models import FindingObjection
+from taizhang.domain.records.false_records import FalseRecord
+from taizhang.web.additions import Act
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.ui.pages import PageRequest
+
+
+def _select(decider: Decider) -> QuerySet[Any, Any]:
+    objections = FindingObjection.objects.waiting().placed(F("finding__seen_on")).under(decider.path)
+    return objections.select_related("finding").annotate(since=F("at"))
+
+
+def _describe(_request: PageRequest, objections: Sequence[Any]) -> Iterator[Decision]:
+    named = FalseRecord.objects.standing().filter(finding_id__in=[objection.finding_id for objection in objections])
+    records = named.order_by("activity__held_on").values_list("finding_id", "activity", "activity__title")
+    answers = (Answer(gettext("Uphold the objection"), "uphold"), Answer(gettext("Maintain the finding"), "maintain"))
+    for objection in objections:
+        finding = objection.finding
+        yield Decision(
+            who=objection.org_name,
+            what=str(finding),
+            url=reverse("findings:finding", args=[finding.pk]),
+            text=objection.words,
+            effect=gettext(
+                "Upholding withdraws the finding, and restores duties, points and unpublished scores. "
+                "If only some records are true, clear them on the page of the finding, and maintain the rest."
+            ),
+            since=objection.since,
+            form=AnswerForm(
+                reverse("findings:objection_answer", args=[finding.pk]), answers, max_length=GENERAL_REASON.max_length
+            ),
+            author=objection.by_name,
+            parts=[
+                Act(title, reverse("records:record", args=[key]))
+                for source, key, title in records
+                if source == finding.pk
+            ],
+        )
+
+
+FINDING_OBJECTIONS = DecisionKind(
+    "finding-objections",
+    _("Objections to findings"),
+    _("Objections to findings that await a decision: {count}"),
+    Permission.SCORES_ANSWER,
+    _select,
+    _describe,
+)
