@@ -13,7 +13,7 @@ from django.db.models.functions import JSONObject, TruncDate
 from taizhang.core.actor import Actor
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
-from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
 from taizhang.domain.orgs.waiting import select_addressee_name
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT, select_correction_end, select_decisive_day
 from taizhang.domain.reviews.models import (
@@ -141,9 +141,16 @@ def handed_in(on: date) -> Q:
     """Return the condition that enough was submitted for a duty by the end of a day, even if some awaits review."""
     waits = _records().waiting_on(on)
     standing = _records(activity__claims__declined=False).in_states((State.SUBMITTED, State.APPROVED), on)
+    standing = standing.exclude(is_judged_record(on, JudgementKind.DOUBTED, JudgementKind.FALSE))
     count = standing.order_by().values(DUTY).annotate(count=Count("pk")).values("count")
     others = DutySubmission.objects.filter(submission__in=Submission.objects.waiting_on(on)).values("duty")
     return Q(Exists(waits)) & (Q(needed=1) | Q(needed__lte=Subquery(count))) | Q(pk__in=others)
+
+
+def is_judged_record(on: date, *kinds: JudgementKind) -> Exists:
+    """Return the condition that a submitted record is doubted or false for the duty of the outer query."""
+    judgements = Judgement.objects.standing(on).filter(kind__in=kinds)
+    return Exists(judgements.filter(source_id=OuterRef("subject_id"), duty=OuterRef(OuterRef("pk"))))
 
 
 def accounted_for(on: date) -> Q:
@@ -165,6 +172,7 @@ def last_handed_in(on: date) -> Subquery:
         because=last_return_reason("pk", on),
     )
     submissions: models.QuerySet[Any] = _records().in_states((State.SUBMITTED, State.RETURNED), on)
+    submissions = submissions.exclude(is_judged_record(on, JudgementKind.FALSE))  # It cannot be corrected.
     ordered = submissions.order_by("-known_state", select_submitted_at(on).desc())  # "submitted" comes first
     return Subquery(ordered.values(told=data)[:1])
 

@@ -25,7 +25,8 @@ from django.db.models import (
 )
 from django.db.models.functions import JSONObject
 
-from taizhang.domain.duties.explanations import DUTY
+from taizhang.domain.duties.explanations import DUTY, is_judged_record
+from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
 
@@ -122,6 +123,7 @@ def select_result_time() -> Case:
 def select_awaited_result(on: date) -> Case:
     """Select data for `parse_awaited_result`. They are meaningful only for a duty that was unmet on the day."""
     approved = Submission.objects.filter(**{DUTY: OuterRef("pk")}).in_states([State.APPROVED], on)
+    approved = approved.exclude(is_judged_record(on, JudgementKind.DOUBTED, JudgementKind.FALSE))
     names = (When(source.applies, then=Value(source.name)) for source in _SOURCES.values())
     data = JSONObject(source=Case(*names), record=Subquery(approved.order_by("pk").values("subject_id")[:1]))
     return Case(When(has_own_result(), then=data), output_field=JSONField())

@@ -7,7 +7,7 @@ from datetime import date, datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -15,16 +15,14 @@ from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.actions.fulfil import Claimed
-from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
-from taizhang.domain.duties.models import met
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Claim
 from taizhang.kernel.workflow import State
 
 IN_DOUBT = Q(doubted=True, confirmed_at=None)  # of claims
 MAY_COUNT = Q(duty__fulfilment=None) | Q(duty__fulfilment__source_id=F("activity_id"))  # Nothing else meets its duty.
-_FALSE_JUDGEMENTS = Judgement.objects.standing().filter(kind=JudgementKind.FALSE, duty=OuterRef("duty"))
-IS_FALSE = Q(Exists(_FALSE_JUDGEMENTS.filter(source_id=OuterRef("activity_id"))))
+IS_FALSE = is_false(None, "activity")
 
 
 class ApprovedClaim(NamedTuple):
@@ -74,11 +72,6 @@ def list_shown_claims(duty_ids: Collection[UUID], by: Actor) -> list[Claimed]:
 def in_doubt_on(on: date) -> Q:
     """Return the condition that a claim is doubted, and had not been confirmed by the end of a day."""
     return Q(doubted=True) & (Q(confirmed_at=None) | Q(confirmed_at__gte=end_of_day(on)))
-
-
-def met_by_doubted_claim(on: date) -> Q:
-    """Return the condition that a duty is both met and doubted at the end of a day."""
-    return met(on) & judged(on, JudgementKind.DOUBTED)
 
 
 def _select_approved(duty_ids: Keys) -> QuerySet[Any, Any]:

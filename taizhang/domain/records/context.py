@@ -6,10 +6,11 @@ from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Max, OuterRef, Q, QuerySet, Subquery
 
 from taizhang.core.actor import Actor
 from taizhang.core.statements import Keys, Statement, bind_keys, prepare, prepare_all
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, Pack, is_reminder
 from taizhang.domain.duties.packs import PackRules, find_validities, load_rules
 from taizhang.domain.orgs.kinds import DistrictWord
@@ -52,6 +53,7 @@ class ClaimableDuties:
     by_id: dict[UUID, CandidateDuty] = field(default_factory=dict)
     taken: dict[UUID, int] = field(default_factory=dict)
     in_doubt: dict[UUID, int] = field(default_factory=dict)  # Such claims are not among the taken ones.
+    found_false_on: dict[UUID, date | None] = field(default_factory=dict)
 
     @classmethod
     def of(cls, candidates: Iterable[CandidateDuty]) -> "ClaimableDuties":
@@ -70,9 +72,10 @@ class ClaimableDuties:
         claimable_duties = cls.of(CandidateDuty(*row) for row in rows)
         if rows:
             claims = duties.then(_count_other_claims, bind_keys([entry.id for entry in entries]))
-            for key, claimed, in_doubt in claims.fetch_tuples():
+            for key, claimed, in_doubt, found_false_on in claims.fetch_tuples():
                 claimable_duties.taken[key] = claimed - in_doubt
                 claimable_duties.in_doubt[key] = in_doubt
+                claimable_duties.found_false_on[key] = found_false_on
         return claimable_duties
 
     def chosen(self, entry: RecordEntry) -> list[CandidateDuty]:
@@ -95,6 +98,10 @@ class ClaimableDuties:
     def is_unshown(self, candidate: CandidateDuty) -> bool:
         """Return whether a duty still wants a gathering, and has a claim that is in doubt."""
         return self.in_doubt.get(candidate.id, 0) > 0 and self.wanting(candidate)
+
+    def list_backdated(self, candidates: Iterable[CandidateDuty], held_on: date) -> tuple[str, ...]:
+        """List the kinds of those of some duties for which a false record was found after a day."""
+        return tuple(duty.institution for duty in candidates if held_on < (self.found_false_on.get(duty.id) or held_on))
 
     def left(self, entry: RecordEntry) -> list[CandidateDuty]:
         """Return the duties an entry may choose to make up for: unfinished, open, not chosen by the rule."""
@@ -159,9 +166,15 @@ def _select_candidates(
 
 
 def _count_other_claims(duties: QuerySet[Duty], record_ids: Keys) -> QuerySet[Any, Any]:
-    standing = Claim.objects.filter(duty__in=duties.order_by(), activity__submission__state__in=STANDING_STATES)
-    others = standing.filter(~IS_FALSE, declined=False).exclude(activity_id__in=record_ids)
-    return others.order_by().values_list("duty_id").annotate(taken=Count("id"), in_doubt=Count("id", filter=IN_DOUBT))
+    others = Claim.objects.filter(duty__in=duties.order_by(), declined=False).exclude(activity_id__in=record_ids)
+    stands = Q(~IS_FALSE, activity__submission__state__in=STANDING_STATES)
+    false = Judgement.objects.standing().filter(kind=JudgementKind.FALSE, duty=OuterRef("duty"))
+    rows = others.order_by().values_list("duty_id")
+    return rows.annotate(
+        claimed=Count("id", filter=stands),
+        in_doubt=Count("id", filter=stands & IN_DOUBT),
+        found_false_on=Max(Subquery(false.order_by("-at").values("at__date")[:1])),
+    )
 
 
 @dataclass

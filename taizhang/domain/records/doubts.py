@@ -31,7 +31,7 @@ from taizhang.kernel.workflow import State
 
 MOST_KINDS = 7  # A full theme day has a general meeting, groups, a lecture, a visiting leader, birthdays and dues.
 WITHOUT_TOPICS = (TALK, BIRTHDAYS, DUES)  # Names or amounts are all that such a record states.
-PARTS = ("ballot_questions", "decision_texts", "has_files", "has_void_ballot", "shares_day")
+PARTS = ("ballot_questions", "decision_texts", "has_files", "has_void_ballot", "shares_day", "backdated_kinds")
 PHRASE = re.compile(r"\w[\w \u3000]*")  # what stands between two punctuation marks
 PLACEHOLDERS = ("nothing", "ditto", "placeholder")  # lists of the vocabulary
 NIGHT_BEGINS = time(23)  # A village may meet after the day's work, or before it.
@@ -40,13 +40,16 @@ LONGEST = timedelta(hours=12)  # An outing with its journeys fits, whereas 7:30 
 NO_CONTENT = "records.no-content"
 NO_AMOUNT = "records.dues"
 COMBINATION = "records.combination"
-UNSHOWN = (NO_CONTENT, NO_AMOUNT, COMBINATION)  # the doubts that keep a record from meeting duties
+BACKDATED = "records.backdated"
+GAPS = frozenset({NO_CONTENT, NO_AMOUNT})  # the doubts that completing a record removes
+UNSHOWN = (*GAPS, COMBINATION, BACKDATED)  # the doubts that keep a record from meeting duties
 DECISION = ""  # A duty that follows from a decision has no requirement.
 # Only the codes are stored with an approved record, whose page shows the details.
 STORED_CLAUSES = {
     NO_CONTENT: N_("there are no specific topics or minutes"),
     NO_AMOUNT: N_("the amount of dues paid is missing"),
     COMBINATION: N_("its kinds are not usually held together"),
+    BACKDATED: N_("it replaces a false record, and names a day before that was found"),
     "records.committee-of-one": N_("only one person is on the roll, which is too few for a committee meeting"),
     "records.too-few": N_("too few people came"),
     "records.void-vote": N_("too few voters were present for a vote"),
@@ -69,6 +72,7 @@ class RecordFacts:
     present: int
     expected: int
     twins: Sequence[Activity]
+    backdated_kinds: Collection[str]
 
 
 class UnshownKinds(NamedTuple):
@@ -76,10 +80,11 @@ class UnshownKinds(NamedTuple):
 
     empty: frozenset[str] = frozenset()  # without the content or the amount that they need
     strangers: tuple[str, ...] = ()  # that cannot be combined with the meeting
+    backdated: tuple[str, ...] = ()  # that replace a false record with a day before its finding
 
     def includes(self, code: str) -> bool:
-        """Check whether a kind is not shown, for either reason."""
-        return code in self.empty or code in self.strangers
+        """Check whether a kind is not shown, for any reason."""
+        return code in self.empty or code in self.strangers or code in self.backdated
 
 
 def find_doubts(facts: RecordFacts, pack: PackRules | None) -> list[Refused]:
@@ -89,6 +94,8 @@ def find_doubts(facts: RecordFacts, pack: PackRules | None) -> list[Refused]:
     rules = [rule for rule in pack.institutions if rule.code in facts.gathering.institutions]
     doubts = [*_check_content(facts, rules), *_check_combination(rules), *_check_turnout(facts, rules, pack)]
     doubts += find_time_doubts(facts.gathering.starts_at, facts.gathering.ends_at)
+    if facts.backdated_kinds:
+        doubts.append(Refused(STORED_CLAUSES[BACKDATED], code=BACKDATED))
     if facts.twins:
         clause = N_("it may repeat “{title}” of the same day")
         doubts.append(Refused(clause, code="records.twin", title=facts.twins[0].title))
@@ -135,8 +142,9 @@ def find_unshown_kinds(
 
 
 def find_stored_unshown_kinds(activity: Activity, doubts: Collection[str], pack: PackRules | None) -> UnshownKinds:
-    """Find the same for a stored record."""
-    return find_unshown_kinds(doubts, activity.institutions, pack, has_amounts=activity.dues_paid is not None)
+    """Find the same for a stored record, with its backdated kinds if it was loaded `with_parts()`."""
+    kinds = find_unshown_kinds(doubts, activity.institutions, pack, has_amounts=activity.dues_paid is not None)
+    return kinds._replace(backdated=tuple(getattr(activity, "backdated_kinds", ())))
 
 
 def describe_doubts(doubts: Sequence[Refused]) -> str:
@@ -163,10 +171,10 @@ def describe_answer(activity: Activity) -> str:
 
 
 def explain_withheld_score() -> str:
-    """Say that a duty which a doubted record meets earns no score, and what the branch can do."""
+    """Say that a doubted duty is not met, and what the branch can do."""
     explanation = Refused(
-        N_("A duty that this record does not show earns no score until the {district} office confirms it."),
-        N_("Alternatively, have the approval revoked and complete the record, or submit a proper one for the duty."),
+        N_("A duty that this record does not show is not met, and earns neither points nor a score."),
+        N_("It counts once a complete record is approved, or the {district} office upholds this one."),
         code="records.unshown",
         district=DistrictWord(),
     )
@@ -176,13 +184,17 @@ def explain_withheld_score() -> str:
 def list_consequences(unshown: UnshownKinds, pack: PackRules) -> Iterator[Refused]:
     """Say what the approval of a record will mean for the kinds that it does not show."""
     if empty := [rule.short for rule in pack.institutions if rule.code in unshown.empty]:
-        rule = N_("As it stands, the record earns no score for {kinds}, even if it is approved.")
+        rule = N_("Even if it is approved as it stands, the record meets no duty and earns nothing for {kinds}.")
         remedy = N_("Complete it; otherwise the {district} office must confirm it.")
         yield Refused(rule, remedy, code=NO_CONTENT, kinds=empty, district=DistrictWord())
     if strangers := [rule.short for rule in pack.institutions if rule.code in unshown.strangers]:
-        rule = N_("The record earns no score for {kinds} unless the reviewer and the {district} office accept that.")
+        rule = N_("The record meets no duty for {kinds} unless the reviewer and the {district} office accept that.")
         remedy = N_("Record separately what was held separately.")
         yield Refused(rule, remedy, code=COMBINATION, kinds=strangers, district=DistrictWord())
+    if backdated := [rule.short for rule in pack.institutions if rule.code in unshown.backdated]:
+        rule = N_("The record meets no duty for {kinds} unless the reviewer and the {district} office accept that.")
+        remedy = N_("A gathering that is held now to make up for it needs only the usual review.")
+        yield Refused(rule, remedy, code=BACKDATED, kinds=backdated, district=DistrictWord())
 
 
 def list_approved_doubts(activity: Activity) -> list[Refused]:
@@ -221,11 +233,15 @@ def find_doubtful_records(submission_ids: Collection[UUID], find_rules: RulesOfD
     return {activity: doubts[activity.pk] for activity in activities if doubts[activity.pk]}
 
 
+def find_doubt_codes(activity_id: UUID) -> set[str]:
+    """Find the codes of the doubts about a stored record, without looking for duplicates."""
+    activity = Activity.objects.with_parts().get(pk=activity_id)
+    return {doubt.code for doubt in find_doubts(_read_facts(activity, ()), find_pack(activity.held_on))}
+
+
 def is_empty(activity_id: UUID) -> bool:
     """Check whether a stored record lacks the content that its kinds need."""
-    activity = Activity.objects.with_parts().get(pk=activity_id)
-    doubts = find_doubts(_read_facts(activity, ()), find_pack(activity.held_on))
-    return any(doubt.code == NO_CONTENT for doubt in doubts)
+    return NO_CONTENT in find_doubt_codes(activity_id)
 
 
 def find_doubtful_submissions(submission_ids: Collection[UUID]) -> set[UUID]:
@@ -245,6 +261,7 @@ def _read_facts(activity: Any, twins: Sequence[Activity]) -> RecordFacts:
         present=activity.present,
         expected=activity.expected,
         twins=twins,
+        backdated_kinds=activity.backdated_kinds,
     )
 
 

@@ -23,6 +23,7 @@ from taizhang.domain.records.birthdays import Honoured, find_birthday_warnings
 from taizhang.domain.records.context import CandidateDuty, EntryContext, RecordedEntry, SubmittedRolls
 from taizhang.domain.records.doubts import (
     RecordFacts,
+    UnshownKinds,
     describe_doubts,
     find_doubts,
     find_unshown_kinds,
@@ -116,15 +117,17 @@ def _find_doubts(plan: Plan, context: EntryContext, twins: Sequence[Activity]) -
         present=plan.turnout.present,
         expected=plan.turnout.expected,
         twins=[twin for twin in twins if twin.submission.state in STANDING_STATES],
+        backdated_kinds=context.duties.list_backdated(plan.claims, entry.held_on),
     )
     return find_doubts(facts, context.pack(entry.held_on))
 
 
-def _find_consequences(entry: RecordEntry, doubts: Sequence[Refused], context: EntryContext) -> Iterator[Refused]:
-    if pack := context.pack(entry.held_on):
-        codes = [doubt.code for doubt in doubts]
-        unshown = find_unshown_kinds(codes, entry.institutions, pack, has_amounts=entry.dues.paid is not None)
-        yield from list_consequences(unshown, pack)
+def _find_unshown_kinds(plan: Plan, doubts: Sequence[Refused], context: EntryContext) -> UnshownKinds:
+    entry = plan.entry
+    codes = [doubt.code for doubt in doubts]
+    pack = context.pack(entry.held_on)
+    kinds = find_unshown_kinds(codes, entry.institutions, pack, has_amounts=entry.dues.paid is not None)
+    return kinds._replace(backdated=context.duties.list_backdated(plan.claims, entry.held_on))
 
 
 def _find_remarks(plan: Plan, twins: Sequence[Activity], recorded_on: date) -> Iterator[Refused]:
@@ -180,7 +183,7 @@ class Preview:
     `fulfils` are the duties it counts for; `unowed` the institutions for which nothing is due (it is recorded as
     them all the same); `could` what it could make up for by the recorder's choice; `twins` the possible duplicates;
     `problems` what would be refused; `doubts` what marks it for the reviewer; `remarks` what is only worth knowing.
-    `consequences` say which kinds would earn no score, and `unshown` names the duties that a doubted record meets.
+    `consequences` say which kinds would meet no duty, and `unshown` names the duties that are in doubt.
     """
 
     roll: Roll
@@ -269,6 +272,7 @@ def _build_preview(
     verdicts = _check_attendance(plan, context)
     chosen = {candidate.institution for candidate in plan.claims}
     doubts = _find_doubts(plan, context, alike)
+    pack = context.pack(entry.held_on)
     return Preview(
         roll=plan.roll,
         asked=plan.asked,
@@ -281,7 +285,7 @@ def _build_preview(
         verdicts=verdicts,
         twins=tuple(alike),
         doubts=tuple(doubts),
-        consequences=tuple(_find_consequences(entry, doubts, context)),
+        consequences=tuple(list_consequences(_find_unshown_kinds(plan, doubts, context), pack)) if pack else (),
         unshown=unshown,
         remarks=tuple(_find_remarks(plan, alike, recorded_on)),
         problems=plan.problems,

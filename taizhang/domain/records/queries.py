@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
-from taizhang.core.statements import Statement, as_statement, bind_keys, prepare, prepare_all
+from taizhang.core.statements import Statement, as_statement, bind_keys, prepare
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.decisions import Decided
@@ -25,6 +25,7 @@ from taizhang.domain.records.attendance import GROUND_BY_CODE
 from taizhang.domain.records.claims import find_recorded_day, list_shown_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.lateness import load_late_shares
 from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision
@@ -153,7 +154,7 @@ def find_duplicates(
     gatherings: Collection[Held], states: Iterable[str] = STANDING_STATES
 ) -> dict[UUID, list[Activity]]:
     """Find the possible duplicates of each gathering among records in some states; one query."""
-    recorded = prepare_all(Activity).filter(
+    recorded = prepare(_select_genuine).filter(
         organization_id__in=bind_keys({gathering.organization_id for gathering in gatherings}),
         held_on__in=tuple(sorted({gathering.held_on for gathering in gatherings})),
         submission__state__in=tuple(states),
@@ -169,6 +170,10 @@ def find_duplicates(
         ]
         for gathering in gatherings
     }
+
+
+def _select_genuine() -> ActivityQuerySet:
+    return Activity.objects.exclude(is_false())
 
 
 def find_unread_duplicates(submission_ids: Iterable[UUID]) -> list[Skipped]:
@@ -237,7 +242,7 @@ def list_gathered_codes(packs: Iterable[PackRules]) -> list[str]:
 def find_gatherings(days: Period | Span, on: date) -> ActivityQuerySet:
     """Find the records that the indicator `gatherings.held` counts, for the facts of scores and their evidence."""
     codes = list_gathered_codes(list_published_rules(find_validities(), on))
-    return Activity.objects.standing_on(on).in_period(days).filter(institutions__overlap=codes)
+    return Activity.objects.standing_on(on).in_period(days).filter(~is_false(on), institutions__overlap=codes)
 
 
 def preview_approvals(submission_ids: Iterable[UUID], by: Actor, doubtful: Collection[UUID] = ()) -> BatchPreview:

@@ -10,7 +10,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring.nodes import RECORDED, SHOWN
 from taizhang.web.additions import Addition, AssessedPeriod, Counted, Lookup, ToDo
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
@@ -33,8 +32,6 @@ def _describe_unconfirmed(assessed: AssessedPeriod, records: list[Counted]) -> I
     if not records:
         return
     what = gettext("Doubted records that no second look has confirmed: {count}")
-    note = gettext("This scheme counts them like any other record.")
-    if any(measure.endswith((SHOWN, RECORDED)) for measure in assessed.scheme.measures):
-        note = gettext("Their doubted duties earn nothing until the district office confirms them.")
+    note = gettext("Their doubted duties earn nothing until the district office confirms them.")
     url = assessed.build_url("ledger:ledger", view="records", unconfirmed=assessed.period)
     yield ToDo(what.format(count=format_number(len(records))), note, url, "inspect")

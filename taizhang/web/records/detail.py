@@ -31,6 +31,7 @@ from taizhang.domain.points.rules import PointSource, calculate_awards
 from taizhang.domain.records.actions.records import ROLL_LINES
 from taizhang.domain.records.attendance import GROUND_BY_CODE, RecordRequirements
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
+from taizhang.domain.records.doubts import UnshownKinds
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Evidence, Presence
 from taizhang.domain.records.queries import WITHOUT_POINTS
@@ -177,12 +178,14 @@ def find_posted_points(activity: Activity, pack: PackFile | None) -> list[Points
     return _lines(((rule, amount, who is not None, gone is not None) for rule, amount, who, gone in columns), pack)
 
 
-def find_pending_points(activity: Activity, pack: PackFile | None, there: Mapping[UUID, str]) -> list[Points]:
+def find_pending_points(
+    activity: Activity, pack: PackFile | None, there: Mapping[UUID, str], unshown: UnshownKinds
+) -> list[Points]:
     """Calculate what approval would post, by the same function; `there` says why a person present does not count."""
     if pack is None or activity.submission.state == State.WITHDRAWN:
         return []
     present = {person: GROUND_BY_CODE.get(why, "") for person, why in there.items() if why not in WITHOUT_POINTS}
-    institutions = tuple(activity.institutions)
+    institutions = tuple(code for code in activity.institutions if not unshown.includes(code))
     source = PointSource(activity.pk, activity.organization_id, institutions, activity.held_on, present)
     rows = ((award.rule, award.amount, award.person_id is not None, False) for award in calculate_awards(pack, source))
     return _lines(rows, pack)
@@ -325,7 +328,9 @@ class RecordDetail:
         there = {
             line.person_id: line.why_not for line in self.roll if line.presence == Presence.PRESENT and not line.guest
         }
-        return find_pending_points(self.activity, self.pack, there)
+        return find_pending_points(
+            self.activity, self.pack, there, self.doubt.unshown if self.doubt else UnshownKinds()
+        )
 
     @cached_property
     def steps(self) -> list[Step]:

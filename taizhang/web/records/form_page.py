@@ -44,12 +44,11 @@ from taizhang.domain.records.attendance import (
 )
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
-from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Draft, Evidence, Mention
+from taizhang.domain.records.models import STANDING_STATES, Activity, Ballot, Claim, Decision, Draft, Evidence, Mention
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, select_usual_chair
 from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.workflow import State
 from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_submitted_roll, name_lists
 from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
@@ -309,9 +308,9 @@ class FormPage(FormChoices):
 
     @property
     def draft_url(self) -> str:
-        """Where the draft is saved; a record that waits for review keeps none, it is changed as a whole."""
-        waiting = self.revises is not None and self.revises.submission.state == State.SUBMITTED
-        return "" if waiting else f"/records/drafts/{self.id}/"
+        """Where the draft is saved; a record that waits or is approved keeps none, it is changed as a whole."""
+        stands = self.revises is not None and self.revises.submission.state in STANDING_STATES
+        return "" if stands else f"/records/drafts/{self.id}/"
 
     def name_of(self, code: str) -> str:
         """Return the short name of an institution."""

@@ -238,7 +238,7 @@ def find_day_to_correct(activity: Activity) -> date | None:
 def find_submission_day(held_on: date, revised: Activity | None) -> date:
     """Return the day on which a record counts as first submitted, if it is submitted now."""
     now = clock.now()
-    if revised is None or revised.submission.state == State.WITHDRAWN:
+    if revised is None or revised.submission.state in (State.WITHDRAWN, State.APPROVED):
         return find_recorded_day(held_on, now, now)
     return find_recorded_day(held_on, revised.completed_at or revised.recorded_at, now)
 

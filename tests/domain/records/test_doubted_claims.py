@@ -2,19 +2,25 @@
 
 from datetime import date, time, timedelta
 from decimal import Decimal
+from importlib import import_module
 from uuid import uuid4
 
 import pytest
+import time_machine
+from django.apps import apps
+from django.db import connection
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
+from taizhang.domain.duties.actions.seals import JudgedScope, lift_seals, seal_duties
 from taizhang.domain.duties.models import Duty, Fulfilment
+from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters, earns_credit
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.doubts import DoubtAnswer
+from taizhang.domain.records.actions.facts import follow_all_facts
 from taizhang.domain.records.actions.issuing import issue_period
+from taizhang.domain.records.actions.outcomes import settle_duties
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
-from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.domain.records.entry import Dues
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.errors import Refused
@@ -49,7 +55,7 @@ def list_met():
 
 
 def list_in_doubt(on=LATER_ON):
-    return sorted(Duty.objects.filter(met_by_doubted_claim(on)).values_list("institution", flat=True))
+    return sorted(Duty.objects.filter(build_outcome_filters(on)[Outcome.DOUBTED]).values_list("institution", flat=True))
 
 
 @pytest.mark.parametrize(
@@ -66,7 +72,7 @@ def list_in_doubt(on=LATER_ON):
 def test_approval_stores_the_doubts_and_marks_what_is_not_shown(branch, kinds, values, doubts, in_doubt):
     activity = approve(branch, branch.submit(*kinds.split(), **values))
     assert (activity.doubts, activity.doubt_answer) == (doubts, "")
-    assert list_met() == kinds.split()
+    assert list_met() == [code for code in kinds.split() if code not in in_doubt]
     assert list_in_doubt() == in_doubt.split()
 
 
@@ -83,9 +89,11 @@ def test_a_kind_that_cannot_be_combined_stays_open_and_earns_no_points(branch, a
 
 def test_a_kind_that_is_accepted_with_a_reason_is_in_doubt_until_it_is_confirmed(branch):
     activity = approve(branch, branch.submit("L01", "L02", **TOPIC), DoubtAnswer(ANSWER, accepts_all_kinds=True))
-    assert (activity.doubt_answer, list_met(), list_in_doubt()) == (ANSWER, ["L01", "L02"], ["L02"])
+    assert (activity.doubt_answer, list_met(), list_in_doubt()) == (ANSWER, ["L01"], ["L02"])
     assert AuditEntry.objects.get(verb="reviews.approve").details["because"] == ANSWER
     Claim.objects.filter(doubted=True).update(confirmed_at=LATER)
+    settle_duties(activity.claims.values_list("duty", flat=True), branch.reviewer.later(LATER))
+    assert Fulfilment.objects.get(duty__institution="L02").recorded_on == date(2018, 5, 16)
     assert [list_in_doubt(day) for day in (date(2018, 5, 16), APPROVED_ON, LATER_ON)] == [[], ["L02"], []]
 
 
@@ -112,13 +120,13 @@ def test_undoing_resets_the_marks_and_a_corrected_record_is_ordinary(branch):
 
 
 def test_a_proper_record_takes_the_place_of_the_doubted_one_from_its_approval_on(branch):
-    empty = branch.approved("L04", "L05", held_on=date(2018, 5, 10))
+    branch.approved("L04", "L05", held_on=date(2018, 5, 10))
     proper = approve(branch, branch.submit("L05", **TOPIC), at=LATER)
     sources = dict(Fulfilment.objects.standing().values_list("duty__institution", "source_id"))
-    assert sources == {"L04": empty.pk, "L05": proper.pk}
+    assert sources == {"L05": proper.pk}
     assert (list_in_doubt(APPROVED_ON), list_in_doubt()) == (["L04", "L05"], ["L04"])
     undo(branch, proper)
-    assert (list_met(), list_in_doubt()) == (["L04", "L05"], ["L04", "L05"])
+    assert (list_met(), list_in_doubt()) == ([], ["L04", "L05"])
 
 
 def test_an_earlier_empty_record_does_not_take_the_place_of_a_proper_one(branch):
@@ -130,17 +138,17 @@ def test_an_earlier_empty_record_does_not_take_the_place_of_a_proper_one(branch)
 def test_a_duty_of_two_gatherings_is_in_doubt_until_two_are_shown(branch):
     Duty.objects.filter(institution="L05").update(needed=2)
     branch.approved("L05", held_on=date(2018, 5, 8))
-    assert (list_met(), list_in_doubt()) == ([], [])
-    branch.approved("L05", held_on=date(2018, 5, 10), **TOPIC)
-    assert (list_met(), list_in_doubt()) == (["L05"], ["L05"])
+    first = branch.submit("L05", held_on=date(2018, 5, 10), **TOPIC)
+    assert list_in_doubt() == ["L05"]  # The record that waits is not enough.
+    approve(branch, first)
+    assert (list_met(), list_in_doubt()) == ([], ["L05"])
     last = approve(branch, branch.submit("L05", **TOPIC), at=LATER)
     assert (Fulfilment.objects.standing().get().source_id, list_in_doubt()) == (last.pk, [])
     assert list_in_doubt(APPROVED_ON) == ["L05"]
 
 
-def test_a_duty_of_a_locked_period_keeps_the_record_that_met_it(branch):
-    empty = branch.approved("L05", held_on=date(2018, 5, 10))
-    seal_duties(
+def lock_may(branch):
+    return seal_duties(
         office=branch.street.organization,
         period=Period.parse("2018-M05"),
         label="月度考核",
@@ -148,11 +156,38 @@ def test_a_duty_of_a_locked_period_keeps_the_record_that_met_it(branch):
         judged=JudgedScope(duties="ABCD"),
         by=branch.reviewer,
     )
+
+
+def test_a_locked_period_keeps_its_doubt(branch):
+    empty = branch.approved("L05", held_on=date(2018, 5, 10))
+    seal = lock_may(branch)
+    with pytest.raises(Refused) as refusal:
+        undo(branch, empty)
+    assert refusal.value.code == "duties.sealed"
     approve(branch, branch.submit("L05", **TOPIC), at=LATER)
-    assert (Fulfilment.objects.get().source_id, list_in_doubt()) == (empty.pk, ["L05"])
+    assert (list_in_doubt(seal.limit(LATER_ON)), list_in_doubt()) == (["L05"], [])
+
+
+@pytest.mark.parametrize("is_locked", [False, True])
+def test_an_upgrade_reopens_doubted_duties_of_open_periods_and_keeps_past_days(branch, is_locked):
+    record = branch.approved("L01", "L04", "L05", **TOPIC)
+    record.claims.exclude(duty__institution="L01").update(doubted=True)
+    record.claims.filter(duty__institution="L04").update(confirmed_at=LATER)
+    seal = lock_may(branch) if is_locked else None
+    migration = import_module("taizhang.domain.records.migrations.0014_doubted_duties")
+    with time_machine.travel(LATER, tick=False):
+        migration.judge_doubted_claims(apps, connection.schema_editor())
+    assert Duty.objects.met(APPROVED_ON).count() == 3
+    assert [Duty.objects.filter(earns_credit(day)).count() for day in (APPROVED_ON, LATER_ON)] == [1, 2]
+    if seal:
+        follow_all_facts(by=branch.reviewer.later(LATER))
+        assert list_met() == ["L01", "L04", "L05"]
+        lift_seals(source_id=seal.source_id, by=branch.reviewer.later(LATER))
+        follow_all_facts(by=branch.reviewer.later(LATER))
+    assert (list_met(), list_in_doubt()) == (["L01", "L04"], ["L05"])
 
 
 def test_duties_that_are_issued_after_the_approval_follow_the_same_rule(branch):
     approve(branch, branch.submit("L02", "L05", held_on=date(2018, 4, 10)))
     issue_period(period=Period.parse("2018-M04"), on=APPROVED_ON, by=branch.reviewer.later(LATER))
-    assert (list_met(), list_in_doubt()) == (["L02"], ["L02"])
+    assert (list_met(), list_in_doubt()) == ([], ["L02"])

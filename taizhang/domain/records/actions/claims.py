@@ -63,16 +63,20 @@ def _select_duties(duty_ids: Keys) -> DutyQuerySet:
 
 
 def _is_supported(duty: Duty, shown: Sequence[Claimed]) -> bool:
-    """Check whether a fulfilment may stay: it is not by a record, or the records still give it its days."""
+    """Check whether a fulfilment may stay: it is not by a record, or the records still give it its days.
+
+    A gathering that made up for the duty gives way to a punctual one that was recorded before it and counts only now.
+    """
     fulfilment = duty.fulfilment
     if fulfilment.source_kind != ACTIVITY_SOURCE:
         return True
     if all(claim.source_id != fulfilment.source_id for claim in shown):
         return False
-    return duty.needed == 1 or any(
-        claim.held_on <= fulfilment.held_on and (claim.recorded_on or claim.held_on) <= fulfilment.recorded_on
-        for claim in shown[duty.needed - 1 :]
-    )
+    sufficient = shown[duty.needed - 1 :]
+    timely = [claim for claim in sufficient if (claim.recorded_on or claim.held_on) <= fulfilment.recorded_on]
+    if timely and timely[0] is sufficient[0] and timely[0].held_on <= duty.due_on < fulfilment.held_on:
+        return False
+    return duty.needed == 1 or any(claim.held_on <= fulfilment.held_on for claim in timely)
 
 
 def _meet(completing: Mapping[UUID, Claimed], approved: Sequence[ApprovedClaim], by: Actor) -> set[UUID]:

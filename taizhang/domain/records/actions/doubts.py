@@ -4,10 +4,11 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
-from django.db.models import Case, F, Value, When
+from django.db.models import Case, F, Q, Value, When
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.results import result_recorded
 from taizhang.domain.records.actions.claims import count_claims
@@ -64,7 +65,7 @@ def mark_claims(activities: Mapping[UUID, Activity], packs: PacksByDay, by: Acto
             doubted.append(key)
     Claim.objects.filter(pk__in=declined).update(declined=True)
     if doubted:
-        with_result = Duty.objects.filter(result_recorded(None), claims__in=doubted)
+        with_result = Duty.objects.filter(_is_shown_by_result(), claims__in=doubted)
         confirmed_at = Case(When(duty__in=with_result, then=Value(by.at)), default=F("confirmed_at"))
         Claim.objects.filter(pk__in=doubted).update(doubted=True, confirmed_at=confirmed_at)
 
@@ -72,7 +73,7 @@ def mark_claims(activities: Mapping[UUID, Activity], packs: PacksByDay, by: Acto
 @action
 def confirm_by_results(*, duties: DutyQuerySet, by: Actor) -> None:
     """Confirm the claims in doubt on those of some duties whose result is recorded, because it shows the work."""
-    claims = Claim.objects.filter(IN_DOUBT, duty__in=duties.filter(result_recorded(None)))
+    claims = Claim.objects.filter(IN_DOUBT, duty__in=duties.filter(_is_shown_by_result()))
     if duty_ids := set(claims.values_list("duty_id", flat=True)):
         claims.update(confirmed_at=by.at)
         count_claims(duty_ids=duty_ids, by=by)
@@ -83,6 +84,11 @@ def clear_doubts(activity_ids: Collection[UUID]) -> None:
     marked = Activity.objects.filter(pk__in=activity_ids).exclude(doubts=[])
     if marked.update(doubts=[], doubt_answer="", declined_institutions=[]):
         Claim.objects.filter(activity__in=activity_ids).update(doubted=False, confirmed_at=None, declined=False)
+
+
+def _is_shown_by_result() -> Q:
+    """Build the condition that a duty has its result. After a false record, that shows nothing."""
+    return result_recorded(None) & ~judged(None, JudgementKind.FALSE)
 
 
 def _require_text(answer: DoubtAnswer) -> str:

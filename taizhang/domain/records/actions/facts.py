@@ -15,7 +15,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold, unfulfil
-from taizhang.domain.duties.judgements import Judgement, JudgementKind
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Standard
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.timeliness import find_recording_deadline, is_too_late, select_recording_deadline
@@ -51,8 +51,11 @@ def follow_facts(*, evidence: str, organizations: Iterable[UUID], by: Actor) -> 
 def follow_all_facts(*, by: Actor) -> int:
     """Bring all duties that are still open for records in line with the facts; return how many changed.
 
-    This covers what no single action reports, such as a membership that was entered late.
+    This covers what no single action reports, such as a membership that was entered late, or a doubted duty that
+    an upgrade left met in a period that has been unlocked since.
     """
+    met_in_doubt = Duty.objects.met().filter(judged(None, JudgementKind.DOUBTED))
+    count_claims(duty_ids=[duty.pk for duty in leave_out_sealed(list(met_in_doubt))], by=by)
     duties = Duty.objects.open(by.on)
     return follow_duties(duties=duties, by=by) + follow_results(duties.filter(fulfilment=None), by)
 

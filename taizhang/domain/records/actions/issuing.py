@@ -28,6 +28,7 @@ from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.doubts import mark_claims
 from taizhang.domain.records.actions.facts import follow_duties
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties, PacksByDay
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
@@ -109,7 +110,7 @@ def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
     if days["first"] is None:
         return
     recorded = Activity.objects.standing().filter(
-        organization__in=duties.values("organization"), held_on__range=(days["first"], days["last"])
+        ~is_false(), organization__in=duties.values("organization"), held_on__range=(days["first"], days["last"])
     )
     activities = list(recorded.select_related("submission").defer("minutes").order_by("held_on", "id"))
     rows = duties.filter(organization__in=recorded.values("organization")).order_by("due_on", "id")

@@ -26,6 +26,7 @@ from taizhang.domain.records.actions.outcomes import settle_duties
 from taizhang.domain.records.actions.points import leave_out_unshown
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_doubtful_submissions
+from taizhang.domain.records.false_records import refuse_false_records
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.records.queries import (
     SubmittedGathering,
@@ -166,6 +167,7 @@ def recall_record(*, submission_id: UUID, by: Actor) -> Activity:
             title=activity.title,
         )
     apply_move(submission_id=submission_id, move=Move.RECALL, by=by)
+    refuse_false_records([submission_id])
     withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
     note(Note("records.recall", activity, by))
     return activity
@@ -201,11 +203,21 @@ def undo_approvals(*, submission_ids: Iterable[UUID], because: str, by: Actor) -
     """
     ids = set(submission_ids)
     moved = apply_moves(submission_ids=ids, move=Move.REOPEN, because=because, by=by)
+    refuse_false_records(ids)
     if len(ids) == 1 and moved.skipped:
         raise moved.skipped[0].why
     gatherings = load_gatherings(submission.pk for submission in moved.done)
+    _revoke_unsealed(gatherings, by)
+    reversed_ = undo_effects(gatherings, because, by)
+    tellings = [_build_revocation_notice(submission, because) for submission in moved.done]
+    notify_many(kind=Kind.APPROVAL_REVOKED, tellings=tellings, by=by)
+    return UndoResult(len(gatherings), reversed_, moved.skipped)
+
+
+def undo_effects(gatherings: Sequence[SubmittedGathering], because: str, by: Actor) -> int:
+    """Undo what followed from approvals that have just been taken back; return how many points entries it reversed."""
     sources = [gathering.id for gathering in gatherings]
-    _reopen_duties(gatherings, sources, by)
+    settle_duties({duty for gathering in gatherings for duty in gathering.duties}, by)
     clear_doubts(sources)
     report_late_entries(*((gathering.organization_id, gathering.held_on) for gathering in gatherings))
     decisions = [decision.decision_id for gathering in gatherings for decision in gathering.decisions]
@@ -214,9 +226,7 @@ def undo_approvals(*, submission_ids: Iterable[UUID], because: str, by: Actor) -
     reversed_ = reverse_sources(source_ids=sources, because=because, by=by) if sources else 0
     for each in gatherings:
         note(_undo_note(each, because, by))
-    tellings = [_build_revocation_notice(submission, because) for submission in moved.done]
-    notify_many(kind=Kind.APPROVAL_REVOKED, tellings=tellings, by=by)
-    return UndoResult(len(gatherings), reversed_, moved.skipped)
+    return reversed_
 
 
 def _build_revocation_notice(submission: Submission, because: str) -> Notification:
@@ -225,16 +235,15 @@ def _build_revocation_notice(submission: Submission, because: str) -> Notificati
     return Notification(people, about, f"/records/{submission.subject_id}/", {"because": because.strip()})
 
 
-def _reopen_duties(gatherings: Sequence[SubmittedGathering], sources: list[UUID], by: Actor) -> None:
-    """Undo what the gatherings met, and let the claims of others, or recorded facts, meet it again."""
-    duties = {duty for gathering in gatherings for duty in gathering.duties}
-    if duties:
+def _revoke_unsealed(gatherings: Sequence[SubmittedGathering], by: Actor) -> None:
+    """Revoke what the gatherings met; refuse if locked results rest on that, or on their doubts."""
+    if duties := {duty for gathering in gatherings for duty in gathering.duties}:
+        sources = [gathering.id for gathering in gatherings]
         hold(duties)
         unfulfil(source_ids=sources, by=by)
         doubts = Judgement.objects.standing().filter(kind=JudgementKind.DOUBTED, source_id__in=sources)
         for doubt in doubts.select_related("duty"):
             require_unsealed([doubt.duty], doubt.at)
-        settle_duties(duties, by)
 
 
 def _undo_note(each: SubmittedGathering, because: str, by: Actor) -> Note:

@@ -16,6 +16,7 @@ from taizhang.domain.orgs.waiting import find_current_offices, readdress
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.domain.reviews.rules import check_reason, find_next_state
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.review_workflow import REVIEW
 from taizhang.kernel.workflow import Move, State
 
 # In the order of ids, so that two batches at once wait for each other and never deadlock.
@@ -72,6 +73,14 @@ def apply_moves(*, submission_ids: Iterable[UUID], move: Move, because: str = ""
         moved.append(submission)
     _write(moved, steps, move, by)
     return MoveResult(tuple(moved), tuple(skipped))
+
+
+@action
+def withdraw_approved(*, submission: Submission, because: str, by: Actor) -> None:
+    """Take back a locked, approved submission for its own organisation. The caller decides when that is allowed."""
+    for move, reason in ((Move.REOPEN, because), (Move.WITHDRAW, "")):
+        step = _step(submission, move, REVIEW.after(State(submission.state), move), reason, by)
+        _write([submission], [step], move, by)
 
 
 def _write(moved: list[Submission], steps: list[Step], move: Move, by: Actor) -> None:

@@ -1,0 +1,39 @@
+"""Let an organisation complete a record that was approved without its content, without asking the office first."""
+
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.records.actions.reviews import undo_effects
+from taizhang.domain.records.claims import IN_DOUBT
+from taizhang.domain.records.doubts import GAPS, find_doubt_codes
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import load_gatherings
+from taizhang.domain.reviews.actions.transitions import withdraw_approved
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.errors import N_, Refused
+
+
+def is_completable(activity: Activity) -> bool:
+    """Check whether an approved record lacks its content or amount, and nothing has confirmed it."""
+    return not GAPS.isdisjoint(activity.doubts) and activity.claims.filter(IN_DOUBT).exists()
+
+
+def reopen_if_completable(activity: Activity, submission: Submission, by: Actor) -> set[str]:
+    """Withdraw such a record within the action that revises it; return the codes of what it lacks."""
+    if not is_completable(activity):
+        return set()
+    gaps = set(activity.doubts) & GAPS
+    because = in_site_language(N_("The organisation is completing this doubted record."))
+    withdraw_approved(submission=submission, because=because, by=by)
+    undo_effects(load_gatherings([submission.pk]), because, by)
+    activity.refresh_from_db(fields=["doubts", "doubt_answer", "declined_institutions"])
+    return gaps
+
+
+def require_completed(activity: Activity, gaps: set[str]) -> None:
+    """Refuse a revision that closes none of a record's gaps, and would only make its duties wait for the office."""
+    if gaps and gaps <= find_doubt_codes(activity.pk):
+        raise Refused(
+            N_("This record is approved, and can be changed only to add what it lacks."),
+            N_("Add its topics, minutes or files, or the amount of dues paid."),
+            code="records.approved",
+        )
