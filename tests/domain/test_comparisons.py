@@ -105,7 +105,9 @@ def recorded(cast: Cast) -> None:
     away = cast.leader.person_id
     said = {"organization_id": cast.unit_branch.pk, "institutions": ("L05",), "held_on": day, "starts_at": time(15)}
     decisions = (DecisionEntry(text="修好门前的灯"),)
-    first = RecordEntry(title="学习党的十九大精神", absences={away: ("absent", "")}, decisions=decisions, **said)
+    first = RecordEntry(
+        title="学习党的十九大精神", topics=("领学原文",), absences={away: ("absent", "")}, decisions=decisions, **said
+    )
     by = quarter.by(cast.secretary)
     office = quarter.by(cast.street_officer)
     activity = submit_record(entry=first, by=by)

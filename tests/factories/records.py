@@ -69,6 +69,7 @@ class Branch:
             "organization_id": self.id,
             "institutions": institutions or ("L05",),
             "title": "学习党的十九大精神",
+            "topics": ("领学原文",),
             "held_on": DAY,
             "starts_at": time(15),
             "ends_at": time(17),

@@ -84,7 +84,7 @@ def test_a_locked_quarter_keeps_the_doubts_of_a_revoked_approval(town):
     approve(town, gathering(town, topics=("学习党章",)))  # It meets the duty, so the others can still be revoked.
     ordinary = gathering(town, held_on=date(2018, 5, 15), topics=("学习党章",))
     approve(town, ordinary)
-    doubtful = [gathering(town, held_on=date(2018, 5, day)) for day in (10, 11)]
+    doubtful = [gathering(town, topics=(), held_on=date(2018, 5, day)) for day in (10, 11)]
     approve(town, *doubtful)
     assert [read("gatherings.doubtful", place).value for place in (town.street, town.second)] == [2, 0]
     lock("2018-Q2", date(2018, 7, 5))

@@ -154,6 +154,9 @@ exempt:
   records.confirm_by_results:
     writes: records.Claim
     because: It confirms only claims that are still in doubt, and stores the moment.
+  records.count_claims:
+    writes: duties.Fulfilment
+    because: A revoked fulfilment bears its moment, and still counts for a period that was locked before.
   records.settle_begun_periods:
     writes: duties.Explanation duties.Fulfilment duties.Waiver records.Claim
     because: It leaves out the duties of locked periods.

@@ -127,7 +127,9 @@ def _add_records(town) -> None:
     town.correction = cases.case(town.member.person, CaseKind.CORRECTION, at=BEGUN, item="name", value="王师父")
     drawn = gathering(town, of=town.second, by=town.other_secretary, held_on=date(2018, 4, 18), topics=("学习党章",))
     approve_records(submission_ids=[drawn.submission_id], by=actor(town.street_officer))
-    town.doubted = gathering(town, "L05", of=town.second, by=town.other_secretary, held_on=date(2018, 11, 8), at=BEGUN)
+    town.doubted = gathering(
+        town, "L05", of=town.second, by=town.other_secretary, held_on=date(2018, 11, 8), topics=(), at=BEGUN
+    )
     approve_records(submission_ids=[town.doubted.submission_id], by=_by(town.street_officer))
     sample = cases.sample()
     town.reading = Reading.objects.create(

@@ -56,6 +56,7 @@ def gathering(
         "organization_id": (of or cast.first).pk,
         "institutions": institutions or ("L05",),
         "title": "学习党的十九大精神",
+        "topics": ("领学原文",),
         "held_on": date(2018, 5, 16),
     }
     at = changes.pop("at", MOMENT)

@@ -19,7 +19,7 @@ from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.facts import follow_all_facts
 from taizhang.domain.records.actions.issuing import issue_period
 from taizhang.domain.records.actions.outcomes import settle_duties
-from taizhang.domain.records.actions.records import revise_record
+from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.entry import Dues
 from taizhang.domain.records.models import Activity, Claim
@@ -46,6 +46,11 @@ def approve(branch, activity, answer=None, at=NEXT_DAY):
     return Activity.objects.get(pk=activity.pk)
 
 
+def record_properly(branch):
+    record = submit_record(entry=branch.entry("L05"), by=branch.recorder.later(LATER))
+    return approve(branch, record, at=LATER)
+
+
 def undo(branch, activity):
     undo_approvals(submission_ids=[activity.submission_id], because="请补充议题", by=branch.reviewer.later(LATER))
 
@@ -70,7 +75,7 @@ def list_in_doubt(on=LATER_ON):
     ],
 )
 def test_approval_stores_the_doubts_and_marks_what_is_not_shown(branch, kinds, values, doubts, in_doubt):
-    activity = approve(branch, branch.submit(*kinds.split(), **values))
+    activity = approve(branch, branch.submit(*kinds.split(), **{"topics": (), **values}))
     assert (activity.doubts, activity.doubt_answer) == (doubts, "")
     assert list_met() == [code for code in kinds.split() if code not in in_doubt]
     assert list_in_doubt() == in_doubt.split()
@@ -102,7 +107,7 @@ def test_a_kind_that_is_accepted_with_a_reason_is_in_doubt_until_it_is_confirmed
     [*((text, "records.unanswered") for text in ("", " 无 ", "。。", "1")), ("核" * 401, "reviews.reason-length")],
 )
 def test_an_answer_must_say_something(branch, text, code):
-    activity = branch.submit()
+    activity = branch.submit(topics=())
     with pytest.raises(Refused) as refusal:
         approve(branch, activity, DoubtAnswer(text))
     assert refusal.value.code == code
@@ -110,7 +115,7 @@ def test_an_answer_must_say_something(branch, text, code):
 
 
 def test_undoing_resets_the_marks_and_a_corrected_record_is_ordinary(branch):
-    activity = approve(branch, branch.submit("L01", "L02"), DoubtAnswer(ANSWER))
+    activity = approve(branch, branch.submit("L01", "L02", topics=()), DoubtAnswer(ANSWER))
     Claim.objects.filter(doubted=True).update(confirmed_at=NEXT_DAY)
     undo(branch, activity)
     assert Activity.objects.values_list("doubts", "doubt_answer", "declined_institutions").get() == ([], "", [])
@@ -120,8 +125,8 @@ def test_undoing_resets_the_marks_and_a_corrected_record_is_ordinary(branch):
 
 
 def test_a_proper_record_takes_the_place_of_the_doubted_one_from_its_approval_on(branch):
-    branch.approved("L04", "L05", held_on=date(2018, 5, 10))
-    proper = approve(branch, branch.submit("L05", **TOPIC), at=LATER)
+    branch.approved("L04", "L05", held_on=date(2018, 5, 10), topics=())
+    proper = record_properly(branch)
     sources = dict(Fulfilment.objects.standing().values_list("duty__institution", "source_id"))
     assert sources == {"L05": proper.pk}
     assert (list_in_doubt(APPROVED_ON), list_in_doubt()) == (["L04", "L05"], ["L04"])
@@ -131,18 +136,18 @@ def test_a_proper_record_takes_the_place_of_the_doubted_one_from_its_approval_on
 
 def test_an_earlier_empty_record_does_not_take_the_place_of_a_proper_one(branch):
     proper = branch.approved("L05", **TOPIC)
-    branch.approved("L05", held_on=date(2018, 5, 10))
+    branch.approved("L05", held_on=date(2018, 5, 10), topics=())
     assert (Fulfilment.objects.get().source_id, list_in_doubt()) == (proper.pk, [])
 
 
 def test_a_duty_of_two_gatherings_is_in_doubt_until_two_are_shown(branch):
     Duty.objects.filter(institution="L05").update(needed=2)
-    branch.approved("L05", held_on=date(2018, 5, 8))
+    branch.approved("L05", held_on=date(2018, 5, 8), topics=())
     first = branch.submit("L05", held_on=date(2018, 5, 10), **TOPIC)
     assert list_in_doubt() == ["L05"]  # The record that waits is not enough.
     approve(branch, first)
     assert (list_met(), list_in_doubt()) == ([], ["L05"])
-    last = approve(branch, branch.submit("L05", **TOPIC), at=LATER)
+    last = record_properly(branch)
     assert (Fulfilment.objects.standing().get().source_id, list_in_doubt()) == (last.pk, [])
     assert list_in_doubt(APPROVED_ON) == ["L05"]
 
@@ -159,12 +164,12 @@ def lock_may(branch):
 
 
 def test_a_locked_period_keeps_its_doubt(branch):
-    empty = branch.approved("L05", held_on=date(2018, 5, 10))
+    empty = branch.approved("L05", held_on=date(2018, 5, 10), topics=())
     seal = lock_may(branch)
     with pytest.raises(Refused) as refusal:
         undo(branch, empty)
     assert refusal.value.code == "duties.sealed"
-    approve(branch, branch.submit("L05", **TOPIC), at=LATER)
+    record_properly(branch)
     assert (list_in_doubt(seal.limit(LATER_ON)), list_in_doubt()) == (["L05"], [])
 
 
@@ -188,6 +193,6 @@ def test_an_upgrade_reopens_doubted_duties_of_open_periods_and_keeps_past_days(b
 
 
 def test_duties_that_are_issued_after_the_approval_follow_the_same_rule(branch):
-    approve(branch, branch.submit("L02", "L05", held_on=date(2018, 4, 10)))
+    approve(branch, branch.submit("L02", "L05", held_on=date(2018, 4, 10), topics=()))
     issue_period(period=Period.parse("2018-M04"), on=APPROVED_ON, by=branch.reviewer.later(LATER))
     assert (list_met(), list_in_doubt()) == ([], ["L02"])

@@ -48,7 +48,7 @@ def test_accepting_needs_an_answer_that_says_something(program, cast, sent):
 
 def test_lists_show_doubts_and_are_filtered_by_them(program, cast):
     officer = program("street_officer")
-    answered, unanswered = (gathering(cast, held_on=date(2018, 5, day)) for day in (15, 14))
+    answered, unanswered = (gathering(cast, topics=(), held_on=date(2018, 5, day)) for day in (15, 14))
     ordinary = gathering(cast, topics=TOPICS)
 
     def list_doubts(address):

@@ -1,5 +1,6 @@
 """A reviewer reads what the recorder was warned of, and approves such a record only with an answer."""
 
+import re
 from datetime import date, time
 
 import pytest
@@ -18,7 +19,7 @@ SLIP = {"starts_at": "02:30", "ends_at": "16:30"}
 TOPIC = {"topics": "学习党章"}
 FULL_DAY = "L01 L03 L04 L05 L09 L11 L14"
 ANSWER = "已查阅纸质会议记录。"
-WITHHELD = "复核确认前，考核不计分"
+WITHHELD = "不计积分，考核不计分"
 APPROVALS = "/reviews/approvals/"
 PAGES = ("record", "ledger", "queue", "review", "approvals")
 # Cases take turns at these pairs, each of which has a page of the record alone and a list.
@@ -131,14 +132,14 @@ def test_the_lists_show_the_kinds_and_the_first_topic_as_text(town):
 
 
 def test_the_list_of_an_earlier_day_shows_no_doubts_of_today(town):
-    record = gathering(town)
+    record = gathering(town, topics=())
     page = browser_of(town.secretary).get("/ledger/?view=records&on=2018-05-20").text
     assert (record.title in page, MARK in page) == (True, False)
 
 
 def test_approving_all_leaves_marked_records_waiting(town):
     ordinary = gathering(town, topics=("学习党章",))
-    marked = gathering(town, "L02", held_on=date(2018, 5, 14))
+    marked = gathering(town, "L02", held_on=date(2018, 5, 14), topics=())
     office = browser_of(town.street_officer)
     page = office.get(APPROVALS, {"all": 1}).text
     assert ("通过1条" in page, 'type="checkbox"' in page.split("<main")[1]) == (True, False)
@@ -157,7 +158,7 @@ def find_duty(town, code):
 
 def test_only_a_doubtful_record_asks_for_an_answer_and_needs_one(town):
     ordinary = gathering(town, topics=("学习党章",))
-    marked = gathering(town, "L02", held_on=date(2018, 5, 14))
+    marked = gathering(town, "L02", held_on=date(2018, 5, 14), topics=())
     pages = [browser_of(town.street_officer).get(f"/reviews/{row.submission_id}/").text for row in (ordinary, marked)]
     assert ['name="answer"' in page for page in pages] == [False, True]
     approve(town, ordinary)
@@ -167,7 +168,7 @@ def test_only_a_doubtful_record_asks_for_an_answer_and_needs_one(town):
 
 
 def test_the_mark_stays_with_the_answer_and_its_author(town):
-    record = gathering(town)
+    record = gathering(town, topics=())
     approve(town, record, answer=ANSWER)
     secretary = browser_of(town.secretary)
     addresses = (f"/records/{record.pk}/", f"/duties/{find_duty(town, 'L05').pk}/", "/ledger/?view=records")
@@ -178,27 +179,29 @@ def test_the_mark_stays_with_the_answer_and_its_author(town):
     assert [WITHHELD in secretary.get(address).text for address in addresses] == [False] * 3
 
 
-@pytest.mark.parametrize(("kinds", "is_met", "words"), [("fitting", False, "未予认可"), ("all", True, "暂不计分")])
-def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_met, words):
+@pytest.mark.parametrize(
+    ("kinds", "is_accepted", "words"), [("fitting", False, "未予认可"), ("all", True, "存疑，不计为完成")]
+)
+def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_accepted, words):
     record = gathering(town, "L02", "L05", topics=("学习党章",))
     assert "主题党日一并认可" in browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
     approve(town, record, answer=ANSWER, kinds=kinds)
     duty = find_duty(town, "L05")
-    assert hasattr(duty, "fulfilment") is is_met
+    assert not hasattr(duty, "fulfilment")
     assert words in browser_of(town.secretary).get(f"/records/{record.pk}/").text
-    assert ("不计入本任务" in browser_of(town.secretary).get(f"/duties/{duty.pk}/").text) is not is_met
+    assert ("不计入本任务" in browser_of(town.secretary).get(f"/duties/{duty.pk}/").text) is not is_accepted
 
 
 @pytest.mark.parametrize(
     ("kinds", "values", "is_told"), [("L05", {}, True), ("L02 L05", TOPIC, True), ("L05", {**TOPIC, **SLIP}, False)]
 )
-def test_the_form_says_which_kinds_would_earn_no_score(town, kinds, values, is_told):
+def test_the_form_says_which_kinds_would_meet_no_duty(town, kinds, values, is_told):
     preview, page = submit_and_read(town, kinds, values, ["record"])
-    assert ["主题党日在考核中" in text for text in (preview, page)] == [is_told] * 2
+    assert [bool(re.search("主题党日也?不计为完成", text)) for text in (preview, page)] == [is_told] * 2
 
 
 def test_the_branch_replaces_a_doubted_record_of_an_earlier_month(town):
-    empty = gathering(town, held_on=date(2018, 4, 16))
+    empty = gathering(town, held_on=date(2018, 4, 16), topics=())
     approve(town, empty, answer=ANSWER)
     duty = empty.duties.get()
     secretary = browser_of(town.secretary)
@@ -215,8 +218,8 @@ def test_the_branch_replaces_a_doubted_record_of_an_earlier_month(town):
 
 
 def test_the_district_lists_what_was_approved_with_doubts(town):
-    answered = gathering(town, title="已核实的活动")
-    unanswered = gathering(town, "L02", title="未核实的活动", held_on=date(2018, 5, 14))
+    answered = gathering(town, title="已核实的活动", topics=())
+    unanswered = gathering(town, "L02", title="未核实的活动", held_on=date(2018, 5, 14), topics=())
     ordinary = gathering(town, "L04", title="普通的活动", held_on=date(2018, 5, 15), topics=("学习党章",))
     approve(town, answered, answer=ANSWER)
     approve_records(submission_ids=[unanswered.submission_id, ordinary.submission_id], by=actor(town.street_officer))
