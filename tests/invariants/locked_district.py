@@ -82,7 +82,7 @@ class District(SimpleNamespace):
         return record
 
     def teach(self, day: int):
-        entry = HomeLessonEntry(held_on=december(day), "topics": ("领学原文",), **MORNING, topic="党章")
+        entry = HomeLessonEntry(held_on=december(day), **MORNING, topic="党章")
         return home_lessons.record_home_lesson(person=self.student, entry=entry, by=self.by)
 
     def award(self, branch):
@@ -218,7 +218,7 @@ def _add_hours(town: District) -> None:
     )
     town.session = town.course.sessions.get()
     town.open_sessions = [
-        sessions.add_session(course=town.course, entry=SessionEntry(december(day), "topics": ("领学原文",), **MORNING), by=by)
+        sessions.add_session(course=town.course, entry=SessionEntry(december(day), **MORNING), by=by)
         for day in (23, 24)
     ]
     invitations.enrol_people(course=town.course, people=[town.student.pk], by=by)
