@@ -11,6 +11,7 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Registration, Standing
 from taizhang.domain.records.attendance import BIRTHDAYS
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Activity, Mention, MentionQuerySet
 from taizhang.kernel.errors import N_, Refused
 
@@ -34,7 +35,7 @@ def list_birthday_codes(on: date) -> list[str]:
 
 def find_mentions(on: date) -> MentionQuerySet:
     """Find who was named for a birthday in the year, as known on a day; some may be named twice."""
-    activities = Activity.objects.standing().known_on(on).filter(held_on__gte=date(on.year, 1, 1))
+    activities = Activity.objects.standing().known_on(on).filter(~is_false(on), held_on__gte=date(on.year, 1, 1))
     return Mention.objects.filter(institution__in=list_birthday_codes(on), activity__in=activities.values("pk"))
 
 
@@ -71,6 +72,7 @@ def find_birthday_warnings(honoured: Honoured) -> Iterator[Refused]:
     if not honoured.people:
         return
     others = Mention.objects.filter(
+        ~is_false(None, "activity"),
         person=OuterRef("pk"),
         institution__in=honoured.codes,
         activity__held_on__year=honoured.held_on.year,

@@ -8,6 +8,7 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.records.attendance import TALK
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Mention
 
 OWED_A_TALK = ~Q(person__registration__in=(Registration.SUSPENDED, Registration.EXPELLED))  # of memberships
@@ -22,7 +23,7 @@ def list_talk_codes(on: date) -> list[str]:
 def find_talks(on: date) -> QuerySet[Mention]:
     """Find who took part in the talks submitted up to a day, the latest first."""
     talks = Mention.objects.filter(institution__in=list_talk_codes(on), activity__held_on__lte=on)
-    talks = talks.filter(activity__recorded_at__lt=end_of_day(on))
+    talks = talks.filter(~is_false(on, "activity"), activity__recorded_at__lt=end_of_day(on))
     return talks.filter(activity__submission__state__in=STANDING_STATES).order_by("-activity__held_on", "-activity")
 
 

@@ -17,6 +17,7 @@ from taizhang.domain.indicators.definitions import Indicator, Subject
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.categories import build_categories
 from taizhang.domain.records.attendance import BIRTHDAYS
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Mention
 
 HELD = Indicator(
@@ -47,7 +48,9 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
 
 def _select_birthdays(codes: list[str], extent: Extent) -> QuerySet[Any]:
     new_year = date(extent.days.first.year, 1, 1)
-    gatherings = Activity.objects.standing_on(extent.on).filter(held_on__range=(new_year, extent.day))
+    gatherings = Activity.objects.standing_on(extent.on).filter(
+        ~is_false(extent.on), held_on__range=(new_year, extent.day)
+    )
     mentions = Mention.objects.filter(institution__in=codes, activity__in=gatherings.values("pk"))
     position = Window(
         RowNumber(), partition_by=["person", ExtractYear("activity__held_on")], order_by=["activity__held_on", "id"]

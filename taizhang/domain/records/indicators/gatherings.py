@@ -20,6 +20,7 @@ from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_wor
 from taizhang.domain.indicators.definitions import Indicator, Remark, RequiredRows, RowAggregate, Subject
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.categories import build_categories
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Decision
 from taizhang.domain.records.queries import list_gathered_codes
 from taizhang.domain.reviews.models import Submission, has_state
@@ -140,7 +141,8 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
 
 def select_gatherings(extent: Extent) -> QuerySet[Any]:
     """Select the records of an extent, each where its organisation stood on its day."""
-    return Activity.objects.standing_on(extent.on).in_period(extent.days).placed(F("held_on")).under(extent.path)
+    held = Activity.objects.standing_on(extent.on).exclude(is_false(extent.on))
+    return held.in_period(extent.days).placed(F("held_on")).under(extent.path)
 
 
 def list_gathering_dimensions(catalogue: Catalogue, prefix: str = "") -> list[Dimension]:

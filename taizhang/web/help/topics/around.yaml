@@ -95,6 +95,7 @@
   steps:
     - {zh: "支部在[/findings/]点击“{Findings for us to correct}”，查看整改内容、期限和帮扶人员。", en: "In a branch, open [/findings/] and press “{Findings for us to correct}”. You can see what to correct, by when and who will help."}
     - {zh: "党建办在督查页面点击“{Findings to correct}”，仅选择确需整改的问题。", en: "In an office, open the page of the visit and press “{Findings to correct}”. Choose only what really needs to be corrected."}
+    - {zh: "记录与事实不符的，党建办在问题页面勾选记录，点击“{Name as false}”；这些记录不再计分，整改后也不恢复，支部可在同一页面提出异议。", en: "If records are untrue, the office ticks them on the page of the finding and presses “{Name as false}”. They stop counting, even after the correction. The branch can object on the same page."}
 
 - code: supervision
   pages: [/visits/supervision/, /supervision/]

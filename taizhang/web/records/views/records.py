@@ -248,14 +248,16 @@ def _open_to(request: PageRequest, activity: Activity, detail: RecordDetail) -> 
         return policy.may(request.account, permission, activity.organization_id, on=request.today)
 
     is_own_office = Authority(request.by, Permission.RECORDS_REVIEW, request.account).is_own(activity.organization_id)
+    is_false = getattr(activity, "false_finding_id", None) is not None
     is_reviewable = state in (State.SUBMITTED, State.APPROVED) and not is_own_office
     is_editable = state in REVISABLE and may(Permission.RECORDS_WRITE)
     lacks_result = any(labels.find_lacking_result(duty, activity) for duty in detail.duties)
     return {
         "may_enter_result": lacks_result and may(Permission.RECORDS_WRITE),
-        "may_revise": is_editable and (is_own or state != State.SUBMITTED),
+        "may_see_finding": is_false and may(Permission.FINDINGS_VIEW),
+        "may_revise": not is_false and is_editable and (is_own or state != State.SUBMITTED),
         "may_replace": bool(activity.doubts) and may(Permission.RECORDS_WRITE),
         "may_withdraw": is_editable and state in (State.SUBMITTED, State.RETURNED),
         "may_raise": is_reviewable and may(Permission.FINDINGS_RAISE),
-        "may_review": is_reviewable and not is_own and may(Permission.RECORDS_REVIEW),
+        "may_review": not is_false and is_reviewable and not is_own and may(Permission.RECORDS_REVIEW),
     }
