@@ -9,13 +9,17 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.inspections.draws.actions import DrawEntry, exclude_from_draws, publish_draw, run_draw
 from taizhang.domain.inspections.draws.sampling import DrawRequest
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry, issue_letter
+from taizhang.domain.inspections.findings.actions.false_records import name_false_records
 from taizhang.domain.inspections.findings.actions.findings import (
     FindingEntry,
+    FindingSource,
     RecheckEntry,
     accept_rectification,
+    raise_reported_finding,
     raise_visit_findings,
 )
 from taizhang.domain.inspections.findings.actions.findings import store_recheck as look_again
+from taizhang.domain.inspections.findings.actions.objections import object_to_finding
 from taizhang.domain.inspections.findings.actions.rectification import (
     RectificationPlan,
     plan_rectification,
@@ -24,6 +28,7 @@ from taizhang.domain.inspections.findings.actions.rectification import (
 )
 from taizhang.domain.inspections.models import (
     Assignment,
+    CameToLight,
     Cancellation,
     Charge,
     Conclusion,
@@ -31,6 +36,7 @@ from taizhang.domain.inspections.models import (
     Draw,
     DrawResult,
     Finding,
+    FindingObjection,
     Inspector,
     Letter,
     Observation,
@@ -44,6 +50,7 @@ from taizhang.domain.inspections.models import (
     Rectification,
     Round,
     RoundKind,
+    Shortfall,
     SupervisionGroup,
     TourStop,
     Visit,
@@ -59,6 +66,7 @@ from taizhang.domain.inspections.visits.actions.visits import VisitEntry, add_in
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.records.models import Activity
 from tests.factories import duties, records
 from tests.factories.orgs import DAY, FOUNDED, SEED, branch, district, organization, person
 
@@ -280,3 +288,24 @@ def tour_stop(of: ObservationTour | None = None, by: Actor = SEED) -> TourStop:
     stop = (of or observation_tour()).stops.filter(recorded_at=None)[0]
     record_stop(stop=stop, entry=StopEntry(seen="党员分片联户", comments="可以推广"), by=by)
     return TourStop.objects.get(pk=stop.pk)
+
+
+def untrue_finding(office: Organization, record: Activity, by: Actor = SEED, *, names_it: bool = True) -> Finding:
+    """An office has found that a record was invented."""
+    seen = {"came_to_light": CameToLight.RECORDS, "seen_on": by.on, "seen_by": by.name, "account": "走访党员"}
+    source = FindingSource(organization=record.organization, office=office, **seen)
+    entry = FindingEntry(
+        words="会议未召开", due_on=by.on + timedelta(days=30), institution="L05", shortfall=Shortfall.NOT_TRUE
+    )
+    raised = raise_reported_finding(entry=entry, sighting=source, by=by)
+    if names_it:
+        name_false_records(finding=raised, record_ids=[record.pk], by=by)
+    return raised
+
+
+def finding_objection(to: Finding | None = None) -> FindingObjection:
+    """The branch denies it."""
+    if to is None:
+        record = records.activity()
+        to = untrue_finding(record.submission.reviewer, record)
+    return object_to_finding(finding=to, words="会议确已召开", by=SEED)

@@ -20,6 +20,7 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.evidence import forget, keep
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import (
     Activity,
     Attendance,
@@ -198,3 +199,8 @@ def discard(file: Evidence) -> None:
     """Delete a file as the removal of its draft does."""
     Evidence.objects.filter(pk=file.pk).delete()
     forget(file.sha256, file.served_sha256)
+
+
+def false_record() -> FalseRecord:
+    """The row by which a finding names a record."""
+    return FalseRecord.objects.create(activity=activity(), finding_id=uuid7(), at=NEXT_DAY, by_name="李审核")

@@ -17,6 +17,7 @@ from taizhang.domain.duties.actions.decisions import (
     restore_duties,
     revise_decisions,
 )
+from taizhang.domain.inspections.findings.actions.false_records import clear_false_records, name_false_records
 from taizhang.domain.inspections.tours import actions as tours
 from taizhang.domain.inspections.tours.entries import StopEntry, TourEntry
 from taizhang.domain.orgs.actions import (
@@ -47,6 +48,7 @@ from taizhang.modules.dues.actions import assessments, payments, reliefs, remitt
 from taizhang.modules.learning.actions import home_lessons, sessions
 from taizhang.modules.learning.entries import HomeLessonEntry, SessionEntry
 from tests.factories import duties
+from tests.factories.inspections import untrue_finding
 from tests.invariants.locked_district import LOCKED_ON, MORNING, District, december
 from tests.modules.dues.steps import read_sheet
 
@@ -149,7 +151,11 @@ def list_additions(town: District) -> list[Case]:
 
 def list_removals(town: District) -> list[Case]:
     """List what is withdrawn or ended later, and leaves every printout as it was."""
+    finding = untrue_finding(town.top, town.approved, town.system, names_it=False)
+    named = {"finding": finding, "record_ids": [town.approved.pk], "by": "system"}
     return [
+        call(name_false_records, **named),
+        call(clear_false_records, **named),
         call(records.withdraw_record, activity=town.waiting[0]),
         call(reviews.send_back_record, submission_id=town.waiting[2].submission_id, by="officer"),
         call(reviews.undo_approvals, submission_ids=[town.spare.submission_id], by="officer"),

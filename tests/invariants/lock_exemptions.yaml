@@ -11,7 +11,7 @@ counted: >-
   learning.Course:entry_id learning.HomeLesson learning.Session learning.SessionAttendance
   orgs.Exemption orgs.Group orgs.Membership orgs.Organization orgs.PastAbsence orgs.Person orgs.Placement orgs.Post
   points.PointEntry
-  records.Activity records.Attendance records.Claim records.Decision
+  records.Activity records.Attendance records.Claim records.Decision records.FalseRecord
   registers.Entry:removed_at
   reports.AnnualReturn
   reviews.Step reviews.Submission
@@ -31,6 +31,9 @@ exempt:
   assessments.confirm_override:
     writes: assessments.Assessment assessments.FrozenFacts assessments.Result
     because: It changes locked results only by unlocking them, with a second person.
+  assessments.decide_veto:
+    writes: assessments.Assessment assessments.FrozenFacts assessments.Result
+    because: It requires the stage of a preview, which precedes the lock.
   assessments.lock_results:
     writes: assessments.Assessment
     because: It sets the lock.

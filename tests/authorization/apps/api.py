@@ -237,6 +237,24 @@ rows("findings.raise", "api:finding_acceptance", "api:finding_help", keys=findin
 rows("findings.raise", "api:finding_return", "api:finding_more_time", keys=finding, body=until, json=True)
 rows("findings.raise", "api:finding_reconsideration", "api:finding_withdrawal", "api:finding_recheck_withdrawal",
      keys=finding, body=because, json=True)  # fmt: skip
+rows("findings.raise", "api:finding_naming", keys=finding, json=True, body=lambda at: {**alone(at), "records": []})
+rows("findings.raise", "api:finding_clearing", keys=finding, json=True, body=lambda at: {**because(at), "records": []})
+rows("findings.rectify", "api:finding_objection", keys=asked, body=undated, json=True)
+rows("findings.rectify", "api:finding_objection_withdrawal", keys=asked, body=alone, json=True)
+rows(
+    "scores.answer",
+    "api:finding_objection_answer",
+    keys=finding,
+    json=True,
+    body=lambda at: {**because(at), "upheld": True},
+)
+rows(
+    "scores.close",
+    "api:finding_veto",
+    keys=finding,
+    json=True,
+    body=lambda at: {**because(at), "period": "2018", "applies": True},
+)
 rows("findings.raise", "api:finding_recheck", keys=finding, body=again, json=True)
 rows("findings.raise", "api:finding_deduction", keys=finding, json=True,
      body=lambda at: {**alone(at), "clause": "finding"})  # fmt: skip

@@ -106,3 +106,7 @@ rows("findings.raise", "findings:acceptance", "findings:return", "findings:recon
      "findings:new_letter", keys=own)  # fmt: skip
 rows("findings.rectify", "findings:letter_receipt", "findings:letter_answer", keys=letter)
 rows("findings.raise", "findings:letter_recall", keys=own_letter)
+rows("findings.raise", "findings:naming", "findings:clearing", keys=own)
+rows("findings.rectify", "findings:objection", "findings:objection_withdrawal", keys=asked)
+rows("scores.answer", "findings:objection_answer", keys=own)
+rows("scores.close", "scores:veto")

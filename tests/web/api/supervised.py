@@ -2,6 +2,7 @@
 
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry, issue_letter
@@ -18,10 +19,22 @@ from taizhang.domain.inspections.findings.actions.rectification import (
 )
 from taizhang.domain.inspections.models import CameToLight, Finding, Rectification
 from tests.domain.inspections.supervision import LAST, by
+from tests.factories.inspections import finding_objection, untrue_finding
+from tests.factories.schemes import published
 from tests.people import Cast
+from tests.web.district import gathering
 
 MISSED = date(2018, 5, 16)
 WORDS = "三次党员大会没有表决记录"
+FALSE_RECORD = "01636000-0000-7000-8000-000000000001"
+FALSE_RECORDS: dict[str, Any] = {
+    "finding_naming": {"records": [FALSE_RECORD]},
+    "finding_clearing": {"records": [FALSE_RECORD], "because": "经核实确已召开"},
+    "finding_objection": {"words": "会议确已召开"},
+    "finding_objection_withdrawal": {},
+    "finding_objection_answer": {"upheld": True, "because": "经核实确已召开"},
+    "finding_veto": {"period": "2018", "applies": True, "because": "编造会议记录"},
+}
 
 
 def in_hand(cast: Cast) -> dict[str, Any]:
@@ -34,10 +47,18 @@ def in_hand(cast: Cast) -> dict[str, Any]:
         told(cast): ("undertaking", "withdrawal", "help"),
         planned(cast): ("progress", "handing_in", "more_time", "deduction", "file"),
         handed_in(cast): ("taking_back", "acceptance", "return"),
+        disputed(cast): ("naming", "clearing", "objection", "objection_withdrawal", "objection_answer", "veto"),
         closed: ("reconsideration", "recheck"),
     }
     found = {f"finding_{noun}": one.pk for one, calls in stands.items() for noun in calls}
     return {**found, "letter_issue": late(cast).pk, "letters": letter.pk}
+
+
+def disputed(cast: Cast) -> Finding:
+    """A finding that names a record of the first branch, which has objected."""
+    published("default-year")
+    record = gathering(cast, "L01", id=UUID(FALSE_RECORD), held_on=date(2018, 3, 9))
+    return finding_objection(untrue_finding(cast.district, record)).finding
 
 
 def told(cast: Cast) -> Finding:
@@ -79,6 +100,7 @@ def about_findings(cast: Cast) -> dict[str, Any]:
     looked = {"organization": "HJ1", "institution": "L05", "seen_on": f"{MISSED}", "account": "翻看台账", **wrong}
     leader = str(cast.leader.person_id)
     return {
+        **FALSE_RECORDS,
         "finding_of_visit": {"item": "K2.1", **wrong},
         "finding_by_account": {**looked, "came_to_light": "review", "seen_by": "孙丽"},
         "finding_self_check": looked,

@@ -18,6 +18,7 @@ from tests.web.api.paid import list_dues_bodies
 from tests.web.api.programs import OF_BRANCHES, ROOT, TODAY, new, problem
 from tests.web.api.reported import ITEM
 from tests.web.api.staffed import STAFFING
+from tests.web.api.supervised import FALSE_RECORDS
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -78,6 +79,7 @@ BODIES = {  # in form, where an identifier and a reason are not
     "election_roll": {"id": new(), "absent": []},
     "election_rounds": {"id": new(), "number": 1, "handed_out": 1, "returned": 1},
     "election_posts": {"id": new(), "posts": []},
+    **{name: {"id": new(), **body} for name, body in FALSE_RECORDS.items()},
     "finding_deduction": {"id": new(), "clause": "finding"},
     **dict.fromkeys(("finding_handing_in", "finding_taking_back", "finding_acceptance", "finding_help"), ALONE),
     "report_rewording": {"id": new(), "title": "四月情况", "text": "一、情况"},

@@ -65,6 +65,8 @@ REASONS = {
         case_answer case_forwarding case_closing my_case_reopening my_case_rating duties:withdrawals
         duties:withdrawal duties:explanation_answer duties:closing feeds:renewal feeds:revocation
         feeds:organization_revocation filters:opening filters:removal filters:linking findings:handing_in
+        findings:naming findings:clearing findings:objection findings:objection_withdrawal findings:objection_answer
+        scores:veto
         findings:acceptance findings:return findings:more_time findings:withdrawal findings:letter_receipt
         findings:letter_answer help:beginning help:ending inspections:withdrawal inspections:release
         dues:relief_decision dues:remittance_decision dues:takeover

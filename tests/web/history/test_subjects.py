@@ -57,6 +57,7 @@ TOLD_ELSEWHERE = {
         "charge",
         "omission",
     ),
+    "a finding": ("falserecord", "findingobjection"),
     "what was seen there": ("observation", "picture", "rectification", "progress", "recheck", "clarification"),
     "an appraisal": ("appraisalline", "gradecorrection", "discardedsheet"),
     "a talk or a round of scores, without names or words": ("talknote", "membermark", "memberscore"),
