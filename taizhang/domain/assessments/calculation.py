@@ -17,6 +17,7 @@ from django.utils.functional import cached_property
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.domain.assessments import facts
+from taizhang.domain.assessments.deadlines import load_cutoff
 from taizhang.domain.assessments.engine import score
 from taizhang.domain.assessments.models import Assessment, Deviation, FrozenFacts, Override, Result
 from taizhang.domain.assessments.rules import find_tree
@@ -181,16 +182,31 @@ def load_frozen_calculation(assessment: Assessment, revision: int | None = None)
     return Calculation(_frozen_facts(assessment.pk, revision or assessment.revision)[0], scheme, period)
 
 
-def calculate_timely_additions(assessment: Assessment, on: date) -> Calculation | None:
-    """Calculate the results with what was submitted in time and has been settled since; None if that adds nothing."""
-    from taizhang.domain.assessments.facts import timely  # numpy comes with it
+def calculate_with_decisions(assessment: Assessment, on: date) -> Calculation | None:
+    """Calculate the results with what offices have decided since the closing; None if that changes no fact."""
+    from taizhang.domain.assessments.facts import decisions  # numpy comes with it
 
-    keys = timely.find_timely_organizations(Period.parse(assessment.period), assessment.closed_at)
-    if not keys:
+    if not FrozenFacts.objects.filter(assessment=assessment, revision=assessment.revision).exists():
         return None
     before = load_frozen_calculation(assessment)
-    after = replace(before, facts=timely.add_timely_duties(before.facts, keys, before.period, assessment.closed_at, on))
-    return None if after.digest == before.digest else after
+    table = before.facts
+    upheld = assessment.objections.filter(upheld=True)
+    if assessment.published_at:
+        upheld = upheld.filter(answered_at__gt=assessment.published_at, revision=assessment.revision)
+    if keys := set(upheld.values_list("organization_id", flat=True)):
+        table = decisions.reload_rows(table, before.scheme, before.period, keys, on)
+    table = decisions.follow_decisions(table, before.scheme, before.period, load_cutoff(assessment, on), on)
+    after = replace(before, facts=table)
+    is_same = decisions.read_alike(before.facts, table, before.scheme, before.period) and after.lines == before.lines
+    return None if is_same else after
+
+
+def calculate_correction(assessment: Assessment, organization_id: UUID, on: date) -> Calculation:
+    """Calculate the results with all of today's facts about one organisation."""
+    from taizhang.domain.assessments.facts.decisions import reload_rows  # numpy comes with it
+
+    before = load_frozen_calculation(assessment)
+    return replace(before, facts=reload_rows(before.facts, before.scheme, before.period, [organization_id], on))
 
 
 def recalculate_results(assessment: Assessment, revision: int | None = None) -> bytes:

@@ -4,21 +4,28 @@ Until the results are published, they take in whatever was submitted by a duty's
 which the period was closed, however late it is reviewed.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
+from functools import reduce
+from operator import or_
+from uuid import UUID
 
 from django.db.models import Count, Exists, Max, OuterRef, Q
 from django.utils import timezone
 
 from taizhang.core.cache import SUBTREE, cached
 from taizhang.core.statements import prepare
-from taizhang.domain.assessments.models import Assessment, Stage
+from taizhang.domain.access.models import Grant
+from taizhang.domain.access.staffing import REVIEWING_ROLES
+from taizhang.domain.assessments.models import Assessment, Deviation, Stage
 from taizhang.domain.duties.explanations import Explanation, explained, handed_in, unanswered
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
 from taizhang.domain.duties.measures import find_counted_duties
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met
 from taizhang.domain.duties.seals import list_office_labels
 from taizhang.domain.duties.timeliness import find_recording_deadline, is_within_deadline, select_recording_deadline
+from taizhang.domain.orgs.models.placement import on_day
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
 
@@ -58,15 +65,59 @@ def count_unreviewed_duties(path: str, period: Period, on: date) -> int:
     return prepare(_find_unreviewed_duties, path, period, on).count()
 
 
-def submitted_in_time(closed_at: datetime) -> Q:
-    """Return the condition that what met a duty was first submitted in time for an assessment."""
-    return _in_time("fulfilment__recorded_on", closed_at)
+@dataclass(frozen=True, slots=True)
+class Cutoff:
+    """Which submissions an assessment takes in. An upheld objection or a correction gives one organisation longer."""
+
+    office_id: UUID
+    closed_on: date
+    extensions: Mapping[UUID, date]
+
+    def admits(self, day: str, duty: str = "") -> Q:
+        """Return the condition that the day in a column is not after the closing, or its organisation's extension."""
+        extended = (Q(**{f"{duty}organization": key, f"{day}__lte": last}) for key, last in self.extensions.items())
+        return reduce(or_, extended, Q(**{f"{day}__lte": self.closed_on}))
+
+    def admits_fulfilment(self) -> Q:
+        """Return the condition that what met a duty was first submitted in time, or that its lateness is excused."""
+        return self._is_in_time("fulfilment__recorded_on") | judged(None, JudgementKind.EXCUSED)
+
+    def admits_record(self) -> Q:
+        """Return the condition that a record was known at the closing, or meets a duty that is taken in."""
+        duties = Duty.objects.filter(self.admits_fulfilment(), fulfilment__recorded_on__gt=self.closed_on)
+        return self.admits("recorded_at__date") | Q(pk__in=duties.values("fulfilment__source_id"))
+
+    def admits_waiver(self) -> Q:
+        """Return the condition that a waiver was granted or requested in time, or by the assessing office itself.
+
+        A township, whose own score depends on them, cannot waive the duties that a preview has shown to be missed.
+        """
+        requests = Explanation.objects.filter(self._is_in_time("at__date", "duty__"), duty=OuterRef("pk"))
+        staff = Grant.objects.filter(
+            on_day(OuterRef("waiver__at__date")),
+            organization=self.office_id,
+            role__in=REVIEWING_ROLES,
+            person=OuterRef("waiver__by_person_id"),
+        )
+        confirmed = Judgement.objects.filter(
+            kind=JudgementKind.WAIVER_PENDING, duty=OuterRef("pk"), ended_at=OuterRef("waiver__at")
+        )
+        return self._is_in_time("waiver__at__date") | Exists(requests) | Exists(staff) | Exists(confirmed)
+
+    def _is_in_time(self, day: str, duty: str = "") -> Q:
+        return self.admits(day, duty) | Q(**{f"{day}__lte": select_recording_deadline(duty)})
 
 
-def waived_in_time(closed_at: datetime) -> Q:
-    """Return the condition that a duty is waived, and that this was granted or requested in time for an assessment."""
-    requests = Explanation.objects.filter(_in_time("at__date", closed_at, "duty__"), duty=OuterRef("pk"))
-    return Q(waiver__isnull=False) & (_in_time("waiver__at__date", closed_at) | Q(Exists(requests)))
+def load_cutoff(assessment: Assessment, on: date) -> Cutoff:
+    """Load the cutoff of an assessment. An upheld objection extends it at least until the publication."""
+    published_on = timezone.localdate(assessment.published_at) if assessment.published_at else on
+    upheld = assessment.objections.filter(upheld=True).values_list("organization", "answered_at__date")
+    corrections = assessment.overrides.filter(kind=Deviation.CORRECTION, confirmed_at__isnull=False)
+    days = [
+        *((key, max(day or published_on, published_on)) for key, day in upheld),
+        *corrections.values_list("organization", "confirmed_at__date"),
+    ]
+    return Cutoff(assessment.organization_id, timezone.localdate(assessment.closed_at), dict(sorted(days)))
 
 
 def find_missed_assessment(path: str, duties: Iterable[Duty], recorded_on: date, on: date) -> Assessment | None:
@@ -91,8 +142,3 @@ def _list_assessments() -> list[Assessment]:
 
 def _find_unreviewed_duties(path: str, period: Period, on: date) -> DutyQuerySet:
     return find_counted_duties(path, period, on=on).filter(~met(on), handed_in(on), due_on__lte=on)
-
-
-def _in_time(day: str, closed_at: datetime, duty: str = "") -> Q:
-    lookup = f"{day}__lte"
-    return Q(**{lookup: select_recording_deadline(duty)}) | Q(**{lookup: timezone.localdate(closed_at)})

@@ -241,6 +241,7 @@ class Objection(BaseModel):
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="objections")
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="objections")
     node = models.CharField(max_length=60, blank=True)  # the code of the part of the score; empty: the whole
+    revision = models.PositiveSmallIntegerField(default=1, db_default=1)  # of the result that it disputes
     text = models.CharField(max_length=2000)
     by_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)
@@ -276,6 +277,7 @@ class Deviation(models.TextChoices):
     OVERRIDE = "override"  # another mark or grade than computed
     UNLOCK = "unlock"  # a locked assessment opens again
     CORRECTION = "correction"  # facts that came after the close
+    DECISIONS = "decisions"  # what offices have decided since the publication, for all organisations
 
 
 class OverrideQuerySet(models.QuerySet["Override"]):

@@ -8,7 +8,9 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders, holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment, Objection, Override, Result
+from taizhang.domain.assessments.revisions import add_objection_days, is_lowered
 from taizhang.domain.assessments.rules import name_assessment
+from taizhang.domain.assessments.scores import compare_revisions, load_scheme
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.past_places import find_nearest_place
@@ -30,6 +32,30 @@ def notify_published(assessment: Assessment, by: Actor) -> int:
     return _notify_judged(assessment, Kind.SCORE_PUBLISHED, {}, by)
 
 
+def notify_changes(assessment: Assessment, by: Actor) -> None:
+    """Notify the organisations whose result the latest revision has changed. Those that lose by it can object."""
+    scheme = load_scheme(assessment.scheme)
+    changes = [change for change in compare_revisions(assessment, assessment.revision - 1) if change.of_itself]
+    lowered = {change.organization_id for change in changes if is_lowered(scheme, change.units, change.grade)}
+    if others := {change.organization_id for change in changes} - lowered:
+        _notify_judged(assessment, Kind.SCORE_CHANGED, {}, by, others)
+    if lowered:
+        values = {"until_on": add_objection_days(assessment.scheme, by.on)}
+        _notify_judged(assessment, Kind.SCORE_LOWERED, values, by, lowered)
+
+
+def notify_excuses(objection: Objection, count: int, by: Actor) -> int:
+    """Notify those who object for the organisation of how many of its late duties are excused now."""
+    return notify(
+        people=_list_objectors(objection, by),
+        kind=Kind.LATENESS_EXCUSED,
+        about=About("objection", objection.pk, name_assessment(objection.assessment)),
+        link=f"/scores/objections/{objection.pk}/",
+        values={"count": count},
+        by=by,
+    )
+
+
 def notify_objection(objection: Objection, scorers: Collection[UUID], by: Actor) -> int:
     """Notify the people who answer objections for this office, except those who may not answer this one."""
     assessment = objection.assessment
@@ -47,11 +73,8 @@ def notify_objection(objection: Objection, scorers: Collection[UUID], by: Actor)
 
 def notify_answer(objection: Objection, scored: Collection[UUID], by: Actor) -> int:
     """Notify those who object for the organisation, and those who scored it and must check again."""
-    place = find_nearest_place(objection.organization_id, by.on)
-    people = holders_below(Permission.SCORES_OBJECT, path=place.path, on=by.on, among=[objection.organization_id])
-    objectors = [*people.get(objection.organization_id, ()), *([objection.by_id] if objection.by_id else [])]
     return notify(
-        people=[*objectors, *scored],
+        people=[*_list_objectors(objection, by), *scored],
         kind=Kind.OBJECTION_ANSWERED,
         about=About("objection", objection.pk, name_assessment(objection.assessment)),
         link=f"/scores/objections/{objection.pk}/",
@@ -73,8 +96,10 @@ def notify_proposed_override(override: Override, by: Actor) -> int:
     )
 
 
-def _notify_judged(assessment: Assessment, kind: Kind, values: Mapping[str, object], by: Actor) -> int:
-    people = holders_below(Permission.SCORES_OBJECT, path=trees.ROOT, on=by.on)  # some may have moved since
+def _notify_judged(
+    assessment: Assessment, kind: Kind, values: Mapping[str, object], by: Actor, among: Collection[UUID] | None = None
+) -> int:
+    people = holders_below(Permission.SCORES_OBJECT, path=trees.ROOT, on=by.on, among=among)  # some may have moved
     rows = Result.objects.filter(assessment=assessment, revision=assessment.revision, organization__in=list(people))
     judged: list[tuple[UUID, UUID, str]] = list(rows.values_list("pk", "organization_id", "organization__code"))
     label = name_assessment(assessment)
@@ -83,3 +108,9 @@ def _notify_judged(assessment: Assessment, kind: Kind, values: Mapping[str, obje
         for pk, key, code in judged
     ]
     return notify_many(kind=kind, tellings=tellings, by=by) if tellings else 0
+
+
+def _list_objectors(objection: Objection, by: Actor) -> list[UUID]:
+    place = find_nearest_place(objection.organization_id, by.on)
+    people = holders_below(Permission.SCORES_OBJECT, path=place.path, on=by.on, among=[objection.organization_id])
+    return [*people.get(objection.organization_id, ()), *([objection.by_id] if objection.by_id else [])]

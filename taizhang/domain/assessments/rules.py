@@ -32,6 +32,7 @@ STAGE_NAMES = {
     Stage.PUBLISHED: N_("published"),
     Stage.LOCKED: N_("locked"),
 }
+UNLOCKED = (Stage.PREVIEW, Stage.SECOND, Stage.PUBLISHED)
 LONGEST_TEXT = 2000
 
 
@@ -217,12 +218,12 @@ def _require_reopened(assessment: Assessment, organizations: set[UUID], period: 
 
 
 def _reopened_organizations(assessment: Assessment, organizations: set[UUID]) -> set[UUID]:
-    """Return organisations with an upheld objection not yet recalculated, or a correction awaiting a second person."""
+    """Return organisations with an upheld objection before publication, or a correction awaiting a second person."""
     late = Override.objects.waiting().filter(
         assessment=assessment, kind=Deviation.CORRECTION, organization__in=organizations
     )
     found = set(late.values_list("organization_id", flat=True))
-    if assessment.stage == Stage.PREVIEW:
+    if assessment.stage in (Stage.PREVIEW, Stage.SECOND):
         rows = Objection.objects.filter(assessment=assessment, upheld=True, organization__in=organizations)
         found |= set(rows.values_list("organization_id", flat=True))
     return found

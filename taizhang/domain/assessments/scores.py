@@ -18,7 +18,7 @@ from taizhang.domain.assessments.calculation import (
     ResultLine,
     apply_overrides,
     calculate_lines,
-    calculate_timely_additions,
+    calculate_with_decisions,
     confirmed_overrides,
     explain_grade,
     explain_result,
@@ -65,15 +65,15 @@ class ResultChange:
         return self.units[0] != self.units[1] or self.grade[0] != self.grade[1]
 
 
-def compare_revisions(assessment: Assessment) -> list[ResultChange]:
-    """Return the results that changed since the first revision, in tree order; two queries."""
-    if assessment.revision == 1:
+def compare_revisions(assessment: Assessment, since: int = 1) -> list[ResultChange]:
+    """Return the results that changed since a revision, in tree order; two queries."""
+    if assessment.revision == since:
         return []
     now, then = (
         Result.objects.filter(assessment=assessment, revision=revision)
         .order_by()
         .values_list("organization_id", "path", "units", "grade", "rank")
-        for revision in (assessment.revision, 1)
+        for revision in (assessment.revision, since)
     )
     changed = sorted(now.difference(then), key=itemgetter(1))  # the database compares them: most stay as they are
     before = {row[0]: row[2:] for row in then.filter(organization__in=[row[0] for row in changed])}
@@ -83,9 +83,11 @@ def compare_revisions(assessment: Assessment) -> list[ResultChange]:
     ]
 
 
-def list_coming_changes(assessment: Assessment, on: date) -> list[ResultChange]:
-    """List the marks and grades that publishing would change, because it takes in what was submitted in time."""
-    calculation = calculate_timely_additions(assessment, on)
+@cached
+def list_coming_changes(assessment_id: UUID, on: date) -> list[ResultChange]:
+    """List the marks and grades that will change when an assessment takes in the decisions that it still lacks."""
+    assessment = Assessment.objects.select_related("scheme").get(pk=assessment_id)
+    calculation = calculate_with_decisions(assessment, on)
     if calculation is None:
         return []
     lines = apply_overrides(calculation.lines, confirmed_overrides(assessment, assessment.revision))

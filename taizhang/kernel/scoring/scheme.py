@@ -31,6 +31,7 @@ FAVOURABLE = "review:favourable"  # the votes for one of the two best grades
 LATE_FINDINGS = "findings:late"
 OPEN_FINDINGS = "findings:open"
 OVERTURNED = "approvals:overturned"
+UNCHECKED = "unchecked"  # the quarters that were entered in their last days, until a second look upholds them
 WAIVED = "waived"
 WAIVED_BELOW = "waived:below"
 # The measures of which more is better.

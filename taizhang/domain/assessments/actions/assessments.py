@@ -1,25 +1,23 @@
 """Close a period, preview it again, publish and lock its results."""
 
-from collections.abc import Collection, Iterable
-from datetime import date, timedelta
+from collections.abc import Iterable
+from datetime import date
 from hashlib import sha256
-from uuid import UUID
 
 from taizhang.core.actions import Note, action, last_entry_number, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.trusted_day import require_plausible_day
-from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.calculation import (
     Calculation,
     calculate_period,
-    calculate_timely_additions,
+    calculate_with_decisions,
     freeze_results,
-    load_frozen_calculation,
     stored_results,
 )
 from taizhang.domain.assessments.facts.measures import VISIT_MARK
 from taizhang.domain.assessments.models import Assessment, Objection, Override, SchemeVersion, Stage
-from taizhang.domain.assessments.notifications import notify_preview, notify_published
+from taizhang.domain.assessments.notifications import notify_changes, notify_preview, notify_published
+from taizhang.domain.assessments.revisions import add_objection_days, builds_on, find_containing
 from taizhang.domain.assessments.rules import lock_assessment, name_assessment, require_stage
 from taizhang.domain.assessments.schemefile.file import SchemeFile
 from taizhang.domain.assessments.schemefile.leaves import MEMBERS
@@ -27,15 +25,12 @@ from taizhang.domain.assessments.schemes import find_main_version, find_overlays
 from taizhang.domain.assessments.scores import compare_revisions
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import measures
 from taizhang.kernel.scoring.scheme import COMMITTEES, DUTIES_BELOW
-
-CALENDAR_AHEAD = timedelta(days=120)  # longer than the sixty working days that a scheme may give, with every holiday
 
 
 @action
@@ -67,7 +62,7 @@ def close_period(
         scheme=version,
         period=str(period),
         stage=Stage.PREVIEW,
-        objections_until=load_calendar(by.on, by.on + CALENDAR_AHEAD).add_workdays(by.on, file.objection_days),
+        objections_until=add_objection_days(version, by.on),
         closed_at=by.at,
         closed_by_id=by.person_id,
         closed_by_name=by.name,
@@ -177,19 +172,14 @@ def _lock_office(office: Organization) -> None:
 
 @action
 def publish_second_preview(*, assessment: Assessment, by: Actor) -> Assessment:
-    """Publish the second preview after the window, with upheld objections and with what was submitted in time."""
+    """Publish the second preview after the window, with upheld objections and all other decisions."""
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.PREVIEW])
     _require_over(assessment, by)
     upheld = set(assessment.objections.filter(upheld=True).values_list("organization_id", flat=True))
     assessment.stage = Stage.SECOND
     assessment.save(update_fields=["stage"])
-    lock_audit_trail()  # no review comes between reading and freezing
-    timely = calculate_timely_additions(assessment, by.on)
-    if upheld:
-        recalculate_organizations(assessment, upheld, by, timely)
-    elif timely:
-        freeze_next_revision(assessment, timely, by)
+    take_in_decisions(assessment, by)
     details = {"upheld": len(upheld), "changed": len(compare_revisions(assessment)), "revision": assessment.revision}
     note(_note("assessments.second-preview", assessment, by, **details))
     return assessment
@@ -197,18 +187,20 @@ def publish_second_preview(*, assessment: Assessment, by: Actor) -> Assessment:
 
 @action
 def publish_results(*, assessment: Assessment, by: Actor) -> Assessment:
-    """Publish the results of the second preview, with what was submitted in time, and notify each organisation."""
+    """Publish the results of the second preview, with what was decided since, and notify each organisation."""
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.SECOND])
     _refuse_proposed(assessment)
-    lock_audit_trail()  # no review comes between reading and freezing
-    if timely := calculate_timely_additions(assessment, by.on):
-        freeze_next_revision(assessment, timely, by)
+    _refuse_unanswered(assessment)
+    dependents = lock_dependents(assessment)
+    take_in_decisions(assessment, by)
     assessment.stage = Stage.PUBLISHED
     assessment.published_at = by.at
     assessment.published_by_name = by.name
     assessment.save(update_fields=["stage", "published_at", "published_by_name"])
     notify_published(assessment, by)
+    for dependent in dependents:
+        take_in_decisions(dependent, by)
     note(_note("assessments.publish", assessment, by, results=_digest(assessment)))
     return assessment
 
@@ -219,6 +211,7 @@ def lock_results(*, assessment: Assessment, by: Actor) -> Assessment:
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.PUBLISHED])
     _refuse_proposed(assessment)
+    _refuse_unanswered(assessment)
     assessment.stage = Stage.LOCKED
     assessment.locked_at = by.at
     assessment.locked_by_name = by.name
@@ -254,30 +247,26 @@ def count_waiting_objections(assessment: Assessment) -> int:
     return Objection.objects.waiting().filter(assessment=assessment).count()
 
 
-def recalculate_organizations(
-    assessment: Assessment, organizations: Collection[UUID], by: Actor, before: Calculation | None = None
-) -> None:
-    """Add a revision in which these organisations are calculated from today's facts; only within an action."""
-    from taizhang.domain.assessments.facts.below import update_duties_below
-    from taizhang.domain.assessments.facts.table import replace_rows  # numpy comes with it
+def take_in_decisions(assessment: Assessment, by: Actor) -> None:
+    """Add a revision if decisions have changed the facts; only within an action that has locked the assessment."""
+    lock_audit_trail()  # no decision comes between reading and freezing
+    if calculation := calculate_with_decisions(assessment, by.on):
+        freeze_next_revision(assessment, calculation, by)
 
-    before = before or load_frozen_calculation(assessment)
-    day = before.period.last
-    measure_codes = before.scheme.measures
-    lock_audit_trail()  # a mark that is being given is either read here or refused
-    fresh = facts.load_only(organizations, day.year, by.on, tree_on=day, measures=measure_codes)
-    freeze_next_revision(
-        assessment,
-        Calculation(update_duties_below(replace_rows(before.facts, fresh)), before.scheme, before.period),
-        by,
-    )
+
+def lock_dependents(assessment: Assessment) -> list[Assessment]:
+    """Lock the unpublished assessments that count this one's published results. Call it before locking the trail."""
+    rows = find_containing([Period.parse(assessment.period).last]).filter(published_at=None)
+    locked = [lock_assessment(row) for row in rows if builds_on(row, assessment)]
+    return [row for row in locked if row.published_at is None]
 
 
 def freeze_next_revision(assessment: Assessment, reckoning: Calculation, by: Actor) -> None:
-    """Freeze a further revision, which is the current one from now on."""
+    """Freeze a further revision, which is the current one from now on, and notify those whose result changes."""
     assessment.revision += 1
     assessment.save(update_fields=["revision"])
     freeze_results(assessment, reckoning, by)
+    notify_changes(assessment, by)
 
 
 def _require_over(assessment: Assessment, by: Actor) -> None:
@@ -290,6 +279,10 @@ def _require_over(assessment: Assessment, by: Actor) -> None:
             period=Period.parse(assessment.period),
             day=assessment.objections_until,
         )
+    _refuse_unanswered(assessment)
+
+
+def _refuse_unanswered(assessment: Assessment) -> None:
     count = count_waiting_objections(assessment)
     if count:
         raise Refused(

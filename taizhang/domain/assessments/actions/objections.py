@@ -10,7 +10,9 @@ from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment, Objection, Result, Stage
 from taizhang.domain.assessments.notifications import notify_answer, notify_objection
+from taizhang.domain.assessments.revisions import find_objection_day
 from taizhang.domain.assessments.rules import (
+    UNLOCKED,
     find_node,
     find_scorers,
     find_standing_result,
@@ -39,13 +41,14 @@ class ObjectionEntry:
 
 @action
 def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor) -> Objection:
-    """Object to a preview, until the last day of its window."""
+    """Object to a preview until the last day of its window, or for as many days to a result that was lowered."""
     text = require_text(entry.text)
     assessment = lock_assessment(assessment)
     existing: Objection | None = Objection.objects.filter(pk=entry.id).first()
     if existing is not None and existing.assessment_id == assessment.pk:
         return require_same(existing, entry)
-    _require_window(assessment, by)
+    if not find_objection_day(assessment, entry.organization.pk, by.on):
+        _require_window(assessment, by)
     result = find_standing_result(assessment, entry.organization)
     _require_node(result, entry.node)
     _refuse_waiting(assessment, entry)
@@ -54,6 +57,7 @@ def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor)
         assessment=assessment,
         organization=entry.organization,
         node=entry.node,
+        revision=result.revision,
         text=text,
         by_id=by.person_id,
         by_name=by.name,
@@ -67,7 +71,7 @@ def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor)
 @action
 def withdraw_objection(*, objection: Objection, by: Actor) -> Objection:
     """Take an objection back before it is answered; twice is once."""
-    objection = _lock_objection(objection)
+    objection = lock_objection(objection)
     if objection.withdrawn_at is not None:
         return objection
     _require_open(objection)
@@ -91,12 +95,12 @@ def may_withdraw_objection(objection: Objection, authority: Authority) -> bool:
 
 @action
 def answer_objection(*, objection: Objection, upheld: bool, answer: str, by: Actor) -> Objection:
-    """Answer an objection in writing; the second preview recalculates what is upheld."""
+    """Answer an objection in writing; the assessment's next step recalculates what is upheld."""
     text = require_text(answer)
-    objection = _lock_objection(objection)
+    objection = lock_objection(objection)
     _require_open(objection)
-    require_stage(objection.assessment, [Stage.PREVIEW])
-    scored = _require_other(objection, by)
+    require_stage(objection.assessment, UNLOCKED)
+    scored = require_impartial(objection, by)
     objection.upheld = upheld
     objection.answer = text
     objection.answered_by_id = by.person_id
@@ -153,7 +157,7 @@ def _require_open(objection: Objection) -> None:
         )
 
 
-def _require_other(objection: Objection, by: Actor) -> set[UUID]:
+def require_impartial(objection: Objection, by: Actor) -> set[UUID]:
     """Refuse an answer from anyone who scored, objected or belongs to the organisation; return who scored."""
     result = find_standing_result(objection.assessment, objection.organization_id)
     if by.person_id is not None and by.person_id == objection.by_id:
@@ -175,7 +179,7 @@ def _require_other(objection: Objection, by: Actor) -> set[UUID]:
     return scored
 
 
-def _lock_objection(objection: Objection) -> Objection:
+def lock_objection(objection: Objection) -> Objection:
     """Return the current objection, with its assessment locked."""
     assessment = lock_assessment(objection.assessment_id)
     found: Objection = Objection.objects.select_related("organization").get(pk=objection.pk)

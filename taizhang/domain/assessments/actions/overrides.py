@@ -3,14 +3,24 @@
 from dataclasses import dataclass
 from uuid import UUID
 
-from taizhang.core.actions import Note, action, note
+from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import OVERRIDE_REASON, require_reason
-from taizhang.domain.assessments.actions.assessments import freeze_next_revision, recalculate_organizations
-from taizhang.domain.assessments.calculation import facts_of_result, load_frozen_calculation
+from taizhang.domain.assessments.actions.assessments import (
+    freeze_next_revision,
+    lock_dependents,
+    take_in_decisions,
+)
+from taizhang.domain.assessments.calculation import (
+    calculate_correction,
+    calculate_with_decisions,
+    facts_of_result,
+    load_frozen_calculation,
+)
 from taizhang.domain.assessments.models import Assessment, Deviation, Override, Result, Stage
-from taizhang.domain.assessments.notifications import notify_proposed_override, notify_published
+from taizhang.domain.assessments.notifications import notify_proposed_override
 from taizhang.domain.assessments.rules import (
+    UNLOCKED,
     find_standing_result,
     lock_assessment,
     name_assessment,
@@ -24,8 +34,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import plain
 from taizhang.kernel.scoring.grading import alone, natural, vetoed
-
-OPEN = (Stage.PREVIEW, Stage.SECOND, Stage.PUBLISHED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,8 +51,10 @@ class OverrideEntry:
 def propose_override(*, assessment: Assessment, entry: OverrideEntry, by: Actor) -> Override:
     """Propose a decision against the rule; nothing changes until another person confirms it."""
     because = require_reason(entry.because, OVERRIDE_REASON)
+    if entry.kind is Deviation.DECISIONS:  # It concerns all organisations, and sets no score.
+        entry = OverrideEntry(entry.kind, because)
     assessment = lock_assessment(assessment)
-    require_stage(assessment, [Stage.LOCKED] if entry.kind is Deviation.UNLOCK else OPEN)
+    require_stage(assessment, [Stage.LOCKED] if entry.kind is Deviation.UNLOCK else UNLOCKED)
     _require_shape(assessment, entry, by)
     _refuse_second(assessment, entry)
     grade = entry.grade or _grade_for_mark(assessment, entry)
@@ -71,7 +81,7 @@ def confirm_override(*, override: Override, by: Actor) -> Override:
     _require_waiting(override)
     _require_second(override, by)
     assessment = override.assessment
-    require_stage(assessment, [Stage.LOCKED] if override.kind == Deviation.UNLOCK else OPEN)
+    require_stage(assessment, [Stage.LOCKED] if override.kind == Deviation.UNLOCK else UNLOCKED)
     override.confirmed_by_id = by.person_id
     override.confirmed_by_name = by.name
     override.confirmed_at = by.at
@@ -103,17 +113,22 @@ def _apply(override: Override, by: Actor) -> None:
         assessment.locked_by_name = ""
         assessment.save(update_fields=["stage", "locked_at", "locked_by_name"])
         lift_seals(source_id=assessment.pk, by=by)
+        return
+    dependents = lock_dependents(assessment) if assessment.published_at else []
+    lock_audit_trail()  # a mark that is being given is either read here or refused
+    calculation = None
+    if override.kind == Deviation.DECISIONS:
+        calculation = calculate_with_decisions(assessment, by.on)
     elif override.kind == Deviation.CORRECTION and override.organization_id is not None:
-        recalculate_organizations(assessment, [override.organization_id], by)
-    else:
-        freeze_next_revision(assessment, load_frozen_calculation(assessment), by)
-    if override.kind != Deviation.UNLOCK and assessment.stage == Stage.PUBLISHED:
-        notify_published(assessment, by)
+        calculation = calculate_correction(assessment, override.organization_id, by.on)
+    freeze_next_revision(assessment, calculation or load_frozen_calculation(assessment), by)
+    for dependent in dependents:
+        take_in_decisions(dependent, by)
 
 
 def _require_shape(assessment: Assessment, entry: OverrideEntry, by: Actor) -> None:
     """Refuse a proposal without the organisation, mark or grade that its kind needs."""
-    if entry.kind is Deviation.UNLOCK:
+    if entry.kind in (Deviation.UNLOCK, Deviation.DECISIONS):
         return
     if entry.organization is None:
         raise Refused(N_("This decision must be about one organisation."), N_("Choose it."), code="assessments.whose")

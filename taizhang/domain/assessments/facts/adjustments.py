@@ -7,15 +7,17 @@ from django.db.models import Count, Exists, F, OuterRef, Q
 from django.db.models.functions import ExtractMonth
 
 from taizhang.core.days import end_of_day
-from taizhang.domain.assessments.facts.table import CountBuilder, FactQuery, FoundCounts
+from taizhang.domain.assessments.facts.below import count_below
+from taizhang.domain.assessments.facts.duties import counts_as_waived, find_issued
+from taizhang.domain.assessments.facts.table import CountBuilder, FactQuery, FactTable, FoundCounts
 from taizhang.domain.assessments.models import FrozenFacts, Result
 from taizhang.domain.cases.second_looks import find_overturned
-from taizhang.domain.duties.models import IN_TIME, Duty, waived
+from taizhang.domain.duties.models import IN_TIME, DutyQuerySet
 from taizhang.domain.inspections.findings.models import Finding
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.nodes import PUBLISHED
-from taizhang.kernel.scoring.scheme import LATE_FINDINGS, OPEN_FINDINGS, OVERTURNED, WAIVED
+from taizhang.kernel.scoring.scheme import LATE_FINDINGS, OPEN_FINDINGS, OVERTURNED, WAIVED, WAIVED_BELOW
 
 
 def count_findings(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
@@ -33,19 +35,22 @@ def count_findings(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
 
 
 def count_waived(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
-    """Count the duties that an office waived, out of those issued, by the month in which they are due.
-
-    Duties that lapsed are left out, and so are those issued well after their time had begun, as in a new district.
-    """
-    duties = Duty.objects.filter(standard__isnull=False).in_period(Period.of_year(asked.year))
-    is_waived = waived(asked.on)
-    is_excused = Q(waiver__lapsed=True) | Q(issued_at__date__gte=F("starts_on") + IN_TIME)
-    counted = asked.within(duties.filter(due_on__lte=asked.on) if asked.live else duties).exclude(
-        is_waived & is_excused
-    )
-    grouped = counted.order_by().values_list("organization_id", ExtractMonth("due_on"))
-    rows = grouped.annotate(waived=Count("pk", filter=is_waived), issued=Count("pk"))
+    """Count the duties that an office waived, out of those issued, by the month in which they are due."""
+    grouped = asked.within(_find_waivable(asked)).order_by().values_list("organization_id", ExtractMonth("due_on"))
+    rows = grouped.annotate(waived=Count("pk", filter=counts_as_waived(asked)), issued=Count("pk"))
     return {WAIVED: (counts.of(Kind.MONTH, rows, known=True),)}
+
+
+def count_waived_below(asked: FactQuery, facts: FactTable) -> FoundCounts:
+    """Count the same below each committee."""
+    return count_below(asked, facts, _find_waivable(asked), {WAIVED_BELOW: counts_as_waived(asked)})
+
+
+def _find_waivable(asked: FactQuery) -> DutyQuerySet:
+    """Leave out the waived duties that lapsed, or were issued well after their time had begun, as in a new district."""
+    duties = find_issued(asked).filter(due_on__lte=asked.on) if asked.live else find_issued(asked)
+    is_automatic = Q(waiver__lapsed=True) | Q(issued_at__date__gte=F("starts_on") + IN_TIME)
+    return duties.exclude(counts_as_waived(asked) & is_automatic)
 
 
 def count_overturned(asked: FactQuery, counts: CountBuilder) -> FoundCounts:

@@ -1,67 +1,110 @@
-"""Add up the duties of the organisations below each committee of a table of facts."""
+"""Add up the duties below each committee. A duty counts where it stood when it fell due, as in the ledger."""
 
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
+from uuid import UUID
 
 import numpy as np
+from django.db.models import BooleanField, Count, ExpressionWrapper, F, Min, Q, Value
+from django.db.models.functions import Least
 
 from taizhang.domain.assessments.facts.table import (
     ALL_INSTITUTIONS,
+    FactQuery,
     FactTable,
     FoundCounts,
     IntArray,
-    MonthMasks,
     PeriodCounts,
     find_duty_layers,
 )
+from taizhang.domain.duties.models import Duty, DutyQuerySet
+from taizhang.kernel import trees
+from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.nodes import RECORDED, SHOWN
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, WAIVED, WAIVED_BELOW
 
 MONTH_BITS = np.arange(12, dtype=np.uint16).reshape(12, 1)
 COLUMNS = {DUTIES_BELOW: "met", DUTIES_BELOW + SHOWN: "shown", DUTIES_BELOW + RECORDED: "recorded"}  # by measure
+PlacedCount = tuple[str, int, int, int]  # the path of an organisation, a month, a numerator and a denominator
 
 
-def sum_duties_below(facts: FactTable) -> FoundCounts:
-    """Count each month's duties met, waived and owed below each organisation. The table must hold whole subtrees."""
-    layers = list(find_duty_layers(facts, ALL_INSTITUTIONS))
-    due = _sum_below(facts, [layer.due for layer in layers])
-    known = np.ones(due.shape, np.bool_)
-    found: FoundCounts = {
-        measure: (PeriodCounts(Kind.MONTH, _sum_below(facts, [layer.column(name) for layer in layers]), due, known),)
-        for measure, name in COLUMNS.items()
-    }
-    if WAIVED in facts.counts:
-        own = facts.counts[WAIVED][0]
-        waived = _add_up_subtrees(facts, own.numerator)
-        found[WAIVED_BELOW] = (PeriodCounts(Kind.MONTH, waived, _add_up_subtrees(facts, own.denominator), known),)
+def count_below(asked: FactQuery, facts: FactTable, duties: DutyQuerySet, conditions: Mapping[str, Q]) -> FoundCounts:
+    """Count how many of some duties below each organisation meet the condition of each measure; one query."""
+    rows = []
+    if facts.is_committee.any():
+        placed = duties.placed(Least(F("due_on"), Value(asked.on))).under(trees.common_ancestor(facts.paths))
+        states = (ExpressionWrapper(condition, BooleanField()) for condition in conditions.values())
+        groups = placed.order_by().values_list(F("org_place__parent"), "due_on", *states)
+        rows = list(groups.annotate(path=Min("org_path"), number=Count("pk")))  # Siblings have the same ancestors.
+    found: FoundCounts = {}
+    for index, measure in enumerate(conditions):
+        counts = ((path, day.month, number * bool(holds[index]), number) for _key, day, *holds, path, number in rows)
+        numerator, denominator = _add_to_ancestors(facts, counts)
+        found[measure] = (PeriodCounts(Kind.MONTH, numerator, denominator, np.ones(numerator.shape, np.bool_)),)
     return found
 
 
-def update_duties_below(facts: FactTable) -> FactTable:
-    """Let the committees of a table follow after some of its duties were replaced."""
-    if DUTIES_BELOW not in facts.counts:
-        return facts
-    fresh = {measure: counts for measure, counts in sum_duties_below(facts).items() if measure in facts.counts}
-    return replace(facts, counts={**facts.counts, **fresh})
+def follow_replaced_rows(before: FactTable, after: FactTable, keys: Collection[UUID], period: Period) -> FactTable:
+    """Pass the changes of some organisations' duties on to the committees below which these fell due."""
+    duties = Duty.objects.filter(organization__in=keys, standard__isnull=False).in_period(period).placed(F("due_on"))
+    paths = defaultdict[str, dict[tuple[UUID, str, Period], str]](dict)
+    rows = duties.filter(org_path__isnull=False).values_list("organization", "institution", "due_on", "org_path")
+    for key, code, due_on, path in rows:
+        sources = {measure: f"duty:{code}:{column}" for measure, column in COLUMNS.items()} | {WAIVED_BELOW: WAIVED}
+        for measure, source in sources.items():
+            paths[measure][key, source, Period.containing(due_on, Kind.MONTH)] = path
+    changes = {
+        measure: _add_to_ancestors(after, _list_differences(before, after, paths[measure]))
+        for measure in (*COLUMNS, WAIVED_BELOW)
+    }
+    return _apply_changes(before, after, changes)
 
 
-def count_owed(facts: FactTable) -> IntArray:
-    """Count each organisation's own duties, by months × organisations."""
-    return _count_by_month(facts, [layer.due for layer in find_duty_layers(facts, ALL_INSTITUTIONS)])
+def follow_replanned_duties(before: FactTable, after: FactTable) -> FactTable:
+    """Pass on the changes of duties that were only planned, by the tree of the table, which holds whole subtrees."""
+    differences = {name: _sum_below(after, name) - _sum_below(before, name) for name in ("due", *COLUMNS.values())}
+    changes = {measure: np.stack([differences[name], differences["due"]]) for measure, name in COLUMNS.items()}
+    return _apply_changes(before, after, changes)
 
 
-def _sum_below(facts: FactTable, layers: list[MonthMasks]) -> IntArray:
-    return _add_up_subtrees(facts, _count_by_month(facts, layers))
+def _list_differences(
+    before: FactTable, after: FactTable, paths: Mapping[tuple[UUID, str, Period], str]
+) -> Iterator[PlacedCount]:
+    for (key, measure, month), path in paths.items():
+        old, new = (table.facts(table.places[key]).read(measure, month) or Measure(0, 0) for table in (before, after))
+        yield path, month.number, new.numerator - old.numerator, new.denominator - old.denominator
 
 
-def _count_by_month(facts: FactTable, layers: list[MonthMasks]) -> IntArray:
+def _apply_changes(before: FactTable, after: FactTable, changes: Mapping[str, IntArray]) -> FactTable:
+    counts = dict(after.counts)
+    for measure in changes.keys() & before.counts.keys():
+        (old,) = before.counts[measure]
+        denominator = np.maximum(0, old.denominator + changes[measure][1])
+        numerator = np.clip(old.numerator + changes[measure][0], 0, denominator)
+        counts[measure] = (replace(old, numerator=numerator, denominator=denominator),)
+    return replace(after, counts=counts)
+
+
+def _add_to_ancestors(facts: FactTable, counts: Iterable[PlacedCount]) -> IntArray:
+    """Return numerators and denominators, by months × organisations. Labels find a committee that has moved itself."""
+    by_path = defaultdict[str, IntArray](lambda: np.zeros((2, 12), np.int64))
+    for path, month, numerator, denominator in counts:
+        by_path[path][:, month - 1] += (numerator, denominator)
+    places = {trees.label(facts.paths[place]): place for place in np.flatnonzero(facts.is_committee)}
+    sums = np.zeros((2, 12, len(facts)), np.int64)
+    for path, months in by_path.items():
+        for label in places.keys() & map(trees.label, trees.above(path)):
+            sums[:, :, places[label]] += months
+    return sums
+
+
+def _sum_below(facts: FactTable, column: str) -> IntArray:
     own = np.zeros((12, len(facts)), np.int64)
-    for months in layers:
-        own += (months >> MONTH_BITS) & 1
-    return own
-
-
-def _add_up_subtrees(facts: FactTable, own: IntArray) -> IntArray:
+    for layer in find_duty_layers(facts, ALL_INSTITUTIONS):
+        own += (layer.column(column) >> MONTH_BITS) & 1
     running = own.cumsum(axis=1)
     below: IntArray = running.take(facts.ends - 1, axis=1) - running
     return below

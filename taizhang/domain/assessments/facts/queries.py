@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
-from datetime import date
-from posixpath import commonpath
+from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
@@ -37,9 +35,11 @@ from taizhang.domain.assessments.facts.adjustments import (
     count_findings,
     count_overturned,
     count_waived,
+    count_waived_below,
     read_published_scores,
 )
-from taizhang.domain.assessments.facts.below import sum_duties_below
+from taizhang.domain.assessments.facts.below import COLUMNS, count_below
+from taizhang.domain.assessments.facts.duties import build_credit_filters, find_owed
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES, VISIT_MARK
 from taizhang.domain.assessments.facts.table import (
     LAYER_COLUMNS,
@@ -57,14 +57,13 @@ from taizhang.domain.assessments.facts.table import (
 from taizhang.domain.assessments.facts.visits import HELD_ON, fill_marks_from_visits, sum_visits
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review_votes
-from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, held_in_grace, met
-from taizhang.domain.duties.outcomes import earns_credit, earns_full_credit
 from taizhang.domain.duties.packs import find_validities
 from taizhang.domain.inspections.models import Recount
 from taizhang.domain.inspections.visits.recounts import CONFIRMED_PEOPLE
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
+from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.reviews.models import LATE_AFTER, Step
 from taizhang.kernel import trees
@@ -168,20 +167,10 @@ def encode_texts(texts: NDArray[Any]) -> tuple[list[str], NDArray[np.intp]]:
 
 
 def load_duties(asked: FactQuery, keys: tuple[UUID, ...]) -> dict[str, tuple[DutyLayer, ...]]:
-    """Load the layers of each institution in the order of the organisations; one query.
-
-    The same duties count as in domain/duties/measures.py: of standards, due within the year, not waived.
-    """
-    duties = Duty.objects.filter(standard__isnull=False).in_period(Period.of_year(asked.year)).owed(asked.on)
-    if asked.live:
-        duties = duties.filter(due_or_met(asked.on))
+    """Load the layers of each institution in the order of the organisations; one query."""
     is_whole_district = asked.only is None and trees.depth(asked.path) <= 1  # Joining the tree would remove few rows.
-    return load_layers(duties if is_whole_district else asked.within(duties), keys, asked.on)
-
-
-def load_layers(duties: DutyQuerySet, keys: tuple[UUID, ...], on: date) -> dict[str, tuple[DutyLayer, ...]]:
-    """Load some duties of one year as the layers of each institution; those of other organisations are left out."""
-    conditions = (met(on), held_in_grace(on), earns_credit(on), earns_full_credit(on))
+    duties = find_owed(asked) if is_whole_district else asked.within(find_owed(asked))
+    conditions = build_credit_filters(asked).values()
     groups = duties.order_by().values_list("institution", "due_on", *map(_as_number, conditions))
     organizations = Aggregate("organization_id", template=_PACKED_KEYS, output_field=BinaryField())
     place_of = {key.bytes: place for place, key in enumerate(keys)}
@@ -246,6 +235,9 @@ def _load_posted(query: FactQuery, counts: CountBuilder) -> PostedPoints:
         "reverses"
     )  # found in the year's entries, not in all
     entries = query.within(year_entries.filter(~Q(pk__in=taken_back), reverses__isnull=True))
+    if query.cutoff:
+        records = Activity.objects.filter(query.cutoff.admits_record(), held_on__year=query.year)
+        entries = entries.filter(query.cutoff.admits("posted_at__date") | Q(source_id__in=records.values("pk")))
     groups = entries.order_by().annotate(month=month_of("happened_on"), code=pad_column("rule", _RULE_WIDTH))
     sums = groups.values_list("organization_id", "month", "code").annotate(sum=Sum("amount"))
     rows = copy_rows(sums, key="V16", month=">i2", rule=f"S{_RULE_WIDTH}", sum=">i8")
@@ -296,6 +288,8 @@ def _counts_of_totals(kind: Kind, totals: IntArray) -> PeriodCounts:
 def count_attendance(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     """Count people present and expected at each month's valid gatherings."""
     activities = find_gatherings(Period.of_year(asked.year), asked.on)
+    if asked.cutoff:
+        activities = activities.filter(asked.cutoff.admits_record())
     grouped = asked.within(activities).order_by().values_list("organization_id", ExtractMonth("held_on"))
     rows = grouped.annotate(came=Sum("present"), awaited=Sum("expected"))
     return {"attendance": (counts.of(Kind.MONTH, rows, known=True),)}
@@ -389,13 +383,9 @@ def count_reviewing(asked: FactQuery, facts: FactTable) -> PeriodCounts:
 
 
 def count_duties_below(asked: FactQuery, facts: FactTable) -> FoundCounts:
-    """Count the duties below each committee; if only some organisations were loaded, load the subtree around them."""
-    if asked.only is None or not facts.is_committee.any():
-        return sum_duties_below(facts)
-    path = commonpath(facts.paths).rstrip("/") + "/"
-    measures = frozenset({DUTIES_BELOW, WAIVED} if asked.wants(WAIVED) else {DUTIES_BELOW})
-    subtree = load_fact_table(replace(asked, path=path, only=None, measures=measures))
-    return dict(subtree.at(np.array([subtree.places[key] for key in facts.keys], np.intp)).counts)
+    """Count the duties met and owed below each committee, also those of organisations that have left it since."""
+    filters = build_credit_filters(asked)
+    return count_below(asked, facts, find_owed(asked), {measure: filters[name] for measure, name in COLUMNS.items()})
 
 
 def load_fact_table(asked: FactQuery) -> FactTable:
@@ -419,8 +409,10 @@ def load_fact_table(asked: FactQuery) -> FactTable:
             counts.update(read(asked, CountBuilder(facts.places)))
     if asked.wants("duty") or asked.wants(DUTIES_BELOW):
         owed.update(load_duties(asked, facts.keys))
-    if asked.wants(DUTIES_BELOW) or WAIVED_BELOW in (asked.measures or ()):
+    if asked.wants(DUTIES_BELOW):
         counts.update(count_duties_below(asked, facts))
+    if asked.measures is None or WAIVED_BELOW in asked.measures:
+        counts.update(count_waived_below(asked, facts))
     if asked.wants("approvals") and facts.is_committee.any():
         counts.update(count_overturned(asked, CountBuilder(facts.places)))
     if asked.wants(REVIEWING):

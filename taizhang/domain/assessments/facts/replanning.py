@@ -10,7 +10,7 @@ from datetime import date
 import numpy as np
 from numpy.typing import NDArray
 
-from taizhang.domain.assessments.facts.below import update_duties_below
+from taizhang.domain.assessments.facts.below import follow_replanned_duties
 from taizhang.domain.assessments.facts.queries import DutyTally, stack_layers
 from taizhang.domain.assessments.facts.table import (
     ALL_INSTITUTIONS,
@@ -41,7 +41,7 @@ class ReplannedDuties:
         codes = {rule.code for rule in pack.institutions}
         kept = {code: layers for code, layers in facts.duties.items() if code in codes}
         duties = {code: layers for code, layers in {**kept, **self.duties}.items() if layers}
-        return update_duties_below(replace(facts, duties=duties))
+        return follow_replanned_duties(facts, replace(facts, duties=duties))
 
 
 def replan_duties(pack: PackFile, facts: FactTable, on: date, until: date) -> ReplannedDuties:

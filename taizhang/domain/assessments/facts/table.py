@@ -25,6 +25,7 @@ from taizhang.kernel.periods import MONTHS_OF_KIND, Period
 from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 
 if TYPE_CHECKING:  # the workers of Spark read this file without Django
+    from taizhang.domain.assessments.deadlines import Cutoff
     from taizhang.domain.orgs.models import PlacedQuerySet
 
 MonthMasks: TypeAlias = NDArray[np.uint16]  # bit m - 1 is month m
@@ -437,6 +438,7 @@ class FactQuery:
     tree_on: date | None = None
     measures: frozenset[str] | None = None
     only: frozenset[UUID] | None = None
+    cutoff: Cutoff | None = None  # of a closed period
 
     @property
     def tree_day(self) -> date:

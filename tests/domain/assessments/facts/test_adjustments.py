@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
-from taizhang.domain.assessments.calculation import calculate_timely_additions
+from taizhang.domain.assessments.calculation import calculate_with_decisions
 from taizhang.domain.assessments.models import Deviation
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.assessments.score_evidence import ScoreEvidence
@@ -92,7 +92,7 @@ def test_a_waiver_during_the_preview_counts_among_the_waived(cast):
     assessment = close_period(office=cast.district, period=Q1, by=by(cast.district_officer))
     duty = Duty.objects.filter(organization=cast.first, institution="L05").in_period(Q1).last()
     waive_duties(duty_ids=[duty.pk], because="受灾停办", by=by(cast.street_officer, AFTER))
-    table = calculate_timely_additions(assessment, AFTER).facts
+    table = calculate_with_decisions(assessment, AFTER).facts
     assert table.facts(table.places[cast.first.pk]).read("waived", Q1).numerator == 1
     assert table.facts(table.places[cast.street.pk]).read("waived:below", Q1).numerator == 1
 

@@ -219,7 +219,7 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
 
 def render_confirmation(request: PageRequest, assessment: Assessment, status: int = 200) -> HttpResponse:
     """Ask before publishing or locking, and name what would be taken in or left out."""
-    changes = list_coming_changes(assessment, request.today) if assessment.stage == Stage.SECOND else []
+    changes = list_coming_changes(assessment.pk, request.today) if assessment.stage == Stage.SECOND else []
     office = find_nearest_place(assessment.organization_id, Period.parse(assessment.period).last)
     context = {
         "assessment": assessment,

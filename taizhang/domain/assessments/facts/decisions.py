@@ -1,0 +1,60 @@
+"""Bring frozen facts up to date with what offices have decided since the period was closed."""
+
+from collections.abc import Collection
+from dataclasses import astuple, replace
+from datetime import date
+from uuid import UUID
+
+import numpy as np
+
+from taizhang.domain.assessments.deadlines import Cutoff
+from taizhang.domain.assessments.engine.columns import RowBlock
+from taizhang.domain.assessments.facts.below import follow_replaced_rows
+from taizhang.domain.assessments.facts.queries import load_fact_table
+from taizhang.domain.assessments.facts.table import FactQuery, FactTable, replace_rows
+from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import Scheme
+from taizhang.kernel.scoring.nodes import PUBLISHED
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OVERTURNED, UNCHECKED, WAIVED
+
+# The beginnings of the measures that follow decisions. All others stay as they were frozen.
+FOLLOWING = (
+    "duty:",
+    DUTIES_BELOW,
+    WAIVED,
+    UNCHECKED,
+    OVERTURNED,
+    PUBLISHED,
+    "attendance",
+    "points",
+    "mark:deduction:false_records",
+    "mark:veto:fabrication",
+)
+
+
+def follow_decisions(frozen: FactTable, scheme: Scheme, period: Period, cutoff: Cutoff, on: date) -> FactTable:
+    """Load the measures that follow decisions again, without what was submitted too late."""
+    measures = frozenset(measure for measure in scheme.measures if measure.startswith(FOLLOWING))
+    path = trees.common_ancestor(frozen.paths)
+    asked = FactQuery(path, period.year, on, tree_on=period.last, measures=measures, cutoff=cutoff)
+    fresh = replace_rows(frozen, load_fact_table(asked))
+    followed = {measure: counts for measure, counts in fresh.counts.items() if measure.startswith(FOLLOWING)}
+    return replace(fresh, counts={**frozen.counts, **followed})
+
+
+def reload_rows(frozen: FactTable, scheme: Scheme, period: Period, keys: Collection[UUID], on: date) -> FactTable:
+    """Load all facts of some organisations again, whenever they were submitted. The committees above follow."""
+    asked = FactQuery(trees.ROOT, period.year, on, tree_on=period.last, measures=scheme.measures, only=frozenset(keys))
+    return follow_replaced_rows(frozen, replace_rows(frozen, load_fact_table(asked)), keys, period)
+
+
+def read_alike(first: FactTable, second: FactTable, scheme: Scheme, period: Period) -> bool:
+    """Check whether a scheme reads the same of a period in two tables, which also hold the rest of the year."""
+    old, new = (RowBlock(table, slice(None), len(table)) for table in (first, second))
+    return all(
+        np.array_equal(astuple(old.read(measure, part)), astuple(new.read(measure, part)))
+        for measure in scheme.measures
+        for part in (period, *period.split(Kind.MONTH))
+    )

@@ -1,0 +1,88 @@
+"""Find what an objection can excuse, what decisions will change, and the remedies that change nothing."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q
+
+from taizhang.domain.assessments.models import Assessment, Deviation, Objection, Override, Result
+from taizhang.domain.assessments.revisions import builds_on, find_containing
+from taizhang.domain.assessments.scores import ResultChange, compare_revisions, list_coming_changes
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, JudgementQuerySet
+from taizhang.domain.duties.models import Duty, DutyQuerySet
+from taizhang.domain.duties.outcomes import Outcome, with_outcome
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+
+
+@dataclass(frozen=True, slots=True)
+class Effect:
+    """The results of an assessment that decisions change: at its next step or, once published, by a correction."""
+
+    assessment: Assessment
+    changes: Sequence[ResultChange]
+
+
+def find_excuses(objection: Objection) -> JudgementQuerySet:
+    """Find the standing excuses that an objection has led to."""
+    return Judgement.objects.standing().filter(kind=JudgementKind.EXCUSED, source_id=objection.pk)
+
+
+def find_excusable(objection: Objection, on: date) -> DutyQuerySet:
+    """Find the late duties of an objection's organisation and period, with `outcome`, and `is_excused` by it."""
+    duties = Duty.objects.filter(organization=objection.organization_id, standard__isnull=False)
+    duties = with_outcome(duties.in_period(Period.parse(objection.assessment.period)), on)
+    duties = duties.annotate(is_excused=Exists(find_excuses(objection).filter(duty=OuterRef("pk"))))
+    return duties.filter(Q(outcome__in=(Outcome.MADE_UP, Outcome.ENTERED_LATE)) | Q(is_excused=True))
+
+
+def list_effects(objection: Objection, on: date) -> list[Effect]:
+    """List the coming changes of an objector's results, with those of the committees above it."""
+    days = set(Judgement.objects.filter(source_id=objection.pk).values_list("duty__due_on", flat=True))
+    others = find_containing(days).filter(results__organization=objection.organization_id, results__revision=1)
+    effects = []
+    for assessment in dict.fromkeys([objection.assessment, *others]):
+        changes = list_coming_changes(assessment.pk, on)
+        if own := next((change for change in changes if change.organization_id == objection.organization_id), None):
+            effects.append(Effect(assessment, [change for change in changes[::-1] if own.path.startswith(change.path)]))
+    return effects
+
+
+def list_outdated_parts(assessment: Assessment, on: date) -> list[Effect]:
+    """List the published results on which an assessment builds, and which lack later decisions."""
+    parts = (part for part in _list_published_parts(assessment) if builds_on(assessment, part))
+    return [Effect(part, changes) for part in parts if (changes := list_coming_changes(part.pk, on))]
+
+
+def list_ineffective_objections(assessment: Assessment, on: date) -> list[Objection]:
+    """List the upheld objections whose result will be published as it was when they were raised."""
+    upheld = list(assessment.objections.filter(upheld=True))
+    results = Result.objects.filter(assessment=assessment, organization__in=[row.organization_id for row in upheld])
+    shown = {(row.organization_id, row.revision): (row.units, row.grade) for row in results}
+    final = {key: result for (key, revision), result in shown.items() if revision == assessment.revision}
+    final |= {row.organization_id: (row.units[1], row.grade[1]) for row in list_coming_changes(assessment.pk, on)}
+    return [row for row in upheld if shown.get((row.organization_id, row.revision)) == final.get(row.organization_id)]
+
+
+def list_ineffective_corrections(assessment: Assessment, on: date) -> list[Override]:
+    """List its corrections that changed nothing, and those of shorter periods that do not reach it.
+
+    These await their second person, set only a grade, or set a score that its scheme does not read.
+    """
+    parts = _list_published_parts(assessment)
+    unread = [part for part in parts if not builds_on(assessment, part)]
+    changes = (*compare_revisions(assessment), *list_coming_changes(assessment.pk, on))
+    changed: set[UUID] = {change.organization_id for change in changes if change.of_itself}
+    is_own = Q(assessment=assessment, kind=Deviation.CORRECTION) & ~Q(organization__in=changed)
+    is_lost = Q(confirmed_at=None) | Q(Q(units=None) | Q(assessment__in=unread), kind=Deviation.OVERRIDE)
+    rows = Override.objects.filter(is_own | Q(is_lost, assessment__in=parts), rejected_at=None)
+    return list(rows.exclude(organization=None).select_related("assessment"))
+
+
+def _list_published_parts(assessment: Assessment) -> list[Assessment]:
+    period = Period.parse(assessment.period)
+    rows = find_containing([month.first for month in period.split(Kind.MONTH)]).exclude(period=assessment.period)
+    rows = rows.filter(organization=assessment.organization_id, scheme__overlay=False, published_at__isnull=False)
+    return [row for row in rows if period.contains(Period.parse(row.period))]

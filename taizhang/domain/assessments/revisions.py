@@ -1,0 +1,58 @@
+"""Find the assessments that a decision reaches, and how long an organisation can object to a changed result."""
+
+from collections.abc import Collection
+from datetime import date, timedelta
+from itertools import pairwise
+from uuid import UUID
+
+from django.db.models import OuterRef, QuerySet, Subquery
+
+from taizhang.domain.assessments.models import Assessment, FrozenFacts, Result, SchemeVersion, Stage
+from taizhang.domain.assessments.schemes import load_scheme_file
+from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.kernel.periods import MONTHS_OF_KIND, Period
+from taizhang.kernel.scoring import Scheme
+from taizhang.kernel.scoring.nodes import PUBLISHED
+
+CALENDAR_AHEAD = timedelta(days=120)  # longer than the sixty working days that a scheme may give, with every holiday
+
+
+def add_objection_days(version: SchemeVersion, on: date) -> date:
+    """Return the last day for objections to a result that is shown on a day."""
+    return load_calendar(on, on + CALENDAR_AHEAD).add_workdays(on, load_scheme_file(version).objection_days)
+
+
+def is_lowered(scheme: Scheme, units: tuple[int | None, int | None], grades: tuple[str, str]) -> bool:
+    """Check whether the second of two results has a lower score or a worse grade. To have none is no disadvantage."""
+    before, after = units
+    order = ["", *(band.code for band in scheme.bands)]
+    has_fewer = before is not None and after is not None and after < before
+    return has_fewer or order.index(grades[1]) > max(1, order.index(grades[0]))
+
+
+def find_objection_day(assessment: Assessment, organization_id: UUID, on: date) -> date | None:
+    """Return the day until which an organisation can still object, or None. A lowered result renews that time."""
+    days = [assessment.objections_until] if assessment.stage == Stage.PREVIEW else []
+    if assessment.revision > 1 and assessment.stage != Stage.LOCKED:
+        scheme = load_scheme_file(assessment.scheme).scheme
+        frozen = FrozenFacts.objects.filter(assessment=assessment, revision=OuterRef("revision"))
+        results = Result.objects.filter(assessment=assessment, organization=organization_id).order_by("revision")
+        days += [
+            add_objection_days(assessment.scheme, new.shown_on)
+            for old, new in pairwise(results.annotate(shown_on=Subquery(frozen.values("on"))))
+            if new.shown_on and is_lowered(scheme, (old.units, new.units), (old.grade, new.grade))
+        ]
+    return max((day for day in days if day >= on), default=None)
+
+
+def find_containing(days: Collection[date]) -> QuerySet[Assessment]:
+    """Find the assessments whose periods contain any of some days."""
+    periods = {str(Period.containing(day, kind)) for day in days for kind in MONTHS_OF_KIND}
+    rows: QuerySet[Assessment] = Assessment.objects.filter(period__in=periods)
+    return rows.select_related("scheme").order_by("period", "pk")
+
+
+def builds_on(longer: Assessment, shorter: Assessment) -> bool:
+    """Check whether an assessment counts the published results of one within its period."""
+    reads = PUBLISHED + shorter.scheme.period_kind in load_scheme_file(longer.scheme).scheme.measures
+    return reads and not shorter.scheme.overlay and longer.period != shorter.period
