@@ -20,10 +20,9 @@ from taizhang.domain.assessments.models import Assessment, Result, Stage
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file
 from taizhang.domain.duties.models import Duty, met
+from taizhang.domain.duties.outcomes import earns_credit, earns_full_credit
 from taizhang.domain.duties.packs import find_pack_or_first
-from taizhang.domain.duties.timeliness import recorded_in_time
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
@@ -150,8 +149,7 @@ def loop(district: District) -> Answer:
 def _of_one(district: District, place: Placement) -> list[int | None]:
     duties = Duty.objects.filter(organization=place.organization_id, standard__isnull=False).owed(district.on)
     duties = duties.in_period(Period.of_year(district.on.year)).filter(Q(due_on__lte=district.on) | met(district.on))
-    shown = met(district.on) & ~met_by_doubted_claim(district.on)
-    conditions = {"": met(district.on), SHOWN: shown, RECORDED: shown & recorded_in_time(district.on)}
+    conditions = {"": met(district.on), SHOWN: earns_credit(district.on), RECORDED: earns_full_credit(district.on)}
     columns = (ExpressionWrapper(condition, output_field=BooleanField()) for condition in conditions.values())
     counts: dict[tuple[str, int], list[int]] = defaultdict(lambda: [0, 0])
     for institution, due_on, *states in duties.values_list("institution", "due_on", *columns):

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q
 
+from taizhang.domain.assessments.calculation import Calculation, calculate_with_decisions, load_frozen_calculation
 from taizhang.domain.assessments.models import Assessment, Deviation, Objection, Override, Result
 from taizhang.domain.assessments.revisions import builds_on, find_containing
 from taizhang.domain.assessments.scores import ResultChange, compare_revisions, list_coming_changes
@@ -39,7 +40,9 @@ def find_excusable(objection: Objection, on: date) -> DutyQuerySet:
 
 
 def list_effects(objection: Objection, on: date) -> list[Effect]:
-    """List the coming changes of an objector's results, with those of the committees above it."""
+    """List the coming changes of an upheld objector's results, each followed by those of the committees above."""
+    if not objection.upheld:
+        return []
     days = set(Judgement.objects.filter(source_id=objection.pk).values_list("duty__due_on", flat=True))
     others = find_containing(days).filter(results__organization=objection.organization_id, results__revision=1)
     effects = []
@@ -79,6 +82,25 @@ def list_ineffective_corrections(assessment: Assessment, on: date) -> list[Overr
     is_lost = Q(confirmed_at=None) | Q(Q(units=None) | Q(assessment__in=unread), kind=Deviation.OVERRIDE)
     rows = Override.objects.filter(is_own | Q(is_lost, assessment__in=parts), rejected_at=None)
     return list(rows.exclude(organization=None).select_related("assessment"))
+
+
+def list_overtaken_overrides(assessment: Assessment, on: date) -> list[Override]:
+    """List the results that two people set, here or in a part, and whose calculated values have changed since."""
+    overtaken = []
+    for part in (assessment, *(row for row in _list_published_parts(assessment) if builds_on(assessment, row))):
+        rows = part.overrides.filter(kind=Deviation.OVERRIDE, revision__isnull=False).order_by("revision")
+        if latest := {row.organization_id: row for row in rows}:
+            now = calculate_with_decisions(part, on) or load_frozen_calculation(part)
+            for key, row in latest.items():
+                before = _read_result(load_frozen_calculation(part, row.revision), key)
+                after = _read_result(now, key)
+                if before != after and after[0] != row.units:
+                    overtaken.append(row)
+    return overtaken
+
+
+def _read_result(calculation: Calculation, organization_id: UUID | None) -> tuple[int | None, str]:
+    return next((line.units, line.grade) for line in calculation.lines if line.organization_id == organization_id)
 
 
 def _list_published_parts(assessment: Assessment) -> list[Assessment]:

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.assessments.actions.objections import lock_objection, require_impartial
+from taizhang.domain.assessments.actions.objections import answer_objection, lock_objection, require_impartial
 from taizhang.domain.assessments.models import Objection
 from taizhang.domain.assessments.notifications import notify_excuses
 from taizhang.domain.assessments.remedies import find_excusable, find_excuses
@@ -13,6 +13,16 @@ from taizhang.domain.assessments.rules import UNLOCKED, name_assessment, require
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def answer_and_excuse(
+    *, objection: Objection, upheld: bool, answer: str, duty_ids: Collection[UUID], by: Actor
+) -> None:
+    """Answer an objection, and excuse some duties with the same decision."""
+    answer_objection(objection=objection, upheld=upheld, answer=answer, by=by)
+    if duty_ids:
+        excuse_lateness(objection=objection, duty_ids=duty_ids, by=by)
 
 
 @action

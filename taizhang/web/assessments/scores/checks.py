@@ -27,6 +27,7 @@ from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import AssessedPeriod, ToDo, assessment_page, read_lines
+from taizhang.web.assessments.scores.reorganized import list_reorganized
 from taizhang.web.ui.formats import format_number, format_period
 from taizhang.web.ui.lists.paging import page_links, slice_rows
 from taizhang.web.ui.pages import PageRequest, render_page
@@ -65,7 +66,7 @@ def list_checks(request: PageRequest, assessed: AssessedPeriod, gaps: Gaps, url:
         *_describe_unpublished(assessed, gaps.unpublished),
         *(_describe_part(part, lacking_url) for part in gaps.parts),
         *_describe_meetings(gaps.without_meeting, assessed.period, lacking_url + MEETING),
-        *read_lines(assessment_page.collect(request, assessed)),
+        *read_lines([*assessment_page.collect(request, assessed), *list_reorganized(assessed)]),
     ]
 
 
@@ -135,7 +136,7 @@ def _describe_unpublished(assessed: AssessedPeriod, periods: Sequence[Period]) -
         if code in closed:
             url = reverse("scores:assessment", args=[closed[code]])
         what = gettext("{period} has no published results to use").format(period=format_period(code))
-        note = gettext("Unless they are published before this period is closed, it is calculated from the records.")
+        note = gettext("Unless they are published before these results, it is calculated from the records.")
         yield ToDo(what, note, url, "clock")
 
 

@@ -44,11 +44,6 @@ def withdraw_objection(objection: Objection, by: Actor) -> None:
     objections.withdraw_objection(objection=objection, by=by)
 
 
-def answer_objection(objection: Objection, upheld: bool, words: str, by: Actor) -> None:
-    """Answer an objection."""
-    objections.answer_objection(objection=objection, upheld=upheld, answer=words, by=by)
-
-
 def enter_use(result: Result, said: tuple[str, str, date, UUID], by: Actor) -> Use:
     """Enter what a result was used for: the purpose, what was decided, the day, the identifier of the form."""
     purpose, what, on, key = said

@@ -24,6 +24,7 @@ DEVIATIONS: dict[str, StrPromise] = {
     Deviation.OVERRIDE: _("Score or grade different from the calculated one"),
     Deviation.UNLOCK: _("Unlocking results"),
     Deviation.CORRECTION: _("Facts added after closing"),
+    Deviation.DECISIONS: _("Correction by later decisions"),
 }
 ANSWERS: dict[str, tuple[StrPromise, str]] = {
     "waits": (_("Waiting for an answer"), "warn"),

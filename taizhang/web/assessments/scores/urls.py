@@ -42,6 +42,7 @@ urlpatterns = [
     path("scores/objections/<uuid:key>/", objections.objection_detail, name="objection"),
     path("scores/objections/<uuid:key>/withdrawal/", objections.objection_withdrawal, name="withdrawal"),
     path("scores/objections/<uuid:key>/answer/", objections.objection_answer, name="answering"),
+    path("scores/objections/<uuid:key>/excuses/", objections.objection_excuses, name="excusing"),
     path("scores/marks/new/", marks.mark_create, name="marking"),
     path("scores/marks/batch/", mark_batches.mark_batch, name="batch"),
     path("scores/marks/batch/<int:number>/withdrawal/", mark_batches.mark_batch_undo, name="batch_undo"),

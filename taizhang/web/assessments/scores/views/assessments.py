@@ -13,15 +13,12 @@ from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
-from taizhang.domain.access import policy
-from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import lock_results, publish_results, publish_second_preview
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Override, Result, SchemeVersion, Stage
+from taizhang.domain.assessments.remedies import Effect, list_outdated_parts
 from taizhang.domain.assessments.scores import (
-    ResultChange,
     compare_revisions,
-    find_organization_names,
     list_coming_changes,
     load_scheme,
 )
@@ -32,6 +29,7 @@ from taizhang.web.additions import AssessedPeriod, ToDo
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.checks import list_checks, load_gaps
 from taizhang.web.assessments.scores.choice import Choice
+from taizhang.web.assessments.scores.effects import describe_changes, describe_effects, describe_ineffective
 from taizhang.web.assessments.scores.lookups import (
     VIEW,
     assessed_in_scope,
@@ -46,12 +44,10 @@ from taizhang.web.assessments.scores.statistics import grade_distribution
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition
-from taizhang.web.ui.lists.paging import cap_list
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 
-MOST_CHANGES = 20  # changes shown at once
 CLOSE = Permission.SCORES_CLOSE
 
 
@@ -96,6 +92,7 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
     path = choice.place.path
     is_own = assessment.organization_id == choice.place.organization_id
     may_close = is_own and choice.may(CLOSE)
+    may_decide = is_own and choice.may(Permission.SCORES_DECIDE)
     is_unpublished = may_close and not assessment.published_at
     pending = find_pending(request, choice.place, choice.period, assessment.scheme) if is_unpublished else Pending()
     scheme = load_scheme(assessment.scheme)
@@ -107,14 +104,15 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
     return {
         "spread": grade_distribution(scheme, dict(counts)) if choice.is_office else [],
         "objections": Counter(map(labels.answered, objections)),
-        "changed": _changed_results(request, assessment, changes),
+        "changed": describe_changes(request, assessment, changes),
+        "effects": describe_effects(request, _list_own_effect(request, assessment)) if may_close or may_decide else [],
         "checksum": sealed.values_list("sha256", flat=True).first(),
         "overrides": _override_rows(request, assessment),
         "grades": [(band.code, in_words(band.name)) for band in scheme.bands],
         "checks": _list_checks_of(request, assessment, choice.place) if may_close else [],
         "pending": pending,
         "may_close": may_close,
-        "may_decide": is_own and choice.may(Permission.SCORES_DECIDE),
+        "may_decide": may_decide,
     }
 
 
@@ -178,24 +176,6 @@ def _assessment_table() -> Table:
     )
 
 
-def _changed_results(request: PageRequest, assessment: Assessment, changes: list[ResultChange]) -> Any:
-    """List those of some changes of marks and grades that are in scope."""
-    scheme = load_scheme(assessment.scheme)
-    reach = policy.scope(request.account, VIEW, on=request.today)
-    changes = [change for change in changes if change.of_itself and covered(reach, change.path)]
-    shown = cap_list(changes, MOST_CHANGES)
-    names = find_organization_names([each.organization_id for each in shown], Period.parse(assessment.period).last)
-    rows = [
-        {
-            "name": names.get(each.organization_id, ""),
-            "before": f"{labels.mark(each.units[0])} {labels.grade_name(scheme, each.grade[0])}",
-            "after": f"{labels.mark(each.units[1])} {labels.grade_name(scheme, each.grade[1])}",
-        }
-        for each in shown
-    ]
-    return {"rows": rows, "more": shown.more}
-
-
 def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[str, Any]]:
     """List the decisions against the rule about all or about anyone in scope, each with its state."""
     reach = Result.objects.filter(readable_result(request), assessment=assessment).values("organization")
@@ -219,17 +199,25 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
 
 def render_confirmation(request: PageRequest, assessment: Assessment, status: int = 200) -> HttpResponse:
     """Ask before publishing or locking, and name what would be taken in or left out."""
-    changes = list_coming_changes(assessment.pk, request.today) if assessment.stage == Stage.SECOND else []
+    publishes = assessment.stage == Stage.SECOND
+    changes = list_coming_changes(assessment.pk, request.today) if publishes else []
+    effects = list_outdated_parts(assessment, request.today) if publishes else _list_own_effect(request, assessment)
     office = find_nearest_place(assessment.organization_id, Period.parse(assessment.period).last)
     context = {
         "assessment": assessment,
         "scheme_title": scheme_title(assessment.scheme),
         "pending": _find_pending_of(request, assessment),
-        "changed": _changed_results(request, assessment, changes),
+        "changed": describe_changes(request, assessment, changes),
         "checks": _list_checks_of(request, assessment, office),
+        "effects": describe_effects(request, effects),
+        "ineffective": list(describe_ineffective(assessment, request.today)) if publishes else [],
         "full_grades": describe_full_grades(assessment, changes),
     }
     return render_page(request, "assessments/scores/confirmation.html", context, status=status)
+
+
+def _list_own_effect(request: PageRequest, assessment: Assessment) -> list[Effect]:
+    return [] if assessment.locked_at else [Effect(assessment, list_coming_changes(assessment.pk, request.today))]
 
 
 def _list_checks_of(request: PageRequest, assessment: Assessment, place: Placement) -> list[ToDo]:

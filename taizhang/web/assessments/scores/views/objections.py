@@ -1,18 +1,27 @@
 """List, raise, withdraw and answer objections."""
 
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.actions import attempt
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.excuses import answer_and_excuse, excuse_lateness
 from taizhang.domain.assessments.actions.objections import may_withdraw_objection
 from taizhang.domain.assessments.models import Objection
+from taizhang.domain.assessments.remedies import Effect, find_excusable, list_effects
+from taizhang.domain.assessments.revisions import find_objection_day
 from taizhang.domain.assessments.scores import find_part_name, find_result_of_revision, list_part_names
+from taizhang.domain.duties.models import Duty
 from taizhang.web.assessments.scores import form_actions, labels
+from taizhang.web.assessments.scores.effects import describe_effects
 from taizhang.web.assessments.scores.forms import ObjectionForm
 from taizhang.web.assessments.scores.head import build_list_head
 from taizhang.web.assessments.scores.lists import OBJECTION_LISTING, ObjectionFilter
@@ -24,6 +33,8 @@ from taizhang.web.assessments.scores.lookups import (
     placed_objections,
 )
 from taizhang.web.assessments.scores.navigation import OBJECTIONS, score_url
+from taizhang.web.duties.labels import full_duty_name
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
@@ -38,7 +49,6 @@ from taizhang.web.ui.pages import (
 )
 from taizhang.web.ui.shortcuts import catch_refusal, read_decision, render_form
 
-FIRST = 1  # the revision to which objections are raised
 OBJECT = Permission.SCORES_OBJECT
 ANSWER = Permission.SCORES_ANSWER
 
@@ -62,20 +72,9 @@ def objection_list(request: PageRequest) -> HttpResponseBase:
 
 @page(VIEW)
 def objection_detail(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show one objection: what it is about, its text and its answer, or the form that answers it."""
-    found = find_objection(request, key)
-    open_ = labels.answered(found) == "waits"
-    context = {
-        "objection": found,
-        "words": labels,
-        "part": find_part_name(found.assessment.scheme, found.node),
-        "previewed": find_result_of_revision(found.assessment, found.organization_id, FIRST),
-        "result": find_result_of_revision(found.assessment, found.organization_id),
-        "back": score_url(found.organization.code, found.assessment.period, found.assessment.scheme),
-        "may_answer": open_ and _may_act(request, Permission.SCORES_ANSWER, found) and not _is_own(request, found),
-        "mine": open_ and may_withdraw_objection(found, Authority(request.by, OBJECT, request.account)),
-    }
-    return render_page(request, "assessments/scores/objection.html", context)
+    """Show one objection: what it is about, its answer and its effect, or the form that answers it."""
+    objection = find_objection(request, key)
+    return _render_objection(request, objection, list_effects(objection, request.today))
 
 
 @page(OBJECT, methods=("GET", "POST"))
@@ -95,7 +94,8 @@ def objection_create(request: PageRequest, key: UUID) -> HttpResponse:
             show_message(request, message, undo=reverse("scores:withdrawal", args=[objection.pk]))
             return see_other(reverse("scores:objection", args=[objection.pk]))
     result = find_result_of_revision(assessment, place.organization_id)
-    context = {"assessment": assessment, "place": place, "result": result, "back": back}
+    last_day = find_objection_day(assessment, place.organization_id, request.today)
+    context = {"assessment": assessment, "place": place, "result": result, "back": back, "last_day": last_day}
     return render_form(request, "assessments/scores/objecting.html", form, context)
 
 
@@ -109,12 +109,64 @@ def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(ANSWER, methods=("POST",))
 def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
-    """Answer an objection: whether it is right, and why."""
+    """Answer an objection: whether it is right, why, and which late duties it excuses."""
     objection = find_objection(request, key, ANSWER)
-    upheld = read_decision(request, "upheld")
-    form_actions.answer_objection(objection, upheld, request.POST.get("answer", ""), request.by)
-    show_message(request, gettext("The objection has been answered. The organisation can see the answer."))
-    return see_other(reverse("scores:objection", args=[key]))
+    answer = partial(answer_and_excuse, upheld=read_decision(request, "upheld"), answer=request.POST.get("answer", ""))
+    message = gettext("The objection has been answered. The organisation can see the answer.")
+    return _decide(request, objection, answer, message)
+
+
+@page(ANSWER, methods=("POST",))
+def objection_excuses(request: PageRequest, key: UUID) -> HttpResponse:
+    """Change which late duties an upheld objection excuses."""
+    objection = find_objection(request, key, ANSWER)
+    return _decide(request, objection, excuse_lateness, gettext("The duties that count as on time have been saved."))
+
+
+def _decide(request: PageRequest, objection: Objection, act: Callable[..., None], message: str) -> HttpResponse:
+    """Call an action with the chosen duties. If the page has not shown the effect of that choice, only show it."""
+    data = request.POST
+    chosen = set() if data.get("upheld") == "0" else set(data.getlist("duties"))
+    duty_ids = [duty.pk for duty in find_excusable(objection, request.today) if str(duty.pk) in chosen]
+    is_stale = len(duty_ids) < len(chosen)
+    if is_stale or ("seen" in data and chosen != set(data.get("seen", "").split())):
+        with attempt():
+            act(objection=objection, duty_ids=duty_ids, by=request.by)
+            effects = list_effects(find_objection(request, objection.pk), request.today)
+        tried = {"duties": duty_ids, "upheld": data.get("upheld", ""), "answer": data.get("answer", "")}
+        return _render_objection(request, objection, effects, tried)
+    act(objection=objection, duty_ids=duty_ids, by=request.by)
+    show_message(request, message)
+    return see_other(reverse("scores:objection", args=[objection.pk]))
+
+
+def _render_objection(
+    request: PageRequest, objection: Objection, effects: list[Effect], tried: Mapping[str, object] | None = None
+) -> HttpResponse:
+    assessment = objection.assessment
+    is_open = labels.answered(objection) == "waits"
+    may_decide = not assessment.locked_at and _may_act(request, ANSWER, objection) and not _is_own(request, objection)
+    duties: list[Any] = list(find_excusable(objection, request.today).select_related("standard"))
+    context = {
+        "objection": objection,
+        "words": labels,
+        "part": find_part_name(assessment.scheme, objection.node),
+        "previewed": find_result_of_revision(assessment, objection.organization_id, objection.revision),
+        "result": find_result_of_revision(assessment, objection.organization_id),
+        "back": score_url(objection.organization.code, assessment.period, assessment.scheme),
+        "may_answer": is_open and may_decide,
+        "may_excuse": bool(objection.upheld and may_decide and duties),
+        "mine": is_open and may_withdraw_objection(objection, Authority(request.by, OBJECT, request.account)),
+        "late": [(duty.pk, _name_duty(duty)) for duty in duties],
+        "excused": [duty.pk for duty in duties if duty.is_excused],
+        "effects": describe_effects(request, effects),
+        "tried": tried,
+    }
+    return render_page(request, "assessments/scores/objection.html", context)
+
+
+def _name_duty(duty: Duty) -> str:
+    return gettext("{duty} (due on {day})").format(duty=full_duty_name(duty, None), day=format_day(duty.due_on))
 
 
 def _may_act(request: PageRequest, permission: Permission, objection: Objection) -> bool:

@@ -1,0 +1,147 @@
+"""Objections to scores: their answers, the lateness that they excuse, and the results that they change."""
+
+from collections.abc import Callable
+from datetime import date, datetime
+from typing import Any
+from uuid import UUID
+
+from ninja import Schema
+from pydantic import Field
+
+from taizhang.core.actions import attempt
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.excuses import answer_and_excuse, excuse_lateness
+from taizhang.domain.assessments.remedies import find_excusable, list_effects
+from taizhang.domain.assessments.rules import LONGEST_TEXT
+from taizhang.web.api.endpoint import get, post
+from taizhang.web.api.idempotency import act_once
+from taizhang.web.api.responses import Created, Page, paginate
+from taizhang.web.api.schemas import OrganizationRef, Sent, organization_of
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.lookups import VIEW, find_objection, placed_objections
+from taizhang.web.ui.pages import PageRequest, within
+
+ANSWER = Permission.SCORES_ANSWER
+
+
+class ScoreObjectionLine(Schema):
+    """An organisation's objection to its result."""
+
+    id: UUID
+    organization: OrganizationRef
+    period: str
+    text: str
+    at: datetime
+    state: str = Field(description="waits, upheld, rejected or withdrawn")
+    answer: str
+
+
+class LateDuty(Schema):
+    """A duty whose lateness an objection excuses, or could excuse."""
+
+    id: UUID
+    institution: str
+    due_on: date
+    outcome: str
+
+
+class ComingResult(Schema):
+    """How a result of the objecting organisation will change."""
+
+    period: str
+    needs_correction: bool = Field(description="It is published, so two people must correct it")
+    scores: list[float | None] = Field(description="Before and after")
+    grades: list[str] = Field(description="Before and after")
+
+
+class ScoreObjection(ScoreObjectionLine):
+    """An objection with what follows from it."""
+
+    late_duties: list[LateDuty]
+    effects: list[ComingResult]
+
+
+class ExcusesSent(Sent):
+    """All duties whose lateness is excused. Earlier excuses of other duties are withdrawn."""
+
+    duties: list[UUID] = Field(max_length=1000)
+    preview: bool = Field(False, description="Only show the effects, and store nothing")
+
+
+class ObjectionAnswerSent(ExcusesSent):
+    """The answer to an objection. Only an upheld one excuses duties."""
+
+    duties: list[UUID] = Field([], max_length=1000)
+    upheld: bool
+    answer: str = Field(max_length=LONGEST_TEXT)
+
+
+@get("objections", "objections", VIEW, Page[ScoreObjectionLine])
+def objection_list(request: PageRequest) -> Page[ScoreObjectionLine]:
+    """List the objections to scores in the caller's scope, the latest first."""
+    objections = within(request, placed_objections().select_related("assessment", "organization"), VIEW)
+    return paginate(request, objections, ("-at", "id"), lambda rows: map(_describe, rows))
+
+
+@get("objections/{uuid:key}", "objection", VIEW, ScoreObjection)
+def objection_detail(request: PageRequest, key: UUID) -> ScoreObjection:
+    """Read an objection, with the late duties of its period and the results that will change."""
+    return _read(request, key)
+
+
+@post("objections/{uuid:key}/answer", "objection_answer", ANSWER, ScoreObjection)
+def objection_answer(request: PageRequest, key: UUID, body: ObjectionAnswerSent) -> ScoreObjection | Created:
+    """Uphold or reject an objection."""
+    objection = find_objection(request, key, ANSWER)
+
+    def answer() -> None:
+        answer_and_excuse(
+            objection=objection, upheld=body.upheld, answer=body.answer, duty_ids=body.duties, by=request.by
+        )
+
+    return _decide(request, key, body, answer)
+
+
+@post("objections/{uuid:key}/excuses", "objection_excuses", ANSWER, ScoreObjection)
+def objection_excuses(request: PageRequest, key: UUID, body: ExcusesSent) -> ScoreObjection | Created:
+    """Change which duties an upheld objection excuses."""
+    objection = find_objection(request, key, ANSWER)
+    return _decide(
+        request, key, body, lambda: excuse_lateness(objection=objection, duty_ids=body.duties, by=request.by)
+    )
+
+
+def _decide(request: PageRequest, key: UUID, body: ExcusesSent, act: Callable[[], None]) -> ScoreObjection | Created:
+    if body.preview:
+        with attempt():
+            act()
+            return _read(request, key)
+    is_new = act_once(request, body, act)
+    return Created(_read(request, key)) if is_new else _read(request, key)
+
+
+def _read(request: PageRequest, key: UUID) -> ScoreObjection:
+    objection = find_objection(request, key)
+    effects = [
+        ComingResult(
+            period=effect.assessment.period,
+            needs_correction=effect.assessment.published_at is not None,
+            scores=[labels.mark_as_number(units) for units in effect.changes[0].units],
+            grades=list(effect.changes[0].grade),
+        )
+        for effect in list_effects(objection, request.today)
+    ]
+    duties = [LateDuty.from_orm(duty) for duty in find_excusable(objection, request.today)]
+    return ScoreObjection(**dict(_describe(objection)), late_duties=duties, effects=effects)
+
+
+def _describe(objection: Any) -> ScoreObjectionLine:
+    return ScoreObjectionLine(
+        id=objection.pk,
+        organization=organization_of(objection),
+        period=objection.assessment.period,
+        text=objection.text,
+        at=objection.at,
+        state=labels.answered(objection),
+        answer=objection.answer,
+    )

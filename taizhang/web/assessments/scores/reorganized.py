@@ -1,0 +1,42 @@
+"""Name the organisations that were merged, dissolved or moved in a period, before its results are published."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW
+from taizhang.web.additions import Addition, AssessedPeriod, Lookup, ToDo
+from taizhang.web.ui.formats import format_number
+
+MOST_NAMED = 6
+
+
+@dataclass(frozen=True, slots=True)
+class FormerPlace:
+    """An organisation that has left the committee above it."""
+
+    organization_id: UUID
+    short_name: str
+
+
+def list_reorganized(assessed: AssessedPeriod) -> Iterator[Addition]:
+    """Add a line about those whose duties count for a committee below which they no longer stand."""
+    if any(measure.startswith(DUTIES_BELOW) for measure in assessed.scheme.measures):
+        period = assessed.period
+        stays = Placement.objects.on(period.last).filter(
+            organization=OuterRef("organization"), parent=OuterRef("parent")
+        )
+        ended = Placement.objects.filter(ends_on__gte=period.first, ends_on__lt=period.last, parent__isnull=False)
+        yield Lookup(ended.under(assessed.place.path).filter(~Exists(stays)).order_by("path"), FormerPlace, _describe)
+
+
+def _describe(places: list[FormerPlace]) -> Iterator[ToDo]:
+    if names := list({place.organization_id: place.short_name for place in places}.values()):
+        what = gettext("Organisations merged, dissolved or moved in this period: {count}")
+        note = gettext("The duties of {names} count for the committee below which they fell due.")
+        named = gettext(", ").join([*names[:MOST_NAMED], *("…" if len(names) > MOST_NAMED else "")])
+        yield ToDo(what.format(count=format_number(len(names))), note.format(names=named), "", "info")
