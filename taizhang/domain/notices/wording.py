@@ -134,6 +134,13 @@ RULES: Mapping[Kind, Rule] = {
     Kind.OBJECTION_ANSWERED: Rule(
         N_("Objection answered"), N_("The objection to “{about}” has been answered: {outcome}.")
     ),
+    Kind.LATENESS_EXCUSED: Rule(
+        N_("Excused lateness"), N_("Late duties that now count as on time after your objection to “{about}”: {count}.")
+    ),
+    Kind.SCORE_CHANGED: Rule(N_("Result changed"), N_("Your result for “{about}” has changed.")),
+    Kind.SCORE_LOWERED: Rule(
+        N_("Result lowered"), N_("Your result for “{about}” has been lowered. You can object until {until_on}.")
+    ),
     Kind.SCORE_PUBLISHED: Rule(N_("Result published"), N_("The result for “{about}” has been published.")),
     Kind.DEVIATION_PROPOSED: Rule(
         N_("Second person needed"), N_("{name} proposed a special decision for “{about}”: {because}")
