@@ -61,14 +61,22 @@ cases:
     marks: {quarter: 33.333333, L05: 0}
     complete: true
     grade: poor
-  - what: 十项任务只办三项，其余七项免办
-    how: 免办70%，高40个百分点，扣40分
+  - what: 因灾免办七项，其余三项按期完成：免办不扣分
     category: A
     period: 2018-Q1
     facts:
       - periods: [2018-Q1]
-        measures: {duty:L05: 3/3, waived: 7/10}
-    marks: {quarter: 60, ledger: 100, waived: 40}
+        measures: {duty:L05: 3/3}
+    marks: {quarter: 100, ledger: 100}
+    grade: good
+  - what: 季末集中补录，尚未复核
+    how: 主题党日 (2×100 + 50) ÷ 3 = 83.333333，再扣15分
+    category: A
+    period: 2018-Q1
+    facts:
+      - periods: [2018-Q1]
+        measures: {duty:L05: 3/3, duty:L05:recorded: 2/3, unchecked: 1/1}
+    marks: {quarter: 68.333333, unchecked: 15}
     grade: fair
   - what: 新成立的支部本季度没有到期的任务：没有得分，不是零分
     category: A

@@ -1,6 +1,6 @@
 # The default scheme of a quarter: the ledger, adjusted by a visit and by attendance.
 scheme: quarter
-version: 2
+version: 3
 period: quarter
 valid_from: 2018-01-01
 title: {zh: 季度考核办法, en: Quarterly assessment scheme (default)}
@@ -22,7 +22,7 @@ trees:
     tree:
       code: quarter
       name: {zh: 季度得分, en: Quarterly score}
-      clause: 台账得分按实地督查结果、到会率和免办情况加减分
+      clause: 台账得分按实地督查结果、到会率和记录核实情况加减分
       source: {document: proposal}
       adjusted:
         code: ledger
@@ -57,18 +57,17 @@ trees:
           line: 85
           each: "0.5"
           most: 15
-        - code: waived
-          name: {zh: 免办过多, en: Too many waivers}
-          clause: 免办任务超过30%的，每高1个百分点扣1分，最多40分
-          read: excess
-          measure: waived
-          line: 30
-          each: 1
-          most: 40
+        - code: unchecked
+          name: {zh: 集中补录未经核实, en: Quarter entered at its end and not verified}
+          clause: 一个季度的记录大部分在季末或季后集中补录的，扣15分；经复核属实的不扣分
+          read: events
+          measure: unchecked
+          each: 15
+          most: 15
 committees:
   code: committee-quarter
   name: {zh: 党委季度得分, en: Committee's quarterly score}
-  clause: 履职得分按实地督查结果和免办情况加减分
+  clause: 履职得分按实地督查结果和审核把关情况加减分
   source: {document: proposal}
   adjusted:
     code: committee
@@ -114,14 +113,13 @@ committees:
       line: 75
       each: 1
       most: 40
-    - code: waived-below
-      name: {zh: 免办把关不严, en: Too many waivers below}
-      clause: 下级党组织免办任务超过5%的，每高1个百分点扣0.6分，最多40分
-      read: excess
-      measure: waived:below
-      line: 5
-      each: "0.6"
-      most: 40
+    - code: overturned
+      name: {zh: 审核把关不严, en: Approvals that were overturned}
+      clause: 本级审核通过的记录经复核被撤销或被上级认定失实的，每条扣2分，最多20分
+      read: events
+      measure: approvals:overturned
+      each: 2
+      most: 20
 bands:
   - {code: good, name: {zh: 好, en: good}, from: 90}
   - {code: fairly, name: {zh: 较好, en: fairly good}, from: 80, below: 90}

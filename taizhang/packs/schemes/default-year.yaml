@@ -1,6 +1,6 @@
 # The default scheme of a year: 40 % the months and 60 % the quarters as published, with bonuses, deductions and vetoes.
 scheme: year
-version: 2
+version: 3
 period: year
 valid_from: 2018-01-01
 title: {zh: 年度考核办法, en: Annual assessment scheme (default)}
@@ -65,7 +65,7 @@ parts:
   quarter:
     code: quarter
     name: {zh: 季度得分, en: Quarterly score}
-    clause: 台账得分按实地督查结果、到会率和免办情况加减分
+    clause: 台账得分按实地督查结果、到会率和记录核实情况加减分
     source: {document: proposal}
     adjusted: {use: ledger}
     bonuses:
@@ -95,18 +95,17 @@ parts:
         line: 85
         each: "0.5"
         most: 15
-      - code: waived
-        name: {zh: 免办过多, en: Too many waivers}
-        clause: 免办任务超过30%的，每高1个百分点扣1分，最多40分
-        read: excess
-        measure: waived
-        line: 30
-        each: 1
-        most: 40
+      - code: unchecked
+        name: {zh: 集中补录未经核实, en: Quarter entered at its end and not verified}
+        clause: 一个季度的记录大部分在季末或季后集中补录的，扣15分；经复核属实的不扣分
+        read: events
+        measure: unchecked
+        each: 15
+        most: 15
   committee_quarter:
     code: committee-quarter
     name: {zh: 党委季度得分, en: Committee's quarterly score}
-    clause: 履职得分按实地督查结果和免办情况加减分
+    clause: 履职得分按实地督查结果和审核把关情况加减分
     source: {document: proposal}
     adjusted: {use: committee}
     bonuses:
@@ -128,14 +127,13 @@ parts:
         line: 75
         each: 1
         most: 40
-      - code: waived-below
-        name: {zh: 免办把关不严, en: Too many waivers below}
-        clause: 下级党组织免办任务超过5%的，每高1个百分点扣0.6分，最多40分
-        read: excess
-        measure: waived:below
-        line: 5
-        each: "0.6"
-        most: 40
+      - code: overturned
+        name: {zh: 审核把关不严, en: Approvals that were overturned}
+        clause: 本级审核通过的记录经复核被撤销或被上级认定失实的，每条扣2分，最多20分
+        read: events
+        measure: approvals:overturned
+        each: 2
+        most: 20
 trees:
   - categories: [A, B, C, D]
     tree:
@@ -164,14 +162,13 @@ trees:
                 line: 85
                 each: "0.5"
                 most: 15
-              - code: waived
-                name: {zh: 免办过多, en: Too many waivers}
-                clause: 免办任务超过30%的，每高1个百分点扣1分，最多40分
-                read: excess
-                measure: waived
-                line: 30
-                each: 1
-                most: 40
+              - code: unchecked-quarters
+                name: {zh: 集中补录未经核实, en: Quarter entered at its end and not verified}
+                clause: 集中补录且未经复核确认属实的，每个季度扣10分，最多20分
+                read: events
+                measure: unchecked
+                each: 10
+                most: 20
           - weight: 60
             code: quarters
             name: {zh: 各季度平均, en: Quarterly average}
@@ -258,18 +255,7 @@ committees:
     name: {zh: 党委基本得分, en: Committee's score before bonuses and deductions}
     weighted:
       - weight: 40
-        code: committee-daily
-        name: {zh: 全年履职得分, en: Score for the whole year's work}
-        adjusted: {use: committee}
-        deductions:
-          - code: waived-below
-            name: {zh: 免办把关不严, en: Too many waivers below}
-            clause: 下级党组织免办任务超过5%的，每高1个百分点扣0.6分，最多40分
-            read: excess
-            measure: waived:below
-            line: 5
-            each: "0.6"
-            most: 40
+        use: committee
       - weight: 60
         code: committee-quarters
         name: {zh: 各季度平均, en: Quarterly average}
@@ -294,7 +280,7 @@ committees:
   deductions:
     - code: overturned
       name: {zh: 审核把关不严, en: Approvals that were overturned}
-      clause: 本级审核通过的记录经复核被撤销的，每条扣2分，最多20分
+      clause: 本级审核通过的记录经复核被撤销或被上级认定失实的，每条扣2分，最多20分
       read: events
       measure: approvals:overturned
       each: 2

@@ -8,16 +8,17 @@ from django.db.models.functions import ExtractMonth
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.facts.below import count_below
-from taizhang.domain.assessments.facts.duties import counts_as_waived, find_issued
+from taizhang.domain.assessments.facts.duties import counts_as_waived, find_issued, is_admitted
 from taizhang.domain.assessments.facts.table import CountBuilder, FactQuery, FactTable, FoundCounts
 from taizhang.domain.assessments.models import FrozenFacts, Result
+from taizhang.domain.cases.last_days import find_unchecked
 from taizhang.domain.cases.second_looks import find_overturned
 from taizhang.domain.duties.models import IN_TIME, DutyQuerySet
 from taizhang.domain.inspections.findings.models import Finding
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.nodes import PUBLISHED
-from taizhang.kernel.scoring.scheme import LATE_FINDINGS, OPEN_FINDINGS, OVERTURNED, WAIVED, WAIVED_BELOW
+from taizhang.kernel.scoring.scheme import LATE_FINDINGS, OPEN_FINDINGS, OVERTURNED, UNCHECKED, WAIVED, WAIVED_BELOW
 
 
 def count_findings(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
@@ -60,6 +61,14 @@ def count_overturned(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     )
     rows = [(key, month, number, number) for key, month, number in grouped.annotate(number=Count("pk"))]
     return {OVERTURNED: (counts.of(Kind.MONTH, rows, known=False),)} if rows else {}
+
+
+def count_unchecked(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
+    """Count the quarters that were entered in their last days. Records that earn nothing cost nothing either."""
+    duties = asked.within(find_issued(asked).filter(is_admitted(asked)))
+    unchecked = find_unchecked(duties, Period.of_year(asked.year).split(Kind.QUARTER), asked.on)
+    rows = [(key, Period.containing(first, Kind.QUARTER).number, 1, 1) for key, first in unchecked]
+    return {UNCHECKED: (counts.of(Kind.QUARTER, rows, known=False),)} if rows else {}
 
 
 def read_published_scores(asked: FactQuery, counts: CountBuilder) -> FoundCounts:

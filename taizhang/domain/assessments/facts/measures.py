@@ -16,6 +16,7 @@ from taizhang.kernel.scoring.scheme import (
     OPEN_FINDINGS,
     OVERTURNED,
     REVIEWING,
+    UNCHECKED,
     VISIT,
     WAIVED,
     WAIVED_BELOW,
@@ -104,6 +105,15 @@ MEASURE_FORMS: Mapping[str, MeasureForm] = {
         Label("本级审核通过、经复核被撤销的记录数", "the approvals of this office that a second look overturned"),
         "records",
         re.compile(OVERTURNED),
+    ),
+    UNCHECKED: MeasureForm(
+        Label("集中补录未经核实", "quarters entered at their end"),
+        Label(
+            "记录在季末或季后集中补录、未经复核确认属实的季度数",
+            "the quarters that were entered in their last days or later, and that no second look has upheld",
+        ),
+        "records",
+        re.compile(UNCHECKED),
     ),
     LATE_FINDINGS: MeasureForm(
         Label("整改逾期", "findings not remedied in time"),

@@ -34,6 +34,7 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.facts.adjustments import (
     count_findings,
     count_overturned,
+    count_unchecked,
     count_waived,
     count_waived_below,
     read_published_scores,
@@ -71,7 +72,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import MONTHS_OF_KIND, Period
 from taizhang.kernel.points import Book
 from taizhang.kernel.points import Kind as RuleKind
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FAVOURABLE, REVIEWING, WAIVED, WAIVED_BELOW
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FAVOURABLE, REVIEWING, UNCHECKED, WAIVED, WAIVED_BELOW
 from taizhang.kernel.workflow import Move
 
 FactReader = Callable[[FactQuery, CountBuilder], dict[str, tuple[PeriodCounts, ...]]]
@@ -402,6 +403,7 @@ def load_fact_table(asked: FactQuery) -> FactTable:
         "recount": count_recounts,
         "findings": count_findings,
         WAIVED: count_waived,
+        UNCHECKED: count_unchecked,
         "published": read_published_scores,
     }
     for word, read in readers.items():

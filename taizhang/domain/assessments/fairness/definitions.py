@@ -7,8 +7,7 @@ from django_stubs_ext import StrPromise
 
 from taizhang.kernel.period_kind import Kind
 
-LONG_PERIODS = (Kind.HALF, Kind.YEAR)
-FROM_A_QUARTER = (Kind.QUARTER, *LONG_PERIODS)
+FROM_A_QUARTER = (Kind.QUARTER, Kind.HALF, Kind.YEAR)
 ALL_PERIODS = (Kind.MONTH, *FROM_A_QUARTER)
 
 

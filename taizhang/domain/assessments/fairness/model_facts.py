@@ -29,6 +29,7 @@ from taizhang.kernel.scoring.scheme import (
     OPEN_FINDINGS,
     OVERTURNED,
     REVIEWING,
+    UNCHECKED,
     VISIT,
 )
 from taizhang.kernel.workdays import Calendar
@@ -138,6 +139,9 @@ class ModelFacts:
         if measure == REVIEWING:
             submitted = self.ledger.count_below("", period).denominator
             return Measure(submitted, submitted)
+        if measure == UNCHECKED and self.ledger.behaviour.work is Work.ENTERED_LATE:
+            quarters = len(period.split(Kind.MONTH)) // 3
+            return Measure(quarters, quarters)
         return None
 
     def _read_event(self, measure: str, period: Period) -> Measure | None:

@@ -14,8 +14,9 @@ from taizhang.domain.assessments.fairness.behaviours import (
     VISITED,
     VOTED,
 )
-from taizhang.domain.assessments.fairness.definitions import FROM_A_QUARTER, LONG_PERIODS, CheckRule, OrderRule, Remedy
+from taizhang.domain.assessments.fairness.definitions import FROM_A_QUARTER, CheckRule, OrderRule, Remedy
 from taizhang.kernel.errors import N_
+from taizhang.kernel.period_kind import Kind
 
 SHARE_FOR_LATE = Remedy(
     N_("Set a credit for late entries, such as 50 %. Doubted records then earn nothing either."), "late: 50"
@@ -41,17 +42,15 @@ ORDER_RULES = (
         ),
         may_tie=True,
     ),
-    # In a quarter only the first month is entered past its deadline, which need not cost more than a missed month.
     OrderRule(
         "back-filling",
         BACK_FILLING,
         ORDINARY,
         N_("Entering everything at the end scores {worse}, and recording as one goes with some gaps only {better}."),
         Remedy(
-            N_("Set a credit for late entries, such as 50 %, and count published quarters as they were published."),
-            "late: 50, published: true",
+            N_("Give late entries half credit, deduct for unverified quarters, and count quarters as published."),
+            "late: 50, measure: unchecked, published: true",
         ),
-        periods=LONG_PERIODS,
     ),
     OrderRule(
         "back-filling",
@@ -98,7 +97,7 @@ ORDER_RULES = (
             N_("Deduct for the overdue findings that the system counts, so that nobody has to enter them as a mark."),
             "read: events, measure: findings:late",
         ),
-        periods=LONG_PERIODS,
+        periods=(Kind.HALF, Kind.YEAR),
         main_only=True,
     ),
     OrderRule(

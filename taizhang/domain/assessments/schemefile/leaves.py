@@ -23,6 +23,7 @@ from taizhang.kernel.scoring.scheme import (
     OPEN_FINDINGS,
     OVERTURNED,
     REVIEWING,
+    UNCHECKED,
     WAIVED,
     WAIVED_BELOW,
 )
@@ -45,6 +46,7 @@ COUNTED_MEASURES = (
     OVERTURNED,
     WAIVED,
     WAIVED_BELOW,
+    UNCHECKED,
 )
 OPEN_MARKS = ("mark:bonus:", "mark:deduction:", "mark:veto:")  # with any suffix: each office chooses its own names
 RECOUNT_CODES = tuple(f"recount:{part}" for part in RECOUNT_MEASURES)

@@ -10,8 +10,8 @@ from taizhang.core.actor import Actor
 from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assessments.actions.assessments import CALENDAR_AHEAD
 from taizhang.domain.assessments.models import SchemeVersion
+from taizhang.domain.assessments.revisions import CALENDAR_AHEAD
 from taizhang.domain.assessments.rules import require_text, unrequested_mark_error
 from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
