@@ -15,6 +15,7 @@ from taizhang.domain.assessments.calculation import (
     stored_results,
 )
 from taizhang.domain.assessments.facts.measures import VISIT_MARK
+from taizhang.domain.assessments.false_records import require_veto_decisions
 from taizhang.domain.assessments.models import Assessment, Objection, Override, SchemeVersion, Stage
 from taizhang.domain.assessments.notifications import notify_changes, notify_preview, notify_published
 from taizhang.domain.assessments.revisions import add_objection_days, builds_on, find_containing
@@ -57,6 +58,7 @@ def close_period(
         again = calculate_period(place.path, file.scheme, period, by.on)  # nothing changes until this action ends
         _refuse_changed(again.results != calculation.results or not _judges(version, period))
         calculation = again
+    require_veto_decisions(office.pk, period, file.scheme)
     assessment = Assessment.objects.create(
         organization=office,
         scheme=version,
@@ -194,6 +196,8 @@ def publish_results(*, assessment: Assessment, by: Actor) -> Assessment:
     _refuse_unanswered(assessment)
     dependents = lock_dependents(assessment)
     take_in_decisions(assessment, by)
+    scheme = load_scheme_file(assessment.scheme).scheme
+    require_veto_decisions(assessment.organization_id, Period.parse(assessment.period), scheme)
     assessment.stage = Stage.PUBLISHED
     assessment.published_at = by.at
     assessment.published_by_name = by.name

@@ -9,7 +9,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assessments.actions.assessments import recalculate_organizations
+from taizhang.domain.assessments.actions.assessments import take_in_decisions
 from taizhang.domain.assessments.false_records import FABRICATION, has_veto, list_assessments_of
 from taizhang.domain.assessments.models import Mark, Stage
 from taizhang.domain.assessments.rules import (
@@ -59,18 +59,17 @@ def decide_veto(*, organization_id: UUID, period: Period, applies: bool, because
     if applies != was_applied:
         _notify(mark, period, by)
         for assessment in closed:
-            recalculate_organizations(assessment, [organization_id], by)
+            take_in_decisions(assessment, by)
     return mark
 
 
 def recalculate_unpublished(records: Sequence[Activity], by: Actor, **_signal: Any) -> None:
-    """Calculate an organisation and its reviewers again, within the action that named or cleared its records."""
-    organization_id = records[0].organization_id
-    concerned = {organization_id, *(record.submission.reviewer_id for record in records)}
-    for row in list_assessments_of(organization_id, (record.held_on for record in records)):
-        assessment = lock_assessment(row)
+    """Let the unpublished results follow, within the action that named or cleared an organisation's records."""
+    judging = list_assessments_of(records[0].organization_id, (record.held_on for record in records))
+    locked = [lock_assessment(row) for row in judging]  # all of them before the audit trail
+    for assessment in locked:
         if assessment.published_at is None:
-            recalculate_organizations(assessment, concerned, by)
+            take_in_decisions(assessment, by)
 
 
 def _notify(mark: Mark, period: Period, by: Actor) -> None:

@@ -1,6 +1,6 @@
 """Load what adjusts a calculated score or takes its place: findings, waivers, second looks and published scores."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from uuid import UUID
 
 from django.db.models import Count, Exists, F, OuterRef, Q
@@ -9,6 +9,7 @@ from django.db.models.functions import ExtractMonth
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.facts.below import count_below
 from taizhang.domain.assessments.facts.duties import counts_as_waived, find_issued, is_admitted
+from taizhang.domain.assessments.facts.false_records import select_false_approvals
 from taizhang.domain.assessments.facts.table import CountBuilder, FactQuery, FactTable, FoundCounts
 from taizhang.domain.assessments.models import FrozenFacts, Result
 from taizhang.domain.cases.last_days import find_unchecked
@@ -55,11 +56,15 @@ def _find_waivable(asked: FactQuery) -> DutyQuerySet:
 
 
 def count_overturned(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
-    """Count each office's approvals that a second look overturned, by the month of the gathering."""
-    grouped = (
-        find_overturned(asked.year, asked.on).order_by().values_list("reviewer_id", ExtractMonth("activity__held_on"))
+    """Count each office's approvals that were overturned or found false, by the month of the gathering."""
+    columns = ("reviewer_id", ExtractMonth("activity__held_on"), "activity_id")
+    overturned = find_overturned(asked.year, asked.on).order_by()
+    false = select_false_approvals(asked).distinct()
+    approvals = overturned.values_list(*columns).union(
+        false.exclude(activity__in=overturned.values("activity")), all=True
     )
-    rows = [(key, month, number, number) for key, month, number in grouped.annotate(number=Count("pk"))]
+    numbers = Counter((key, month) for key, month, _record in approvals)
+    rows = [(key, month, number, number) for (key, month), number in numbers.items()]
     return {OVERTURNED: (counts.of(Kind.MONTH, rows, known=False),)} if rows else {}
 
 

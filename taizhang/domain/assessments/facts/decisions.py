@@ -17,7 +17,14 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
 from taizhang.kernel.scoring.nodes import PUBLISHED
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OVERTURNED, UNCHECKED, WAIVED
+from taizhang.kernel.scoring.scheme import (
+    DUTIES_BELOW,
+    FALSE_RECORDS,
+    FALSE_RECORDS_MARK,
+    OVERTURNED,
+    UNCHECKED,
+    WAIVED,
+)
 
 # The beginnings of the measures that follow decisions. All others stay as they were frozen.
 FOLLOWING = (
@@ -29,7 +36,8 @@ FOLLOWING = (
     PUBLISHED,
     "attendance",
     "points",
-    "mark:deduction:false_records",
+    FALSE_RECORDS,
+    FALSE_RECORDS_MARK,
     "mark:veto:fabrication",
 )
 

@@ -11,6 +11,7 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.kernel.scoring import Label
 from taizhang.kernel.scoring.scheme import (
     DUTIES_BELOW,
+    FALSE_RECORDS,
     FAVOURABLE,
     LATE_FINDINGS,
     OPEN_FINDINGS,
@@ -102,7 +103,10 @@ MEASURE_FORMS: Mapping[str, MeasureForm] = {
     ),
     OVERTURNED: MeasureForm(
         Label("审核被复核撤销", "approvals overturned"),
-        Label("本级审核通过、经复核被撤销的记录数", "the approvals of this office that a second look overturned"),
+        Label(
+            "本级审核通过、经复核被撤销或被上级认定失实的记录数",
+            "the approvals of this office that were overturned or found false",
+        ),
         "records",
         re.compile(OVERTURNED),
     ),
@@ -114,6 +118,12 @@ MEASURE_FORMS: Mapping[str, MeasureForm] = {
         ),
         "records",
         re.compile(UNCHECKED),
+    ),
+    FALSE_RECORDS: MeasureForm(
+        Label("记录失实", "false records"),
+        Label("本期经认定失实的记录数", "the period's records that a finding names as false"),
+        "findings",
+        re.compile(FALSE_RECORDS),
     ),
     LATE_FINDINGS: MeasureForm(
         Label("整改逾期", "findings not remedied in time"),

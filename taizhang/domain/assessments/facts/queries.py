@@ -41,6 +41,7 @@ from taizhang.domain.assessments.facts.adjustments import (
 )
 from taizhang.domain.assessments.facts.below import COLUMNS, count_below
 from taizhang.domain.assessments.facts.duties import build_credit_filters, find_owed
+from taizhang.domain.assessments.facts.false_records import fill_marks_from_findings, sum_false_records
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES, VISIT_MARK
 from taizhang.domain.assessments.facts.table import (
     LAYER_COLUMNS,
@@ -72,7 +73,16 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import MONTHS_OF_KIND, Period
 from taizhang.kernel.points import Book
 from taizhang.kernel.points import Kind as RuleKind
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FAVOURABLE, REVIEWING, UNCHECKED, WAIVED, WAIVED_BELOW
+from taizhang.kernel.scoring.scheme import (
+    DUTIES_BELOW,
+    FALSE_RECORDS,
+    FALSE_RECORDS_MARK,
+    FAVOURABLE,
+    REVIEWING,
+    UNCHECKED,
+    WAIVED,
+    WAIVED_BELOW,
+)
 from taizhang.kernel.workflow import Move
 
 FactReader = Callable[[FactQuery, CountBuilder], dict[str, tuple[PeriodCounts, ...]]]
@@ -314,6 +324,10 @@ def count_marks(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     }
     if visit_rows:
         marked[VISIT_MARK] = fill_marks_from_visits(marked.get(VISIT_MARK, ()), visit_rows, counts)
+    if FALSE_RECORDS in marked:
+        marked[FALSE_RECORDS_MARK] = fill_marks_from_findings(
+            marked.get(FALSE_RECORDS_MARK, ()), marked[FALSE_RECORDS][0]
+        )
     return marked
 
 
@@ -323,6 +337,8 @@ def _mark_rows(query: FactQuery) -> QuerySet[Any, tuple[Any, ...]]:
     not_revoked = Q(taken_back_at__isnull=True) | Q(taken_back_at__gte=end)
     marks = query.within(Mark.objects.filter(not_revoked, at__lt=end, period__startswith=str(query.year))).order_by()
     rows = marks.values_list("measure", "period", "organization_id", "numerator", "denominator")
+    if query.measures is None or query.measures & {FALSE_RECORDS, FALSE_RECORDS_MARK}:
+        rows = rows.union(sum_false_records(query), all=True)
     return rows.union(sum_visits(query), all=True) if query.measures is None or VISIT_MARK in query.measures else rows
 
 
@@ -407,7 +423,7 @@ def load_fact_table(asked: FactQuery) -> FactTable:
         "published": read_published_scores,
     }
     for word, read in readers.items():
-        if asked.wants(word):
+        if asked.wants(word) or (read is count_marks and asked.wants("records")):
             counts.update(read(asked, CountBuilder(facts.places)))
     if asked.wants("duty") or asked.wants(DUTIES_BELOW):
         owed.update(load_duties(asked, facts.keys))

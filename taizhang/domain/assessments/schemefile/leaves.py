@@ -18,6 +18,7 @@ from taizhang.kernel.scoring import FULL, POINT, UNCAPPED, Amount, ByCount, ByLi
 from taizhang.kernel.scoring.nodes import ON_TIME, RECORDED, SHOWN
 from taizhang.kernel.scoring.scheme import (
     DUTIES_BELOW,
+    FALSE_RECORDS,
     FAVOURABLE,
     LATE_FINDINGS,
     OPEN_FINDINGS,
@@ -41,6 +42,7 @@ COUNTED_MEASURES = (
     "points",
     DUTIES_BELOW,
     REVIEWING,
+    FALSE_RECORDS,
     LATE_FINDINGS,
     OPEN_FINDINGS,
     OVERTURNED,

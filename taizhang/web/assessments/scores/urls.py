@@ -5,6 +5,7 @@ from django.urls import path
 from taizhang.web.assessments.scores import navigation
 from taizhang.web.assessments.scores.views import (
     assessments,
+    false_records,
     improvements,
     mark_batches,
     marks,
@@ -43,6 +44,7 @@ urlpatterns = [
     path("scores/objections/<uuid:key>/withdrawal/", objections.objection_withdrawal, name="withdrawal"),
     path("scores/objections/<uuid:key>/answer/", objections.objection_answer, name="answering"),
     path("scores/objections/<uuid:key>/excuses/", objections.objection_excuses, name="excusing"),
+    path("scores/veto/", false_records.veto_decision, name="veto"),
     path("scores/marks/new/", marks.mark_create, name="marking"),
     path("scores/marks/batch/", mark_batches.mark_batch, name="batch"),
     path("scores/marks/batch/<int:number>/withdrawal/", mark_batches.mark_batch_undo, name="batch_undo"),
