@@ -1,59 +1,48 @@
 """The year of one organisation: a row for each requirement, with a cell as long as the period of each duty."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import QuerySet
 from django.utils.http import urlencode
-from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 
-from taizhang.core.language import in_words
-from taizhang.core.statements import prepare
-from taizhang.domain.duties.models import Duty
+from taizhang.core.language import localized
+from taizhang.core.statements import Statement, prepare_all
+from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.packs import PackRules
-from taizhang.domain.duties.timeliness import with_timeliness
+from taizhang.domain.duties.states import select_state
 from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import describe_state
-from taizhang.web.duties.ledger.grid.cells import MEANINGS, SIGNS
+from taizhang.web.duties.labels import short_names
 from taizhang.web.duties.ledger.grid.grid import name_month
-from taizhang.web.duties.ledger.grid.marks import Mark
+from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, EMPTY, MARKS, MEANINGS, MET, SIGNS, Mark, list_key
+from taizhang.web.duties.ledger.states import select_of_fulfilment
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 DECEMBER = 12
 SHORTEST_MONTH = timedelta(days=27)  # from its first day to its last
-ALWAYS_EXPLAINED = (Mark.DONE, Mark.WAITING, Mark.OWED, Mark.OPEN)
-MET = (Mark.DONE, Mark.MADE_UP, Mark.ENTERED_LATE)
-EMPTY = (Mark.NOT_APPLICABLE, Mark.NOT_YET)
+QUARTER = 3  # months; a shorter cell has no room for a whole date
 SQUARE_SIGNS = {  # A month's square has room for two Chinese characters, but not for an English word.
     **SIGNS,
     Mark.MADE_UP: pgettext_lazy("sign in a square", "M"),
     Mark.ENTERED_LATE: pgettext_lazy("sign in a square", "L"),
+    Mark.EXCUSED: pgettext_lazy("sign in a square", "X"),
+    Mark.DOUBTED: pgettext_lazy("sign in a square", "?"),
+    Mark.FALSE: pgettext_lazy("sign in a square", "F"),
+    Mark.WAIVER_PENDING: pgettext_lazy("sign in a square", "P"),
     Mark.WAITING: pgettext_lazy("sign in a square", "…"),
     Mark.OWED: pgettext_lazy("sign in a square", "!"),
     Mark.EXPLAINED: pgettext_lazy("sign in a square", "E"),
     Mark.WAIVED: pgettext_lazy("sign in a square", "W"),
-}
-MARKS = {  # by the state of a duty, or by how it was met; a cell of several duties shows the first that occurs
-    "overdue": Mark.OWED,
-    "soon": Mark.OPEN,
-    "open": Mark.OPEN,
-    "submitted": Mark.WAITING,
-    "explained": Mark.EXPLAINED,
-    "noted": Mark.EXPLAINED,
-    "ahead": Mark.NOT_YET,
-    "entered_late": Mark.ENTERED_LATE,
-    "made_up": Mark.MADE_UP,
-    "on_time": Mark.DONE,
-    "waived": Mark.WAIVED,
 }
 
 
@@ -65,6 +54,7 @@ class Cell:
     last: int
     mark: Mark
     day: date | None = None
+    duty_id: UUID | None = None  # if it stands for one duty
 
     @property
     def months(self) -> int:
@@ -72,63 +62,75 @@ class Cell:
         return self.last - self.first + 1
 
 
+class DutyRow(NamedTuple):
+    """What the year shows of a duty."""
+
+    id: UUID
+    institution: str
+    state: str
+    first_on: date
+    last_on: date
+    due_on: date
+    held_on: date | None
+
+
 class Square(NamedTuple):
-    """A cell as it is drawn: `detail` is the day on which it was held or is due, and `words` says all of it."""
+    """A cell as it is drawn: `more` follows the text where there is room, and `words` says all of it."""
 
     mark: Mark
     months: int
-    sign: str
-    detail: str
+    text: str
+    more: str
     words: str
+    url: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class YearLine:
-    """A requirement, the address of its duties, and its cells from January to December."""
+class YearLine(NamedTuple):
+    """A requirement, the address of its duties, its cells from January to December, and these for screen readers."""
 
     code: str
     name: str
     url: str
     cells: Sequence[Square]
-
-    @property
-    def words(self) -> str:
-        """The periods in which something was due, for screen readers."""
-        return gettext("; ").join(cell.words for cell in self.cells if cell.mark not in EMPTY)
+    words: str
 
 
-@dataclass(frozen=True, slots=True)
-class Year:
-    """The lines of a year, in the order of the pack."""
+class Year(NamedTuple):
+    """The lines of a year in the order of the pack, and the marks that occur, each with its sign and meaning."""
 
     lines: Sequence[YearLine]
-
-    @property
-    def key(self) -> list[tuple[Mark, str, str]]:
-        """The marks to explain, each with its sign and meaning: the usual ones, and the rare ones that occur."""
-        shown = {*ALWAYS_EXPLAINED, *(cell.mark for line in self.lines for cell in line.cells)} - set(EMPTY)
-        return [(mark, str(SQUARE_SIGNS[mark]), str(MEANINGS[mark])) for mark in Mark if mark in shown]
+    key: Sequence[tuple[Mark, str, str]]
+    month: int  # the running one; outside 1 to 12 for another year
+    groups: Sequence[tuple[Counter[Mark], bool]]  # the marks of the duties that are due by its end, and of the others
 
 
 def build_year(request: PageRequest, place: Placement, rules: PackRules) -> Year:
-    """Lay out the duties that are due in the year, and those that are still to be issued; one query."""
+    """Lay out an organisation's duties that are due in the year, and those that are still to be issued; one query."""
+    year = request.on.year
+    duties = prepare_all(Duty).filter(organization=place.organization_id, standard__isnull=False)
+    return build_year_of(request, place, rules, duties.then(DutyQuerySet.in_period, Period.of_year(year)), year)
+
+
+def build_year_of(
+    request: PageRequest, place: Placement, rules: PackRules | None, duties: Statement, year: int
+) -> Year:
+    """Do the same with some duties of any year."""
     on = request.on
-    cells = _read_cells(place.organization_id, on)
-    for code, days in find_upcoming(rules, place, on).items() if cells and place.kind in BRANCHES else ():
-        last = min(days.last, date(on.year, DECEMBER, 31))
-        first = max(1, min(days.first.month, last.month - 2))  # a shorter cell has no room for its day
-        cells.setdefault(code, [Cell(first, last.month, Mark.NOT_YET, days.last)])
-    query = {"organization": place.organization.code, "period": str(on.year)}
-    if on != request.today:
-        query["on"] = str(on)
-    describe = cache(_describe)  # Many requirements have the same cells.
-    lines = []
-    for rule in rules.institutions:
-        if rule.code in cells:
-            url = f"/ledger/?view=duties&{urlencode({**query, 'institution': rule.code})}"
-            squares = [describe(cell) for cell in lay_out(cells[rule.code], on.month)]
-            lines.append(YearLine(rule.code, in_words(rule.short), url, squares))
-    return Year(lines)
+    month = on.month + DECEMBER * (on.year - year)
+    cells = defaultdict[str, list[Cell]](list)
+    counts = {True: Counter[Mark](), False: Counter[Mark]()}
+    for duty in map(DutyRow._make, duties.then(_select_rows, on).fetch_tuples()):
+        cells[duty.institution].append(_build_cell(duty, month))
+        counts[duty.due_on.month <= month][MARKS[duty.state]] += 1
+    if rules and cells and year == on.year and place.kind in BRANCHES:
+        for code, days in find_upcoming(rules, place, on).items():
+            last = min(days.last, date(year, DECEMBER, 31))
+            first = max(1, min(days.first.month, last.month - QUARTER + 1))
+            cells.setdefault(code, [Cell(first, last.month, Mark.NOT_YET, days.last)])
+    query = {"view": "duties", "organization": place.organization.code, "period": str(year)}
+    rows = {code: lay_out(own, month) for code, own in cells.items()}
+    lines = list(_list_lines(request, rows, short_names(rules), query))
+    return Year(lines, _build_key(lines), month, [(marks, is_due) for is_due, marks in counts.items()])
 
 
 def lay_out(cells: Sequence[Cell], month: int) -> list[Cell]:
@@ -142,19 +144,51 @@ def lay_out(cells: Sequence[Cell], month: int) -> list[Cell]:
     return [*row, *_fill(row[-1].last + 1, DECEMBER, row[-1].months, month)]
 
 
-def _describe(cell: Cell) -> Square:
-    day = format_day(cell.day, "short") if cell.day else ""
-    detail = gettext("by {day}").format(day=day) if day and cell.mark not in MET else day
-    months = "–".join(map(name_month, sorted({cell.first, cell.last})))
-    sign = "" if cell.mark in EMPTY else str(SQUARE_SIGNS[cell.mark])
-    return Square(cell.mark, cell.months, sign, detail, f"{months} {MEANINGS[cell.mark]} {detail}".strip())
+def _list_lines(
+    request: PageRequest, rows: dict[str, list[Cell]], names: dict[str, str], query: dict[str, str]
+) -> Iterator[YearLine]:
+    describe = cache(_describe)  # Many requirements have the same cells.
+    day = f"?on={request.on}" if request.on != request.today else ""
+    for code in (*(code for code in names if code in rows), *sorted(rows.keys() - names.keys())):
+        squares = [
+            describe(cell.first, cell.last, cell.mark, cell.day)._replace(
+                url=f"/duties/{cell.duty_id}/{day}" if cell.duty_id else ""
+            )
+            for cell in rows[code]
+        ]
+        state = {"state": "any"} if any(square.mark is Mark.WAIVED for square in squares) else {}
+        url = f"/ledger/?{urlencode({**query, **state})}{day.replace('?', '&')}&{urlencode({'institution': code})}"
+        words = gettext("; ").join(square.words for square in squares if square.mark not in EMPTY)
+        yield YearLine(code, names.get(code, code), url, squares, words)
+
+
+def _build_key(lines: Sequence[YearLine]) -> list[tuple[Mark, str, str]]:
+    done = Mark.DONE, str(SIGNS[Mark.DONE]), gettext("Met on time; a number is the day")
+    marks = list_key({cell.mark for line in lines for cell in line.cells})
+    return [done if mark is Mark.DONE else (mark, str(SQUARE_SIGNS[mark]), meaning) for mark, meaning in marks]
+
+
+def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
+    """Show the day of what was met on time, and else the sign, with the day where there is room."""
+    months = last - first + 1
+    detail = format_day(day, "short") if day else ""
+    if day and mark not in MET:
+        detail = gettext("by {day}").format(day=detail)
+    words = f"{'–'.join(map(name_month, sorted({first, last})))} {MEANINGS[mark]} {detail}".strip()
+    sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark])
+    if months < QUARTER and mark is Mark.DONE and day and first == day.month == last:
+        return Square(mark, months, str(day.day), localized(zh=pgettext("unit of a date", "day"), en=""), words)
+    if months < QUARTER or not day:
+        return Square(mark, months, sign, "", words)
+    if mark is Mark.DONE or (not sign and months > QUARTER):
+        return Square(mark, months, detail, "", words)
+    return Square(mark, months, sign, f" {detail}", words)
 
 
 def _join(earlier: Cell, later: Cell) -> Cell:
     """Join duties that share a month, such as weekly ones; the one that needs attention most gives the mark."""
-    order = list(MARKS.values())
-    shown = min(later, earlier, key=lambda cell: order.index(cell.mark))
-    return replace(shown, first=earlier.first, last=max(earlier.last, later.last))
+    shown = min(later, earlier, key=lambda cell: BY_URGENCY.index(cell.mark))
+    return replace(shown, first=earlier.first, last=max(earlier.last, later.last), duty_id=None)
 
 
 def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
@@ -163,28 +197,19 @@ def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
         yield Cell(start, min(start + length - 1, last), Mark.NOT_YET if start > month else Mark.NOT_APPLICABLE)
 
 
-def _select_year(organization_id: UUID, on: date) -> QuerySet[Duty]:
-    duties = with_timeliness(Duty.objects.known(on), on).filter(organization=organization_id, standard__isnull=False)
-    return duties.in_period(Period.of_year(on.year)).select_related(None)
+def _select_rows(duties: DutyQuerySet, on: date) -> QuerySet[Any, Any]:
+    rows = duties.annotate(state=select_state(on), held_on=select_of_fulfilment(on, "held_on"))
+    return rows.values_list(*DutyRow._fields)
 
 
-def _read_cells(organization_id: UUID, on: date) -> dict[str, list[Cell]]:
-    cells = defaultdict(list)
-    for duty in prepare(_select_year, organization_id, on).select_related("fulfilment").fetch():
-        cells[duty.institution].append(_build_cell(duty, on))
-    return dict(cells)
-
-
-def _build_cell(duty: Duty, on: date) -> Cell:
+def _build_cell(duty: DutyRow, month: int) -> Cell:
     """Span the months of a duty's period; one that is shorter than a month, or of another year, stands where due."""
-    state = describe_state(duty, on)[0]
-    mark = MARKS[duty.timeliness if state == "done" else state]  # type: ignore[attr-defined]
-    first = max(duty.first_on, date(on.year, 1, 1))
-    last = min(duty.last_on, date(on.year, DECEMBER, 31))
+    mark = MARKS[duty.state]
+    first = max(duty.first_on, date(duty.due_on.year, 1, 1))
+    last = min(duty.last_on, date(duty.due_on.year, DECEMBER, 31))
     if last - first < SHORTEST_MONTH:
         first = last = duty.due_on
-    held_on = duty.fulfilment.held_on if hasattr(duty, "fulfilment") else None  # a revoked one is not loaded
-    day = held_on if mark in MET else {Mark.OPEN: duty.due_on}.get(mark)
-    if mark is Mark.OPEN and duty.due_on.month > on.month:  # as on the to-do list, it is asked for in its last month
+    day = duty.held_on if mark in MET else {Mark.OPEN: duty.due_on}.get(mark)
+    if mark is Mark.OPEN and duty.due_on.month > month:  # as on the to-do list, it is asked for in its last month
         mark = Mark.NOT_YET
-    return Cell(first.month, last.month, mark, day)
+    return Cell(first.month, last.month, mark, day, duty.id)

@@ -1,34 +1,37 @@
 """Lay out the table: which organisations go down, what goes across, and where each cell leads."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, NamedTuple
 from urllib.parse import quote_plus
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.utils.translation import gettext
+from django.utils.translation import get_language, gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.duties.measures import find_last_counted_day, select_child_path
+from taizhang.domain.duties.measures import select_child_path
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.ledger.grid.cells import DUE_MONTH, Cell, Counts, count_cells
+from taizhang.web.duties.ledger.grid.cells import DUE_MONTH, Cell, Tally, count_cells, describe_cell
+from taizhang.web.duties.ledger.grid.marks import Mark, list_key
 from taizhang.web.duties.ledger.grid.scope import MONTHS, GridScope
-from taizhang.web.duties.lists import DUTIES, DutyFilter
+from taizhang.web.duties.ledger.grid.summary import Summary, summarize
+from taizhang.web.duties.lists import DUTIES, MONTH, DutyFilter
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.pages import cached_for_user, tree_day
-from taizhang.web.ui.readers import find_own_subtree
+from taizhang.web.ui.pages import tree_day
 from taizhang.web.ui.templating import keep_place_day
 
 MOST_BRANCHES = 150  # on a screen; more are added up by the organisations right below
+NO_DUTIES = Tally()
 
 
 class Heading(NamedTuple):
@@ -48,6 +51,15 @@ class Row(NamedTuple):
     cells: list[Cell]
     above: str = ""
     remark: str = ""  # stands in place of the cells of a requirement that has no duties yet
+
+
+class Sheet(NamedTuple):
+    """A finished table, with the meanings of the marks that occur in it."""
+
+    headings: list[Heading]
+    rows: list[Row]
+    totals: list[Cell]
+    key: list[tuple[Mark, str]]
 
 
 @dataclass
@@ -84,39 +96,37 @@ class Grid(GridScope):
         shown = [place for place in places if place.kind in BRANCHES or place.organization_id in self._row_keys]
         return [self._build_row(place, place.organization_id, names.get(_group_of(place), "")) for place in shown]
 
-    @cached_property
-    def totals(self) -> list[Cell]:
-        """All rows together, by column."""
-        sums = dict.fromkeys((heading.key for heading in self.headings), Counts())
-        for (_row, column), (counts, _first) in self._counted.items():
-            sums[column] += counts
-        return [self._build_cell(sums[heading.key], heading, self.filter.organization) for heading in self.headings]
+    def build_sheet(self) -> Sheet | None:
+        """Build the table of a page; None if it has no duties."""
+        if not self._counted:
+            return None
+        totals = self._fill(self._sums, self.headings, self.filter.organization)
+        key = list_key({cell.look for row in self.rows for cell in row.cells})
+        return Sheet(self.headings, self.rows, totals, key)
 
-    @property
-    def total(self) -> Counts:
-        """All cells together."""
-        return sum((cell.counts for cell in self.totals), Counts())
+    def summarize(self) -> Summary:
+        """Add up all cells."""
+        columns = zip(self._sums, self.headings, strict=True)
+        return summarize([(tally.counts, self._is_due(heading)) for tally, heading in columns], self.build_list_url)
 
-    @property
-    def waiting(self) -> int:
-        """The duties that await review, without those that are due too late for a rate to count them yet."""
-        last_day = find_last_counted_day(self.period, self.request.on)
-        columns = zip(self.headings, self.totals, strict=True)
-        return sum(cell.counts.waiting for heading, cell in columns if heading.period.first <= last_day)
-
-    def list_rows(self, state: str = "", timeliness: str = "", counted: str = "") -> str:
-        """Return the address of the duties of the whole table that are in a state."""
+    def build_list_url(self, **conditions: str) -> str:
+        """Build the address of those duties of the whole table that count so far, and meet some conditions."""
         whole = Heading("", "", self.period, self.rule.code if self.rule else "")
-        return self._address(whole, self.filter.organization, state=state, timeliness=timeliness, counted=counted)
+        return self._address(whole, self.filter.organization, counted=MONTH, **conditions)
 
     @cached_property
-    def _counted(self) -> dict[tuple[Any, Any], tuple[Counts, str]]:
+    def _sums(self) -> list[Tally]:
+        sums = {heading.key: Tally() for heading in self.headings}
+        for (_row, column), tally in self._counted.items():
+            sums[column].add(tally.counts, tally.duty_id, tally.first_on, tally.last_on)
+        return list(sums.values())
+
+    @cached_property
+    def _counted(self) -> dict[tuple[Any, Any], Tally]:
         organization = select_child_path(self.path) if self.is_summed else "organization_id"
         row = "institution" if self.is_by_requirement else organization
         column = "institution" if self.filter.month else DUE_MONTH
-        key = "grid", self.filter, self.is_file, self.is_summed, self.is_by_requirement
-        count = partial(count_cells, self.duties, self.request.on, row, column)
-        return cached_for_user(self.request, key, count, find_own_subtree(self.request.account, self.request.today))
+        return count_cells(self.duties, self.request.on, row, column)
 
     @cached_property
     def _row_keys(self) -> set[Any]:
@@ -142,7 +152,7 @@ class Grid(GridScope):
             url = self.filter.query_string(institution=code, by=None) if code in names else ""
             if code in self._row_keys:
                 headings = [heading._replace(institution=code) for heading in self.headings]
-                yield Row(names.get(code, code), url, list(self._fill(code, headings, self.filter.organization)))
+                yield Row(names.get(code, code), url, self._fill(self._read(code), headings, self.filter.organization))
             elif days := upcoming.get(code):
                 text = gettext("Not due yet. It is held from {first} to {last}.")
                 remark = text.format(first=format_day(days.first, "short"), last=format_day(days.last, "short"))
@@ -155,21 +165,32 @@ class Grid(GridScope):
             url = self.filter.query_string(organization=code)
         else:
             url = reverse("organization", args=[code]) + keep_place_day(self.request, place)
-        return Row(place.short_name, url, list(self._fill(key, self.headings, code, own=is_own)), above)
+        return Row(place.short_name, url, self._fill(self._read(key), self.headings, code, own=is_own), above)
 
-    def _fill(self, key: object, headings: list[Heading], code: str, *, own: bool = False) -> Iterator[Cell]:
-        for heading in headings:
-            counts, first = self._counted.get((key, heading.key), (Counts(), ""))
-            cell = self._build_cell(counts, heading, code, own=own)
-            is_one = counts.due + counts.waived == 1
-            yield Cell(counts, cell.mark, reverse("duties:duty", args=[first])) if is_one else cell
+    def _read(self, key: object) -> list[Tally]:
+        return [self._counted.get((key, heading.key), NO_DUTIES) for heading in self.headings]
 
-    def _build_cell(self, counts: Counts, heading: Heading, code: str, *, own: bool = False) -> Cell:
-        mark = counts.choose_mark(is_ahead=heading.period.first > self.request.on)
-        state = "" if counts.due else "waived"
-        return Cell(
-            counts, mark, self._address(heading, code, own=own, state=state) if counts.due + counts.waived else ""
-        )
+    def _fill(self, tallies: list[Tally], headings: list[Heading], code: str, *, own: bool = False) -> list[Cell]:
+        """Build the cells of a row. A file has one in each column, because programs read it."""
+        spans = {index: range(index, index + 1) for index in range(len(headings))}
+        if not (self.is_file or self.filter.month):
+            _extend_spans(spans, tallies, headings, self.request.on)
+        language = get_language()
+        cells = []
+        for index, span in spans.items():
+            counts = frozenset(tallies[index].counts.items())
+            cell = _describe(language, counts, self._is_due(headings[index]), self._is_due(headings[span.start]))
+            url = self._link(tallies[index], headings[index], code, own=own) if counts else ""
+            cells.append(cell._replace(url=url, months=len(span)) if url else cell)
+        return cells
+
+    def _is_due(self, heading: Heading) -> bool:
+        return bool(self.filter.month) or heading.period.first <= self.request.on
+
+    def _link(self, tally: Tally, heading: Heading, code: str, *, own: bool) -> str:
+        if tally.counts.total() == 1:
+            return f"/duties/{tally.duty_id}/" + (f"?on={self.filter.on}" if self.filter.on else "")
+        return self._address(heading, code, own=own, state="waived" if set(tally.counts) == {Mark.WAIVED} else "")
 
     def _address(self, heading: Heading, code: str, **conditions: Any) -> str:
         whose = f"organization={quote_plus(code)}&" if code else ""
@@ -178,6 +199,33 @@ class Grid(GridScope):
     @cached_property
     def _ledger(self) -> str:
         return reverse("ledger:ledger")
+
+
+def _extend_spans(spans: dict[int, range], tallies: list[Tally], months: list[Heading], on: date) -> None:
+    """Let each cell take the empty months beside it that lie within the periods of all its duties."""
+
+    def is_free(index: int, tally: Tally) -> bool:
+        if index not in spans or tallies[index].counts:
+            return False
+        return tally.first_on <= months[index].period.first and months[index].period.last <= tally.last_on
+
+    for index, tally in enumerate(tallies):
+        # Among all requirements, a later month is empty only because its duties are not issued yet.
+        if not tally.counts or not (months[index].institution or months[index].period.first <= on):
+            continue
+        first = last = index
+        while is_free(first - 1, tally):
+            first -= 1
+            del spans[first]
+        while is_free(last + 1, tally):
+            last += 1
+            del spans[last]
+        spans[index] = range(first, last + 1)
+
+
+@lru_cache(maxsize=1024)  # Most cells have the same counts as others.
+def _describe(_language: str, counts: frozenset[tuple[Mark, int]], is_due: bool, has_begun: bool) -> Cell:
+    return describe_cell(Counter(dict(counts)), is_due=is_due, has_begun=has_begun)
 
 
 @lru_cache(maxsize=256)

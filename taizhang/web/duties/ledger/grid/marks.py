@@ -1,18 +1,77 @@
-"""The marks in the cells of the table."""
+"""The marks with which the grids of offices and branches show the state of a duty."""
 
+from collections.abc import Collection, Mapping
 from enum import StrEnum
+
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
 
 
 class Mark(StrEnum):
-    """What a cell says of its duties."""
+    """What a cell says of its duties. The values are the ends of CSS classes."""
 
     DONE = "done"
     MADE_UP = "made-up"
     ENTERED_LATE = "back-filled"
+    EXCUSED = "excused"
     WAITING = "waiting"
+    DOUBTED = "doubted"
+    FALSE = "false"
     OWED = "owed"
     OPEN = "open"
     EXPLAINED = "explained"
+    WAIVER_PENDING = "pending"
     WAIVED = "waived"
     NOT_APPLICABLE = "none"
     NOT_YET = "later"
+
+
+MARKS: Mapping[str, Mark] = {  # by the codes of `select_state`, first those that need attention most
+    Outcome.FALSE: Mark.FALSE,
+    "overdue": Mark.OWED,
+    Outcome.DOUBTED: Mark.DOUBTED,
+    "open": Mark.OPEN,
+    Outcome.WAITING: Mark.WAITING,
+    Outcome.WAIVER_PENDING: Mark.WAIVER_PENDING,
+    "explained": Mark.EXPLAINED,
+    "ahead": Mark.NOT_YET,
+    Outcome.ENTERED_LATE: Mark.ENTERED_LATE,
+    Outcome.MADE_UP: Mark.MADE_UP,
+    Outcome.EXCUSED: Mark.EXCUSED,
+    Outcome.ON_TIME: Mark.DONE,
+    Outcome.WAIVED: Mark.WAIVED,
+}
+BY_URGENCY = tuple(MARKS.values())
+MET = frozenset(MARKS[outcome] for outcome in MET_OUTCOMES)
+EMPTY = (Mark.NOT_APPLICABLE, Mark.NOT_YET)
+SIGNS = {
+    Mark.DONE: "✓",
+    Mark.MADE_UP: pgettext_lazy("mark in a cell", "made up"),
+    Mark.ENTERED_LATE: pgettext_lazy("mark in a cell", "late entry"),
+    Mark.EXCUSED: pgettext_lazy("mark in a cell", "excused"),
+    Mark.WAITING: pgettext_lazy("mark in a cell", "waits"),
+    Mark.DOUBTED: pgettext_lazy("mark in a cell", "doubt"),
+    Mark.FALSE: pgettext_lazy("mark in a cell", "false"),
+    Mark.OWED: pgettext_lazy("mark in a cell", "owed"),
+    Mark.OPEN: "○",
+    Mark.EXPLAINED: pgettext_lazy("mark in a cell", "explained"),
+    Mark.WAIVER_PENDING: pgettext_lazy("mark in a cell", "waiver?"),
+    Mark.WAIVED: pgettext_lazy("mark in a cell", "waived"),
+    Mark.NOT_APPLICABLE: "–",
+    Mark.NOT_YET: "·",
+}
+MEANINGS = {
+    **{MARKS[outcome]: label for outcome, label in OUTCOME_LABELS.items() if outcome in MARKS},
+    Mark.OWED: pgettext_lazy("meaning of a mark", "overdue, no record"),
+    Mark.OPEN: pgettext_lazy("meaning of a mark", "to do, still in time"),
+    Mark.EXPLAINED: pgettext_lazy("meaning of a mark", "cannot be made up, reason given"),
+    Mark.NOT_APPLICABLE: pgettext_lazy("meaning of a mark", "nothing due"),
+    Mark.NOT_YET: pgettext_lazy("meaning of a mark", "not yet"),
+}
+
+
+def list_key(marks: Collection[str]) -> list[tuple[Mark, str]]:
+    """List the marks that a grid shows and that need explaining, each with its meaning."""
+    meanings = {**MEANINGS, Mark.MADE_UP: pgettext_lazy("meaning of a mark", "done after the due day")}
+    return [(mark, str(meanings[mark])) for mark in Mark if mark in marks and mark not in EMPTY]

@@ -16,6 +16,7 @@ from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import list_institutions_of_year
 from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
@@ -26,6 +27,7 @@ from taizhang.web.duties.lists import ALL
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.pages import (
     PageRequest,
+    cached_for_user,
     find_highest_organization,
     find_organization_or_past,
     tree_day,
@@ -107,15 +109,21 @@ class GridScope:
     @cached_property
     def branches(self) -> int:
         """The number of branches there on the day."""
+        key = "branches of the grid", self.filter.organization
+        return cached_for_user(self.request, key, self._count_branches, TREE_TABLES)
+
+    def _count_branches(self) -> int:
         return int(self.standing.filter(kind__in=BRANCHES).count())
 
     @property
+    def is_branch(self) -> bool:
+        """Whether it is of a single branch, whose page shows the year as its home page does."""
+        return self.place is not None and self.place.kind in BRANCHES and self.branches <= 1
+
+    @property
     def is_by_requirement(self) -> bool:
-        """Whether the rows are requirements: on request, and by default for a single branch."""
-        if self.filter.month or self.filter.institution:
-            return False
-        is_branch = self.place is not None and self.place.kind in BRANCHES and self.branches <= 1
-        return self.filter.by == BY_REQUIREMENT or (is_branch and not self.is_file)
+        """Whether the rows are requirements."""
+        return self.filter.by == BY_REQUIREMENT and not (self.filter.month or self.filter.institution)
 
     @property
     def title(self) -> str:

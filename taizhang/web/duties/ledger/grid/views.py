@@ -1,29 +1,35 @@
 """Show the table that offices keep on a screen, on paper and as a workbook."""
 
+from dataclasses import replace
 from functools import partial
 
 from django.http import HttpResponseBase
 from django.utils.translation import gettext
 
+from taizhang.domain.duties.packs import find_pack
 from taizhang.kernel.origins import Origin
-from taizhang.web.duties.ledger.grid.cells import MEANINGS, SIGNS
 from taizhang.web.duties.ledger.grid.grid import Grid, Row, name_month
-from taizhang.web.duties.ledger.grid.marks import Mark
+from taizhang.web.duties.ledger.grid.marks import MEANINGS, SIGNS, Mark
 from taizhang.web.duties.ledger.grid.scope import BY_REQUIREMENT, MONTHS, GridFilter
+from taizhang.web.duties.ledger.grid.summary import summarize
 from taizhang.web.duties.ledger.head import GRID, Head
 from taizhang.web.duties.lists import ALL
+from taizhang.web.home.months import build_year_of
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS
 from taizhang.web.ui.locked_periods import show_as_locked
-from taizhang.web.ui.pages import PageRequest, render_page
+from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page, tree_day
+from taizhang.web.ui.readers import find_own_subtree
 
 
 def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
     """Show organisations down and months or requirements across; paper and workbook list every branch."""
     output = request.GET.get("format", "")
     grid = Grid(request, GridFilter.from_query(request.GET), is_file=output in FILE_FORMATS)
+    if grid.filter.month and grid.is_branch and not grid.is_file:
+        grid = Grid(request, replace(grid.filter, month=0))
     locked_on = show_as_locked(request, grid.place, grid.period)
     title = f"{grid.title} · {format_period(grid.period)}"
     name = f"{grid.place.short_name} · {title}" if grid.place else title
@@ -33,15 +39,29 @@ def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
     if output == "print":
         legend = "　".join(f"{SIGNS[mark]} {MEANINGS[mark]}" for mark in Mark)
         return print_response(request, _build_table(grid), grid.rows, name, (), legend)
-    context = {"head": head, "grid": grid, "signs": SIGNS, "meanings": MEANINGS, "locked_on": locked_on}
+    context = {"head": head, "grid": grid, "signs": SIGNS, "locked_on": locked_on}
+    sources = find_own_subtree(request.account, request.today)
+    context |= cached_for_user(request, ("grid", grid.filter), partial(_lay_out, grid), sources)
     context["months"] = {month: name_month(month) for month in MONTHS}
     context["file_url"] = partial(grid.filter.query_string, view=GRID, **_name_rows(grid))
     return render_page(request, "duties/ledger/grid.html", context)
 
 
+def _lay_out(grid: Grid) -> dict[str, object]:
+    """Build the summary, and the year of a branch or else the table of an office."""
+    if not (grid.place and grid.is_branch):
+        return {"summary": grid.summarize(), "sheet": grid.build_sheet(), "year": None}
+    year = build_year_of(grid.request, grid.place, find_pack(tree_day(grid.request)), grid.duties, grid.year)
+    if grid.rule:
+        year = year._replace(lines=[line for line in year.lines if line.code == grid.rule.code])
+    return {"summary": summarize(year.groups, grid.build_list_url), "sheet": None, "year": year if year.lines else None}
+
+
 def _name_rows(grid: Grid) -> dict[str, str]:
     """Return the parameter that gives a file the rows of the page, as the two have different defaults."""
-    return {"by": BY_REQUIREMENT} if grid.is_by_requirement else {"institution": grid.filter.institution or ALL}
+    if grid.is_by_requirement or (grid.is_branch and not grid.rule):
+        return {"by": BY_REQUIREMENT, "institution": ""}
+    return {"institution": grid.filter.institution or ALL}
 
 
 def _build_table(grid: Grid) -> Table:

@@ -1,0 +1,65 @@
+"""Add up a grid as the statistics do, in parts that make the whole and that each open their duties."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from typing import NamedTuple
+
+from django.utils.translation import gettext, pgettext
+
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS, Outcome
+from taizhang.kernel.measures import Measure
+from taizhang.web.duties.ledger.grid.marks import MARKS, MET, Mark
+
+LATE = (Outcome.MADE_UP, Outcome.ENTERED_LATE, Outcome.EXCUSED)
+UNMET = (Outcome.WAITING, Outcome.WAIVER_PENDING, Outcome.DOUBTED, Outcome.FALSE)
+
+
+class Part(NamedTuple):
+    """A number of duties with the address of their list. `details` are among them."""
+
+    label: str
+    number: int
+    url: str
+    look: str = ""
+    details: Sequence["Part"] = ()
+
+
+class Summary(NamedTuple):
+    """The duties that are owed so far, whose details add up to them, and the waived ones."""
+
+    rate: Measure | None  # There is none while no duty is due.
+    owed: Part
+    waived: Part
+
+
+def summarize(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[..., str]) -> Summary:
+    """Add up groups of duties, each with whether it is due. Of the others, only those that are met count."""
+    counts = Counter[Mark]()
+    for marks, is_due in groups:
+        counts.update({mark: count for mark, count in marks.items() if is_due or mark in MET})
+
+    def list_outcomes(outcomes: Iterable[Outcome]) -> list[Part]:
+        return [describe(outcome) for outcome in outcomes if counts[MARKS[outcome]]]
+
+    def describe(outcome: Outcome) -> Part:
+        return Part(str(OUTCOME_LABELS[outcome]), counts[MARKS[outcome]], build_url(outcome=outcome), MARKS[outcome])
+
+    done = sum(counts[mark] for mark in MET)
+    met = Part(gettext("Met"), done, build_url(state="done"), Mark.DONE, list_outcomes(LATE))
+    parts = [part for part in (met, *list_outcomes(UNMET), _describe_unrecorded(counts, build_url)) if part.number]
+    owed = Part(gettext("Owed"), counts.total() - counts[Mark.WAIVED], build_url(), details=parts)
+    has_rate = any(is_due and marks.total() > marks[Mark.WAIVED] for marks, is_due in groups)
+    return Summary(Measure(done, owed.number) if has_rate else None, owed, describe(Outcome.WAIVED))
+
+
+def _describe_unrecorded(counts: Counter[Mark], build_url: Callable[..., str]) -> Part:
+    in_time = counts[Mark.OPEN] + counts[Mark.NOT_YET]
+    explained_url = build_url(state="impossible", outcome=Outcome.UNRECORDED)
+    parts = [
+        Part(pgettext("unrecorded duties", "overdue"), counts[Mark.OWED], build_url(state="overdue"), Mark.OWED),
+        Part(pgettext("unrecorded duties", "explained"), counts[Mark.EXPLAINED], explained_url),
+        Part(pgettext("unrecorded duties", "still in time"), in_time, build_url(state="open")),
+    ]
+    number = sum(part.number for part in parts)
+    details = [part for part in parts if part.number]
+    return Part(str(OUTCOME_LABELS[Outcome.UNRECORDED]), number, build_url(state="undone"), Mark.OPEN, details)
