@@ -1,7 +1,7 @@
 """Plan what follows from an entry; preview and submission share the plan."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
@@ -10,6 +10,7 @@ from uuid import UUID
 from taizhang.core.actor import Actor
 from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
+from taizhang.domain.points.lateness import find_late_shares
 from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.domain.records.attendance import (
     BIRTHDAYS,
@@ -30,6 +31,7 @@ from taizhang.domain.records.doubts import (
     list_consequences,
 )
 from taizhang.domain.records.entry import Outcome, RecordEntry, check_quorums, count_vote, find_shares
+from taizhang.domain.records.lateness import costs_points
 from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.queries import RECORDED_STATES, WITHOUT_POINTS, find_duplicates
 from taizhang.domain.records.validation import find_problems
@@ -273,19 +275,22 @@ def _build_preview(
     chosen = {candidate.institution for candidate in plan.claims}
     doubts = _find_doubts(plan, context, alike)
     pack = context.pack(entry.held_on)
+    kinds = _find_unshown_kinds(plan, doubts, context)
+    fulfils = tuple(duties[claim.id] for claim in plan.claims)
+    late = [duty for duty in fulfils if costs_points(duty, entry.held_on, recorded_on)]
     return Preview(
         roll=plan.roll,
         asked=plan.asked,
         turnout=plan.turnout,
-        fulfils=tuple(duties[claim.id] for claim in plan.claims),
+        fulfils=fulfils,
         could=tuple(duties[duty.id] for duty in remaining),
         unowed=tuple(code for code in dict.fromkeys(entry.institutions) if code not in chosen) if plan.roll else (),
-        points=_points(plan, context),
+        points=_points(plan, context, kinds, late),
         outcomes=plan.outcomes,
         verdicts=verdicts,
         twins=tuple(alike),
         doubts=tuple(doubts),
-        consequences=tuple(list_consequences(_find_unshown_kinds(plan, doubts, context), pack)) if pack else (),
+        consequences=tuple(list_consequences(kinds, pack)) if pack else (),
         unshown=unshown,
         remarks=tuple(_find_remarks(plan, alike, recorded_on)),
         problems=plan.problems,
@@ -299,7 +304,7 @@ def _load_duties(candidates: Iterable[CandidateDuty]) -> dict[UUID, Duty]:
     return {duty.pk: duty for duty in duties.select_related(*STATE_RELATIONS).fetch()}
 
 
-def _points(plan: Plan, context: EntryContext) -> tuple[Award, ...]:
+def _points(plan: Plan, context: EntryContext, unshown: UnshownKinds, late: Sequence[Duty]) -> tuple[Award, ...]:
     pack = context.pack(plan.entry.held_on)
     if pack is None or not plan.turnout.marks:
         return ()
@@ -308,9 +313,9 @@ def _points(plan: Plan, context: EntryContext) -> tuple[Award, ...]:
         for mark in plan.turnout.marks
         if mark.came and not mark.guest and mark.why_not not in WITHOUT_POINTS
     }
-    institutions = tuple(dict.fromkeys(plan.entry.institutions))
+    institutions = tuple(code for code in dict.fromkeys(plan.entry.institutions) if not unshown.includes(code))
     source = PointSource(plan.entry.id, plan.entry.organization_id, institutions, plan.entry.held_on, present)
-    return calculate_awards(pack, source)
+    return calculate_awards(pack, replace(source, shares=find_late_shares(late)))
 
 
 def _check_attendance(plan: Plan, context: EntryContext) -> tuple[Verdict, ...]:

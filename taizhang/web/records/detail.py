@@ -33,6 +33,7 @@ from taizhang.domain.records.attendance import GROUND_BY_CODE, RecordRequirement
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
 from taizhang.domain.records.doubts import UnshownKinds
 from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.lateness import costs_points, load_late_shares
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Evidence, Presence
 from taizhang.domain.records.queries import WITHOUT_POINTS
 from taizhang.domain.reviews.models import Step, Submission
@@ -179,14 +180,18 @@ def find_posted_points(activity: Activity, pack: PackFile | None) -> list[Points
 
 
 def find_pending_points(
-    activity: Activity, pack: PackFile | None, there: Mapping[UUID, str], unshown: UnshownKinds
+    activity: Activity,
+    pack: PackFile | None,
+    there: Mapping[UUID, str],
+    unshown: UnshownKinds,
+    shares: Mapping[str, int],
 ) -> list[Points]:
     """Calculate what approval would post, by the same function; `there` says why a person present does not count."""
     if pack is None or activity.submission.state == State.WITHDRAWN:
         return []
     present = {person: GROUND_BY_CODE.get(why, "") for person, why in there.items() if why not in WITHOUT_POINTS}
     institutions = tuple(code for code in activity.institutions if not unshown.includes(code))
-    source = PointSource(activity.pk, activity.organization_id, institutions, activity.held_on, present)
+    source = PointSource(activity.pk, activity.organization_id, institutions, activity.held_on, present, shares=shares)
     rows = ((award.rule, award.amount, award.person_id is not None, False) for award in calculate_awards(pack, source))
     return _lines(rows, pack)
 
@@ -328,9 +333,11 @@ class RecordDetail:
         there = {
             line.person_id: line.why_not for line in self.roll if line.presence == Presence.PRESENT and not line.guest
         }
-        return find_pending_points(
-            self.activity, self.pack, there, self.doubt.unshown if self.doubt else UnshownKinds()
-        )
+        activity = self.activity
+        may_be_late = any(costs_points(duty, activity.held_on, self.request.today) for duty in self.duties)
+        shares = load_late_shares([activity.pk]).get(activity.pk, {}) if may_be_late else {}
+        unshown = self.doubt.unshown if self.doubt else UnshownKinds()
+        return find_pending_points(activity, self.pack, there, unshown, shares)
 
     @cached_property
     def steps(self) -> list[Step]:

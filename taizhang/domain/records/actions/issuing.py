@@ -27,6 +27,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.doubts import mark_claims
 from taizhang.domain.records.actions.facts import follow_duties
+from taizhang.domain.records.actions.points import follow_outcomes
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties, PacksByDay
 from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Claim
@@ -121,6 +122,7 @@ def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
     if doubtful := {claim.activity.pk: claim.activity for claim in claims if claim.activity.doubts}:
         mark_claims(doubtful, PacksByDay.load(), by)
     count_claims(duty_ids={claim.duty_id for claim in claims}, by=by)
+    follow_outcomes(activity_ids={claim.activity.pk for claim in claims}, by=by)
 
 
 def _build_claims(
