@@ -16,6 +16,7 @@ from django.db.models.functions import Coalesce
 from taizhang.core.cache import SUBTREE, cached, cached_as
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import Keys, Statement, bind_keys, prepare
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import (
     STATE_RELATIONS,
     Duty,
@@ -27,6 +28,7 @@ from taizhang.domain.duties.models import (
     met_until_revoked,
     waived_until_revoked,
 )
+from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packs import find_pack, pack_in_force
 from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.orgs.models import Placement
@@ -39,8 +41,8 @@ from taizhang.kernel.measures import Light, light
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 
-# An organisation, whether done; the number of duties, of those due this month, of the spared, and of late reviews.
-Counted: TypeAlias = tuple[UUID, bool, int, int, int, int]
+# An organisation, whether done; the number of duties, of those due this month, the spared, late reviews and the false.
+Counted: TypeAlias = tuple[UUID, bool, int, int, int, int, int]
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,7 @@ class LightStatus:
 
     The colour helps; it is expressly not an assessment result. `spared` are unfinished and do not affect it yet.
     `reviews` of the unfinished are records and explanations of others that its office has let wait for over a week.
+    It is not green while any of the unfinished have `false_records`.
     """
 
     unfinished: int
@@ -56,6 +59,11 @@ class LightStatus:
     light: Light
     spared: int = 0
     reviews: int = 0
+    false_records: int = 0
+
+    def count_to_green(self, green_up_to: int) -> int:
+        """Count how many more must be done until it is green."""
+        return max(self.false_records, self.unfinished - self.spared - green_up_to)
 
     @property
     def own_duties(self) -> int:
@@ -98,8 +106,9 @@ def calculate_light(
         return LightStatus(0, 0, Light.GREEN)
     unfinished = [duty for duty in duties if not duty.done]  # type: ignore[attr-defined]
     spared = sum(not duty.presses(on) for duty in unfinished)
-    counts = (len(unfinished) + reviews, len(duties) + reviews, spared, reviews)
-    return _line(*counts, thresholds or _thresholds(on))
+    false_records = sum(duty.outcome == Outcome.FALSE for duty in unfinished)  # type: ignore[attr-defined]
+    counts = (len(unfinished) + reviews, len(duties) + reviews, spared, reviews, false_records)
+    return _line(counts, thresholds or _thresholds(on))
 
 
 def calculate_lights(paths: Iterable[str], on: date) -> Lights:
@@ -143,6 +152,7 @@ def _counted(duties: DutyQuerySet, offices: Keys | QuerySet[Any, Any], on: date)
             of_month=Count("pk", filter=Q(due_on__gte=Period.containing(on, Kind.MONTH).first)),
             spared=Count("pk", filter=~affects_light(on)),
             reviews=Value(0),
+            false_records=Count("pk", filter=judged(on, JudgementKind.FALSE)),
         )
     )
     return rows.union(*(_left(late, offices, count) for late, count in _late(on)), all=True)
@@ -163,7 +173,9 @@ def _late(on: date) -> tuple[tuple[QuerySet[Any], Count], ...]:
 
 def _left(late: QuerySet[Any], offices: Any, count: Count) -> QuerySet[Any, Any]:
     rows = late.filter(addressee__in=offices).order_by().values_list("addressee", Value(False))
-    counts: QuerySet[Any, Any] = rows.annotate(duties=count, of_month=Value(0), spared=Value(0), reviews=count)
+    counts: QuerySet[Any, Any] = rows.annotate(
+        duties=count, of_month=Value(0), spared=Value(0), reviews=count, false_records=Value(0)
+    )
     return counts
 
 
@@ -188,14 +200,13 @@ def _lines(counted: Statement, on: date) -> Lights:
     if rules is None:
         return Lights()
     limits = (rules.lights.green_up_to, rules.lights.yellow_up_to)
-    sums: dict[UUID, tuple[int, int, int, int]] = {}
-    for key, done, duties, of_month, spared, reviews in counted.fetch_tuples():
+    sums: dict[UUID, tuple[int, ...]] = {}
+    for key, done, duties, of_month, *parts in counted.fetch_tuples():
         if done and not of_month:  # see `still_listed`
             continue
-        counts = (0, of_month, 0, 0) if done else (duties, duties, spared, reviews)
-        unfinished, owed, spared, reviews = map(add, sums.get(key, (0, 0, 0, 0)), counts)
-        sums[key] = (unfinished, owed, spared, reviews)
-    return Lights((key, _line(*counts, limits)) for key, counts in sums.items())
+        counts = (0, of_month, 0, 0, 0) if done else (duties, duties, *parts)
+        sums[key] = tuple(map(add, sums[key], counts)) if key in sums else counts
+    return Lights((key, _line(counts, limits)) for key, counts in sums.items())
 
 
 @cached(SUBTREE)
@@ -232,8 +243,12 @@ def _thresholds(on: date) -> tuple[int, int]:
     return limits.green_up_to, limits.yellow_up_to
 
 
-def _line(unfinished: int, owed: int, spared: int, reviews: int, thresholds: tuple[int, int]) -> LightStatus:
-    return LightStatus(unfinished, owed, light(unfinished - spared, thresholds), spared, reviews)
+def _line(counts: Sequence[int], thresholds: tuple[int, int]) -> LightStatus:
+    unfinished, owed, spared, reviews, false_records = counts
+    colour = light(unfinished - spared, thresholds)
+    if false_records and colour is Light.GREEN:
+        colour = Light.YELLOW
+    return LightStatus(unfinished, owed, colour, spared, reviews, false_records)
 
 
 class StandingRows(NamedTuple):

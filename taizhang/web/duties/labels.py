@@ -103,7 +103,7 @@ class DutyDetail:
         if self.mends:
             return gettext("Fix it"), f"/records/{self.mends}/revision/"
         if self.outcome is Outcome.DOUBTED:
-            return gettext("Complete the record"), f"/records/{self.rejected}/"
+            return gettext("Complete the record"), f"/records/{self.rejected}/revision/"
         if self.duty.is_reminder:
             return gettext("View details"), self.url
         if self.duty.source_id:
@@ -314,12 +314,13 @@ class LightDetail:
     @property
     def to_green(self) -> int:
         """How many more must be done until it is green."""
-        return max(0, self.line.unfinished - self.line.spared - self.rules.lights.green_up_to)
+        return self.line.count_to_green(self.rules.lights.green_up_to)
 
     def find_quickest(self, on: date) -> DutyDetail | None:
         """Find the duty that improves the light of a day with the least effort; None if it is green."""
         todo = [detail for detail in self.listed if not detail.finished and detail.duty.presses(on)]
-        return min(todo, key=_effort) if todo and self.to_green else None
+        false = [detail for detail in todo if detail.outcome is Outcome.FALSE]  # No light is green before these.
+        return min(false or todo, key=_effort) if todo and self.to_green else None
 
     @property
     def finished(self) -> int:

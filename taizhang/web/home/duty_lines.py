@@ -1,15 +1,18 @@
 """Read the current duties of the reader's own organisation, and turn them into lines of the to-do list."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from urllib.parse import quote
+from uuid import UUID
 
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import calculate_lights_of
 from taizhang.domain.registers.models import Deadline
@@ -17,10 +20,11 @@ from taizhang.web.additions import Act, Section, ToDo
 from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, group_backlog
 from taizhang.web.duties.lookups import describe_current_duties
 from taizhang.web.ui.desk import Desk, View, may_record
-from taizhang.web.ui.formats import format_period
+from taizhang.web.ui.formats import format_period, shorten_reason
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 ICON = "record"
+MOST_NAMED = 3
 
 
 def list_duties(request: PageRequest, desk: Desk) -> list[DutyDetail]:
@@ -52,8 +56,9 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
     owed = [detail for detail in _list_unfinished(request, desk) if not detail.duty.is_reminder]
     # Only the line of a duty says that its record is approved, and what it still lacks.
     incomplete = {detail.awaited.record_id for detail in owed if detail.awaited}
+    incomplete |= {detail.rejected for detail in owed if detail.rejected}
     lines = [line for line in lines if line.about not in incomplete]
-    left = [detail for detail in owed if detail.awaited or not any(_meets(line, detail.duty, on) for line in lines)]
+    left = [detail for detail in owed if _needs_line(detail, lines, on)]
     if not desk.may(Permission.RECORDS_WRITE):
         return [*_take_due_days(lines, owed, on), *_link_to_ledger(desk, len(left))]
     described = {line.about for line in lines}  # The line of a decision or an assignment says more than that of a duty.
@@ -61,11 +66,21 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
     left = _drop_steps(request, desk, left)
     code = desk.code
     may_act = may_record(request, desk)
-    added = [
+    rejected: dict[UUID, list[DutyDetail]] = defaultdict(list)
+    for detail in left:
+        if detail.rejected:
+            rejected[detail.rejected].append(detail)
+    added = [_describe_rejected(key, details, code, may_act) for key, details in rejected.items()]
+    added += [
         _describe_backlog(row, code, may_act) if isinstance(row, Backlog) else _describe(row, code, may_act, on)
-        for row in group_backlog(left, on)
+        for row in group_backlog((detail for detail in left if not detail.rejected), on)
     ]
     return [_mark_if_counted(line, owed, on) for line in (*_take_due_days(lines, owed, on), *added)]
+
+
+def _needs_line(detail: DutyDetail, lines: Sequence[ToDo], on: date) -> bool:
+    """Tell whether a duty needs a line of its own: its record is not enough, or no other line stands for it."""
+    return bool(detail.awaited or detail.rejected) or not any(_meets(line, detail.duty, on) for line in lines)
 
 
 def _drop_steps(request: PageRequest, desk: Desk, details: list[DutyDetail]) -> list[DutyDetail]:
@@ -141,6 +156,33 @@ def _choose_reason(detail: DutyDetail, *, is_missed: bool) -> str:
     if detail.duty.source_id:
         return detail.remark
     return detail.news or ("" if is_missed else format_period(detail.duty.occurrence))
+
+
+def _describe_rejected(record_id: UUID, details: Sequence[DutyDetail], code: str, may_act: bool) -> ToDo:
+    """Describe the duties of one doubted or false record as one line, whose button deals with the first."""
+    first = details[0]
+    if first.outcome is Outcome.FALSE:
+        what = gettext("False record: {duties}")
+        note = gettext("Not met. Make up for it and record that, or object to the finding.")
+    else:
+        what = gettext("Record in doubt: {duties}")
+        note = gettext("Not met: {because}").format(because=shorten_reason(first.news))
+    names = gettext(", ").join(detail.name for detail in details[:MOST_NAMED])
+    if len(details) > MOST_NAMED:
+        names = gettext("{duties} and others, {count} duties in all").format(duties=names, count=len(details))
+    action, action_url = (first.way(code) if may_act else None) or ("", "")
+    return ToDo(
+        what.format(duties=names),
+        note,
+        f"/records/{record_id}/",
+        ICON,
+        action,
+        action_url,
+        urgent=True,
+        when="" if first.duty.source_id else format_period(first.duty.occurrence),
+        about=record_id,
+        affects_light=True,
+    )
 
 
 def _describe_backlog(backlog: Backlog, code: str, may_act: bool) -> ToDo:

@@ -19,7 +19,7 @@ from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.facts import follow_all_facts
 from taizhang.domain.records.actions.issuing import issue_period
 from taizhang.domain.records.actions.outcomes import settle_duties
-from taizhang.domain.records.actions.records import revise_record, submit_record
+from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.entry import Dues
 from taizhang.domain.records.models import Activity, Claim
@@ -131,6 +131,7 @@ def test_a_proper_record_takes_the_place_of_the_doubted_one_from_its_approval_on
     assert sources == {"L05": proper.pk}
     assert (list_in_doubt(APPROVED_ON), list_in_doubt()) == (["L04", "L05"], ["L04"])
     undo(branch, proper)
+    withdraw_record(activity=proper, by=branch.recorder.later(LATER))
     assert (list_met(), list_in_doubt()) == ([], ["L04", "L05"])
 
 

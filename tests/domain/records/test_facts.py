@@ -113,7 +113,7 @@ def test_facts_take_the_place_of_a_record_that_does_not_show_the_duty(receipts):
     assert [receipts.change(None), receipts.change(PAID_ON), receipts.change(PAID_ON)] == [0, 1, 0]
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
     receipts.change(None)
-    assert receipts.state == ("activity", without_amounts.held_on, POINTS)
+    assert receipts.state == (None, None, 0)
 
 
 @pytest.mark.parametrize(("before", "after"), [(None, PAID_ON), (PAID_ON, None)])

@@ -3,7 +3,7 @@
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.domain.records.actions.reviews import undo_effects
-from taizhang.domain.records.claims import IN_DOUBT
+from taizhang.domain.records.claims import IN_DOUBT, IS_FALSE
 from taizhang.domain.records.doubts import GAPS, find_doubt_codes
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import load_gatherings
@@ -13,8 +13,8 @@ from taizhang.kernel.errors import N_, Refused
 
 
 def is_completable(activity: Activity) -> bool:
-    """Check whether an approved record lacks its content or amount, and nothing has confirmed it."""
-    return not GAPS.isdisjoint(activity.doubts) and activity.claims.filter(IN_DOUBT).exists()
+    """Check whether an approved record lacks its content or amount, and is neither confirmed nor false."""
+    return not GAPS.isdisjoint(activity.doubts) and activity.claims.filter(IN_DOUBT, ~IS_FALSE).exists()
 
 
 def reopen_if_completable(activity: Activity, submission: Submission, by: Actor) -> set[str]:

@@ -24,6 +24,7 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.names import reviewers_of
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
+from taizhang.domain.records.actions.completion import reopen_if_completable, require_completed
 from taizhang.domain.records.context import RecordedEntry
 from taizhang.domain.records.doubts import is_empty
 from taizhang.domain.records.entry import DUES_NOT_GIVEN, DecisionEntry, RecordEntry, share_as_json
@@ -250,14 +251,15 @@ def submit_records(*, entries: Sequence[RecordedEntry], by: Actor) -> list[Activ
 def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -> Activity:
     """Revise a record that was returned, withdrawn or is still waiting; the history keeps before and after.
 
-    `recorded_at` does not change. Only the submitter may revise a waiting record, and no one an approved one. A record
-    that a module has written is revised only by that module, `from_source`.
+    `recorded_at` does not change. Only the submitter may revise a waiting record, and an approved one can only be
+    completed. A record that a module has written is revised only by that module, `from_source`.
     """
     activity = _stored().annotate(source_address=build_source_address()).get(pk=entry.id)
     submission = Submission.objects.select_for_update(of=("self",)).get(pk=activity.submission_id)
     _refuse_other_organization(activity, entry)
     if activity.source_address and not from_source:
         raise _build_source_refusal(activity.source_address)
+    gaps = reopen_if_completable(activity, submission, by)
     _refuse_revision(submission, by)
     refuse_false_records([submission.pk])
     before = take_snapshot(activity)
@@ -271,14 +273,12 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     activity.late = is_recorded_late(timezone.localdate(activity.recorded_at), activity.held_on)
     activity.save()
     insert_related_rows([plan])
+    require_completed(activity, gaps)
     _hand_in_again(activity, submission, plan, by)
     revised = _stored().get(pk=entry.id)
     after = take_snapshot(revised)
     before[ROLL_LINES], after[ROLL_LINES] = submitted.list_changes(plan.turnout)
-    details: dict[str, Any] = {
-        **compare_snapshots(before, after),
-        "sha256": calculate_digests([entry.id])[entry.id],
-    }
+    details: dict[str, Any] = {**compare_snapshots(before, after), "sha256": calculate_digests([entry.id])[entry.id]}
     if seal and details["before"].keys() - UNCOUNTED:
         raise build_locked_refusal(
             seal, N_("Minutes and files can still be added. For other changes, withdraw it and record it again.")

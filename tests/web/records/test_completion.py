@@ -1,0 +1,99 @@
+"""A secretary finds a doubted or false record on the to-do list and in the light, and can mend it alone."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.duties.models import Duty, Fulfilment
+from taizhang.domain.duties.queries import calculate_light, calculate_lights_of, list_current_duties
+from taizhang.domain.inspections.findings.actions import findings
+from taizhang.domain.inspections.findings.actions.false_records import name_false_records
+from taizhang.domain.inspections.models import Shortfall
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.records.actions.doubts import DoubtAnswer
+from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.kernel.measures import Light
+from tests.web.district import MOMENT, actor, gathering, read_to_do
+from tests.web.records.test_form import typed
+
+pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
+TODAY = MOMENT.date()
+
+
+def approve(cast, record):
+    answer = DoubtAnswer("已电话核实。", accepts_all_kinds=True)
+    approve_records(submission_ids=[record.submission_id], answer=answer, by=actor(cast.street_officer))
+    record.refresh_from_db()
+    return record
+
+
+def read_light(cast):
+    line = calculate_lights_of([cast.first.pk], TODAY)[cast.first.pk]
+    assert line == calculate_light(list_current_duties(cast.first.pk, TODAY), TODAY)
+    return line
+
+
+def find_false(cast, record):
+    seen = {"came_to_light": "records", "seen_on": TODAY, "seen_by": "区委组织部", "account": "走访党员时发现"}
+    source = findings.FindingSource(organization=cast.first, office=cast.street, **seen)
+    entry = findings.FindingEntry(
+        words="活动未开展", due_on=date(2018, 6, 30), institution="L05", shortfall=Shortfall.NOT_TRUE
+    )
+    finding = findings.raise_reported_finding(entry=entry, sighting=source, by=actor(cast.street_officer))
+    name_false_records(finding=finding, record_ids=[record.pk], by=actor(cast.street_officer))
+    return finding
+
+
+def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in, cast):
+    kinds = ["L01", "L04", "L05"]
+    record = approve(cast, gathering(cast, *kinds, topics=()))
+    Duty.objects.filter(organization=cast.first, claims=None).delete()
+    assert (read_light(cast).unfinished, read_light(cast).light) == (3, Light.YELLOW)
+    assert Notice.objects.filter(kind=Kind.DOUBTED, person=cast.secretary.person).count() == 1
+    client = signed_in("secretary")
+    address = f"/records/{record.pk}/revision/"
+    assert read_to_do(client).count(address) == 1
+    assert "存疑3项" in client.get("/").text
+    assert "提交后重新审核" in client.get(address).text
+
+    assert "须补上所缺内容" in client.post(address, typed(record.pk, institutions=kinds, topics="略")).text
+    assert read_light(cast).unfinished == 3
+    assert client.post(address, typed(record.pk, institutions=kinds)).status_code == 303
+    assert address not in read_to_do(client)
+    assert approve(cast, record).doubts == []
+    assert Fulfilment.objects.standing().filter(source_id=record.pk).count() == 3
+    assert PointEntry.objects.standing().of_organizations().filter(source_id=record.pk).count() == 3
+    assert client.post(address, typed(record.pk, title="另一个标题")).status_code == 422
+
+
+def test_kinds_that_cannot_be_combined_need_records_of_their_own(signed_in, cast):
+    record = approve(cast, gathering(cast, "L02", "L05"))
+    client = signed_in("secretary")
+    address = f"/records/{record.pk}/revision/"
+    assert f"duty={record.claims.get(doubted=True).duty_id}" in client.get(address, follow=True).text
+    assert client.post(address, typed(record.pk)).status_code == 422
+
+
+def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_in, cast):
+    record = approve(cast, gathering(cast))
+    Duty.objects.filter(organization=cast.first, claims=None).delete()
+    find_false(cast, record)
+    client = signed_in("secretary")
+    assert "记录失实：主题党日" in read_to_do(client)
+    assert "所填日期在认定失实之前" in client.post("/records/preview/", typed()).text
+    assert approve(cast, gathering(cast)).doubts == ["records.backdated"]
+    assert (read_light(cast).light, read_light(cast).count_to_green(2)) == (Light.YELLOW, 1)
+    approve(cast, gathering(cast, held_on=TODAY))
+    assert read_light(cast).light is Light.GREEN
+
+
+def test_a_cleared_record_takes_its_place_back_from_the_gathering_that_made_up_for_it(cast):
+    record = approve(cast, gathering(cast, held_on=date(2018, 4, 16), at=MOMENT.replace(month=4, day=17)))
+    duty = record.duties.get()
+    finding = find_false(cast, record)
+    later = approve(cast, gathering(cast, held_on=TODAY, decision_duty_ids=(duty.pk,)))
+    assert Fulfilment.objects.get(duty=duty).source_id == later.pk
+    findings.withdraw_finding(finding=finding, because="认定有误", by=actor(cast.street_officer))
+    assert Fulfilment.objects.get(duty=duty).recorded_on == date(2018, 4, 17)
