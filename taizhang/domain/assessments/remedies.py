@@ -8,6 +8,7 @@ from uuid import UUID
 from django.db.models import Exists, OuterRef, Q
 
 from taizhang.domain.assessments.calculation import Calculation, calculate_with_decisions, load_frozen_calculation
+from taizhang.domain.assessments.deadlines import load_cutoff
 from taizhang.domain.assessments.models import Assessment, Deviation, Objection, Override, Result
 from taizhang.domain.assessments.revisions import builds_on, find_containing
 from taizhang.domain.assessments.scores import ResultChange, compare_revisions, list_coming_changes
@@ -97,6 +98,14 @@ def list_overtaken_overrides(assessment: Assessment, on: date) -> list[Override]
                 if before != after and after[0] != row.units:
                     overtaken.append(row)
     return overtaken
+
+
+def list_ineffective_waivers(assessment: Assessment, on: date) -> list[UUID]:
+    """List the organisations with waivers that came too late for an assessment."""
+    duties = Duty.objects.filter(standard__isnull=False, waiver__lapsed=False, waiver__at__gt=assessment.closed_at)
+    duties = duties.in_period(Period.parse(assessment.period)).filter(~load_cutoff(assessment, on).admits_waiver())
+    results = assessment.results.filter(revision=assessment.revision, organization__in=duties.values("organization"))
+    return list(results.values_list("organization_id", flat=True))
 
 
 def _read_result(calculation: Calculation, organization_id: UUID | None) -> tuple[int | None, str]:

@@ -9,7 +9,7 @@ from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import F
+from django.db.models import Count, F, Func, Min, TextField, Value
 
 from taizhang.core.cache import cached
 from taizhang.core.language import in_words
@@ -32,7 +32,8 @@ from taizhang.domain.assessments.models import Assessment, Result, ResultQuerySe
 from taizhang.domain.assessments.rules import find_requested_marks
 from taizhang.domain.assessments.schemefile.leaves import ORGANIZATIONS
 from taizhang.domain.assessments.schemes import find_judging_version, load_scheme_file
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.measures import find_counted_duties
+from taizhang.domain.duties.models import Duty, due_or_met, met
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.measures import Measure
@@ -326,7 +327,7 @@ def summarize_scores(path: str, period: Period, on: date, code: str = "") -> Sco
     months = find_schemes_by_month(period.year, tree_on)
     read = {ALL_DUTIES, *scheme.measures}.union(*(found.measures for found in months.values() if found))
     fact_table = facts.load(find_district_path(path), period.year, on, live=True, tree_on=tree_on, measures=read)
-    steps = {place: own for place, own in enumerate(fact_table.paths) if own != path and trees.parent(own) == path}
+    children = [own for own in fact_table.paths if own != path and trees.parent(own) == path]
     results = _list_closed_marks(path, version, period) if period.last < on else []
     lines = results or _list_live_marks(path, scheme, fact_table, period)
     marks = {line.path: line.units for line in lines if line.units is not None}
@@ -337,7 +338,7 @@ def summarize_scores(path: str, period: Period, on: date, code: str = "") -> Sco
         marked=len(marks),
         marks=marks,
         means=_average_by_child(lines, path),
-        rates=_completion_rates(fact_table, steps, period, on),
+        rates=_completion_rates(path, children, period, on),
         trend=[(month, _mean_of(found, fact_table, path, month)) for month, found in months.items()],
         is_closed=bool(results),
     )
@@ -388,29 +389,23 @@ def _mean_of(scheme: Scheme | None, fact_table: "FactTable", path: str, month: P
     return _mean(rollup, fact_table.paths.index(path)).units
 
 
-def _completion_rates(
-    fact_table: "FactTable", steps: dict[int, str], period: Period, on: date
-) -> dict[tuple[str, str], Measure]:
-    """Calculate duties met of owed for each institution below each path, by counting the bits of the months.
+def _completion_rates(path: str, children: Sequence[str], period: Period, on: date) -> dict[tuple[str, str], Measure]:
+    """Count duties met of owed for each institution at or below each child of a path, where they fell due.
 
     An institution of which nothing is due yet has no rate, because only the duties that were met early would count.
     """
-    import numpy as np
-
-    mask = sum(1 << (month.first.month - 1) for month in period.split(Kind.MONTH))
-    begun = sum(1 << (month.first.month - 1) for month in period.split(Kind.MONTH) if month.first <= on)
-    places = np.array(list(steps), np.intp)
-    measures: dict[tuple[str, str], Measure] = {}
-    for institution, layers in fact_table.duties.items():
-        due = sum(np.bitwise_count(layer.due & np.uint16(mask)).astype(np.int64) for layer in layers)
-        met = sum(np.bitwise_count(layer.met & np.uint16(mask)).astype(np.int64) for layer in layers)
-        has_begun = sum((layer.due & np.uint16(begun)) > 0 for layer in layers)
-        running = np.pad(np.cumsum([met, due, has_begun], axis=1), ((0, 0), (1, 0)))
-        below = running[:, fact_table.ends[places]] - running[:, places]
-        for step, (met_below, due_below, begun_below) in zip(steps.values(), below.T.tolist(), strict=True):
-            if begun_below:
-                measures[step, institution] = Measure(met_below, due_below)
-    return measures
+    paths = {trees.label(child): child for child in children}
+    rest = Func("org_path", Value(trees.last_step(path)), 2, function="split_part", output_field=TextField())
+    label = Func(rest, Value("/"), 1, function="split_part", output_field=TextField())
+    groups = (
+        find_counted_duties(path, period, on=on).filter(due_or_met(on)).order_by().values_list(label, "institution")
+    )
+    rows = groups.annotate(done=Count("pk", filter=met(on)), owed=Count("pk"), first=Min("due_on"))
+    return {
+        (paths[child], institution): Measure(done, owed)
+        for child, institution, done, owed, first in rows
+        if child in paths and first.replace(day=1) <= on
+    }
 
 
 @cached

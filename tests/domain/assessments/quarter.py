@@ -56,10 +56,10 @@ def owed() -> None:
         )
 
 
-def met(of: Organization, *, leaving: int = 0) -> None:
-    """Everything that an organisation owed in the quarter is met in time, but for some."""
+def met(of: Organization, *, leaving: int = 0, on: date | None = None) -> None:
+    """Everything that an organisation owed in the quarter is met, but for some; entered when due, or on a day."""
     rows = Duty.objects.filter(organization=of, due_on__gte=Q1.first, due_on__lte=Q1.last).order_by("due_on", "id")
-    claims = [replace(duties.claimed(each), learnt_at=_morning(each.due_on)) for each in rows[leaving:]]
+    claims = [replace(duties.claimed(each), learnt_at=_morning(on or each.due_on)) for each in rows[leaving:]]
     fulfil(claims=claims, by=SEED)
 
 

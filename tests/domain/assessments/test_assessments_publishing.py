@@ -87,9 +87,10 @@ def test_facts_of_others_that_came_meanwhile_do_not_slip_in(cast):
     with pytest.raises(Refused) as refusal:
         give_mark(entry=other, by=by(cast.street_officer, AFTER))
     assert refusal.value.code == "assessments.mark-closed"
-    met(cast.second)  # recorded late, approved after the close
+    late = date(2018, 6, 1)
+    met(cast.second, on=late)
     before = result(assessment, cast.second).units
-    second(cast, assessment)
+    second(cast, assessment, late)
     assert result(assessment, cast.second).units == before
 
 
@@ -169,6 +170,7 @@ def test_the_night_ends_windows_that_have_nothing_to_answer(cast):
     objection = objected(cast, assessment)
     assert end_objection_windows(on=AFTER, by=night) == 0
     answered(cast, objection)
+    remarked(cast)
     assert end_objection_windows(on=AFTER, by=night) == 1
     assessment.refresh_from_db()
     assert (assessment.stage, assessment.revision) == (Stage.SECOND, 2)

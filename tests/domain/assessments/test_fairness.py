@@ -111,7 +111,7 @@ def test_points_do_not_tell_empty_records_from_work():
 
 def test_attendance_must_count_from_a_quarter_on_and_findings_in_a_year_but_neither_in_an_overlay():
     assert list_codes(try_small(LEDGER, "month")) == []
-    assert list_codes(try_small(LEDGER, "quarter")) == ["attendance"]
+    assert list_codes(try_small(LEDGER, "quarter")) == ["back-filling", "attendance"]
     assert list_codes(try_small(LEDGER, "year")) == ["attendance", "findings"]
     assert list_codes(try_small(LEDGER, "year", "overlay: true")) == []
 

@@ -178,14 +178,14 @@ def test_a_closed_period_leaves_other_periods_and_unread_marks_open(office):
     require_marks_open([office.branch.pk], Q1, "mark:other")
 
 
-def test_an_upheld_objection_reopens_the_marks_of_its_organisation_until_the_second_preview(office):
+def test_an_upheld_objection_reopens_the_marks_of_its_organisation_until_the_publication(office):
     assessment = office.assess()
     assessments.objection(assessment, office.branch, upheld=True, answer="属实")
     assessments.objection(assessment, office.other, upheld=False, answer="不属实")
     mark = office.mark()
     with refused("assessments.mark-closed"):
         office.mark(organization=office.other)
-    Assessment.objects.update(stage=Stage.SECOND)
+    Assessment.objects.update(stage=Stage.PUBLISHED)
     with refused("assessments.mark-closed"):
         revoke_mark(mark=mark, because="看错", by=OFFICER)
 
@@ -307,11 +307,12 @@ def test_an_objection_is_raised_until_the_last_day_and_once_for_each_part(office
         office.object_to(assessment)
 
 
-def test_an_objection_is_neither_raised_nor_answered_after_the_preview(office):
+def test_an_objection_is_neither_raised_after_the_preview_nor_answered_after_the_lock(office):
     assessment = office.assess(Stage.SECOND)
     with refused("assessments.stage"):
         office.object_to(assessment)
-    with refused("assessments.stage"):
+    Assessment.objects.update(stage=Stage.LOCKED)
+    with refused("assessments.locked"):
         answer(assessments.objection(assessment, office.branch))
 
 

@@ -169,8 +169,9 @@ def test_a_late_fact_is_read_when_two_persons_say_so_and_of_nobody_else(cast):
     assert result(assessment, cast.second).units > before
     assert result(assessment, cast.first).units == 92 * POINT
     assert recalculate_results(assessment) == stored_results(assessment)
-    told = Notice.objects.filter(kind="score-published", person_id=cast.other_secretary.person_id)
-    assert told.count() == 2  # its result, and the result that stands now
+    told = Notice.objects.filter(kind__in=("score-published", "score-changed"))
+    assert told.filter(person_id=cast.other_secretary.person_id).count() == 2
+    assert told.filter(person_id=cast.secretary.person_id).count() == 1
 
 
 def test_what_is_locked_opens_for_two_persons_and_is_locked_again(cast):

@@ -1,9 +1,9 @@
 """Name what an office should know before it publishes results, and list the organisations that lack a part."""
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from itertools import islice
 from urllib.parse import quote
 from uuid import UUID
@@ -12,7 +12,6 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.assessments.calculation import Calculation
 from taizhang.domain.assessments.coverage import (
@@ -32,7 +31,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.scheme import UNCHECKED
-from taizhang.web.additions import AssessedPeriod, ToDo, assessment_page, read_lines
+from taizhang.web.additions import Addition, AssessedPeriod, Counted, Lookup, ToDo, assessment_page, read_lines
 from taizhang.web.assessments.scores.pending import reads_duties
 from taizhang.web.assessments.scores.reorganized import list_reorganized
 from taizhang.web.ui.formats import format_number, format_period
@@ -73,8 +72,13 @@ def list_checks(request: PageRequest, assessed: AssessedPeriod, gaps: Gaps, url:
         *_describe_unpublished(assessed, gaps.unpublished),
         *(_describe_part(part, lacking_url) for part in gaps.parts),
         *_describe_meetings(gaps.without_meeting, assessed.period, lacking_url + MEETING),
-        *_describe_unchecked(assessed, request.today),
-        *read_lines([*assessment_page.collect(request, assessed), *list_reorganized(assessed)]),
+        *read_lines(
+            [
+                *_list_unchecked(assessed, request.today),
+                *assessment_page.collect(request, assessed),
+                *list_reorganized(assessed),
+            ]
+        ),
     ]
 
 
@@ -148,25 +152,23 @@ def _describe_unpublished(assessed: AssessedPeriod, periods: Sequence[Period]) -
         yield ToDo(what, note, url, "clock")
 
 
-def _describe_unchecked(assessed: AssessedPeriod, on: date) -> Iterator[ToDo]:
+def _list_unchecked(assessed: AssessedPeriod, on: date) -> Iterator[Addition]:
     """Lead to the second looks at the quarters that were entered in their last days."""
-    if assessed.period.kind is Kind.MONTH or not reads_duties(assessed.scheme):
-        return
+    if assessed.period.kind is not Kind.MONTH and reads_duties(assessed.scheme):
+        below = Placement.objects.on(assessed.period.last).under(assessed.place.path)
+        for quarter in assessed.period.split(Kind.QUARTER):
+            waiting = below.filter(organization__in=find_waiting_quarters([quarter], on).values("organization"))
+            yield Lookup(waiting, Counted, partial(_describe_unchecked, assessed, str(quarter)))
+
+
+def _describe_unchecked(assessed: AssessedPeriod, quarter: str, waiting: list[Counted]) -> Iterator[ToDo]:
     words = gettext("Organisations that entered {period} at its end, and await a second look: {count}")
     note = gettext("This scheme does not deduct for that. Check them before they are graded.")
     if UNCHECKED in assessed.scheme.measures:
         note = gettext("They lose points until a second look upholds their records.")
-    for first, count in sorted(_count_unchecked(assessed.place.path, assessed.period, on).items()):
-        quarter = str(Period.containing(first, Kind.QUARTER))
+    if count := len(waiting):
         url = reverse("reviews:queue", query={"kind": "quarters", "period": quarter})
         yield ToDo(words.format(period=format_period(quarter), count=format_number(count)), note, url, "inspect")
-
-
-@cached
-def _count_unchecked(path: str, period: Period, on: date) -> Counter[date]:
-    below = Placement.objects.on(period.last).under(path).values("organization")
-    waiting = find_waiting_quarters(period.split(Kind.QUARTER), on).filter(organization__in=below)
-    return Counter(row["quarter_on"] for row in waiting)
 
 
 def _choose_gap(gaps: Gaps, source: str) -> tuple[str, frozenset[UUID]]:

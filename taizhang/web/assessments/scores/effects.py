@@ -61,6 +61,9 @@ def describe_ineffective(assessment: Assessment, on: date) -> Iterator[ToDo]:
     for override in remedies.list_overtaken_overrides(assessment, on):
         words = gettext("{name}: two people have set the result of {period}, so later decisions do not change it")
         yield _name_override(override, words)
+    for name in find_organization_names(remedies.list_ineffective_waivers(assessment, on), last).values():
+        words = gettext("{name}: waivers that were given after the deadline count only by a correction")
+        yield ToDo(words.format(name=name), "", reverse("scores:assessment", args=[assessment.pk]), "warn")
 
 
 def _name_override(override: Override, words: str) -> ToDo:

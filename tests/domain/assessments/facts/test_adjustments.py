@@ -10,11 +10,10 @@ from taizhang.domain.assessments.actions.assessments import close_period, publis
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
 from taizhang.domain.assessments.calculation import calculate_with_decisions
 from taizhang.domain.assessments.models import Deviation
-from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.assessments.schemefile.file import load_scheme, parse_scheme
 from taizhang.domain.assessments.score_evidence import ScoreEvidence
 from taizhang.domain.duties.actions.waivers import waive_duties
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification, withdraw_rectification
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
@@ -86,9 +85,9 @@ def test_a_part_with_credit_for_late_entries_lists_each_of_its_duties_once(cast)
 
 def test_a_waiver_during_the_preview_counts_among_the_waived(cast):
     quarter.owed()
-    schemes.publish_scheme(
-        scheme_file=load_scheme(FOLDER / "default-quarter.yaml", rules=find_pack), by=schemes.OFFICER
-    )
+    text = (FOLDER / "default-quarter.yaml").read_text("utf-8")
+    text = text.replace("measure: unchecked", "measure: waived").replace("approvals:overturned", "waived:below")
+    schemes.publish_scheme(scheme_file=parse_scheme(text, "waivers.yaml"), by=schemes.OFFICER)
     assessment = close_period(office=cast.district, period=Q1, by=by(cast.district_officer))
     duty = Duty.objects.filter(organization=cast.first, institution="L05").in_period(Q1).last()
     waive_duties(duty_ids=[duty.pk], because="受灾停办", by=by(cast.street_officer, AFTER))

@@ -37,7 +37,7 @@ MIDDLE_OF_JUNE = date(2018, 6, 15)
 JULY = date(2018, 7, 2)
 # Heads, packs for attendance, attendance, packs and their rules for points, points, marks with visits, votes, recounts,
 # findings, waivers, published scores, duties, overturned approvals, reviews. Only a transaction reads the packs again.
-QUERIES = 15
+QUERIES = 18
 
 
 @pytest.fixture

@@ -105,7 +105,7 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
         "spread": grade_distribution(scheme, dict(counts)) if choice.is_office else [],
         "objections": Counter(map(labels.answered, objections)),
         "changed": describe_changes(request, assessment, changes),
-        "effects": describe_effects(request, _list_own_effect(request, assessment)) if may_close or may_decide else [],
+        "effects": describe_effects(request, _list_own_effect(request, assessment)) if may_decide else [],
         "checksum": sealed.values_list("sha256", flat=True).first(),
         "overrides": _override_rows(request, assessment),
         "grades": [(band.code, in_words(band.name)) for band in scheme.bands],
@@ -217,7 +217,8 @@ def render_confirmation(request: PageRequest, assessment: Assessment, status: in
 
 
 def _list_own_effect(request: PageRequest, assessment: Assessment) -> list[Effect]:
-    return [] if assessment.locked_at else [Effect(assessment, list_coming_changes(assessment.pk, request.today))]
+    is_correctable = assessment.stage == Stage.PUBLISHED
+    return [Effect(assessment, list_coming_changes(assessment.pk, request.today))] if is_correctable else []
 
 
 def _list_checks_of(request: PageRequest, assessment: Assessment, place: Placement) -> list[ToDo]:
