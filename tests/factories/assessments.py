@@ -30,6 +30,7 @@ from taizhang.domain.assessments.models import (
     Use,
 )
 from taizhang.domain.orgs.models import Organization, Person
+from tests.factories import schemes
 from tests.factories.orgs import NOW, SEED, branch, district, person
 
 Q1 = "2018-Q1"
@@ -126,6 +127,14 @@ def objection(of: Assessment | None = None, organization: Organization | None = 
         **more,
     }
     return Objection.objects.create(assessment=of or assessment(), organization=organization or branch(), **values)
+
+
+def objection_to_result(office: Organization, organization: Organization) -> Objection:
+    """An objection that can be answered, because its organisation has a result by a real scheme."""
+    version = scheme_version(content=schemes.content())
+    preview = assessment(organization=office, scheme=version)
+    result(preview, organization)
+    return objection(preview, organization, by_id=None)
 
 
 def override(of: Assessment | None = None, **more: Any) -> Override:

@@ -42,6 +42,7 @@ VERBS: Mapping[str, StrPromise] = {
     "assessments.close": _("closed a period"),
     "assessments.object": _("objected to a preview"),
     "assessments.withdraw": _("withdrew an objection"),
+    "assessments.excuse": _("decided which late duties count as on time"),
     "assessments.answer": _("answered an objection"),
     "assessments.second-preview": _("created the second preview"),
     "assessments.undo-second-preview": _("withdrew a second preview that was created under a wrong date"),

@@ -93,7 +93,17 @@ rows("scores.mark", "scores:mark_withdrawal", keys=mark)
 rows("nobody", "scores:batch_undo", keys=lambda _world, _at: {"number": 1})  # of another's marks
 rows("scores.object", "scores:objecting", keys=assessment, query=lambda at: f"?organization={at.code}")
 rows("scores.object", "scores:withdrawal", keys=objection)
-rows("scores.answer", "scores:answering", keys=objection)
+rows("scores.answer", "scores:answering", "scores:excusing", keys=objection)
+rows("scores.view", "api:objections")
+rows("scores.view", "api:objection", keys=objection)
+for name, sent in (("answer", {"upheld": True, "answer": "属实"}), ("excuses", {"duties": []})):
+    rows(
+        "scores.answer",
+        f"api:objection_{name}",
+        keys=objection,
+        body=lambda _at, sent=sent: {"id": str(uuid7()), **sent},
+        json=True,
+    )
 rows("scores.close", "scores:closing")
 rows("scores.close", "scores:second_preview", "scores:publication", "scores:locking", keys=assessment)
 rows("scores.close", "scores:use_new", keys=result)

@@ -25,6 +25,7 @@ from taizhang.modules.experts.actions import ConsultationEntry, ask_panel
 from tests.domain.inspections.supervision import by
 from tests.domain.records.test_evidence import picture
 from tests.factories import appraisal, assignments, burden, committees, experts, inspections, registers
+from tests.factories.assessments import objection_to_result
 from tests.factories.cases import second_look
 from tests.factories.filling import PUBLICATION, blank_form, upload
 from tests.factories.orgs import SEED, branch
@@ -253,6 +254,7 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     asked = burden.sending(counted)
     keys = {
         "form-answers": asked.answers.get(organization=cast.first).pk,
+        "objections": objection_to_result(cast.district, cast.first).pk,
         "form-sendings": asked.pk,
         "activities": waits.pk,
         "submissions": waits.submission_id,
@@ -287,6 +289,8 @@ def bodies(cast: Cast, waits: Activity) -> dict[str, Any]:
     changed = {"on": f"{TODAY}", "because": BECAUSE}
     said = {
         "activity_submission": held,
+        "objection_answer": {"upheld": True, "answer": BECAUSE},
+        "objection_excuses": {"duties": []},
         "activity_revision": held,
         "submission_approval": {},
         "second_look_verdict": {"round": 1, "verdict": "upheld", "because": "已核实"},

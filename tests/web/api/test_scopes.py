@@ -47,6 +47,8 @@ BODIES = {  # in form, where an identifier and a reason are not
     "register_step_confirmation": ALONE,
     "register_step_day": {"id": new(), "on": "2018-05-16"},
     "filling_publication": {"id": new(), **PUBLICATION},
+    "objection_answer": {"id": new(), "upheld": True, "answer": "属实"},
+    "objection_excuses": {"id": new(), "duties": []},
     "form_submission": {"id": new(), "values": {}},
     "second_look_verdict": {"id": new(), "round": 1, "verdict": "upheld"},
     "second_look_withdrawal": ALONE,

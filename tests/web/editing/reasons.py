@@ -87,6 +87,7 @@ REASONS = {
         reviews:approvals reviews:approval reviews:return rounds:withdrawal rounds:removal rounds:casting
         samples_declining second_look_verdict schemes:removal schemes:withdrawal
         scores:closing scores:second_preview scores:publication scores:locking
+        scores:excusing
         scores:confirmation scores:rejection scores:withdrawal scores:answering supervision:group_withdrawal
         supervision:dissolution supervision:charges supervision:releases supervision:publication
         supervision:withdrawal supervision:abandonment experts:ending experts:withdrawal experts:entrusting

@@ -1,0 +1,57 @@
+"""A committee's counts equal those of the ledger, whatever has become of its branches."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.assessments import facts
+from taizhang.domain.assessments.calculation import calculate_period
+from taizhang.domain.assessments.facts.decisions import reload_rows
+from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.duties.measures import find_counted_duties
+from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
+from taizhang.domain.orgs.names import placement
+from taizhang.kernel.measures import Measure
+from tests.domain.assessments import quarter
+from tests.domain.assessments.quarter import AFTER, Q1, by
+from tests.factories import schemes
+from tests.web.district import browser_of
+
+pytestmark = pytest.mark.slow
+DAY = date(2018, 3, 22)
+
+
+def assert_as_in_ledger(table, *committees):
+    for committee in committees:
+        duties = find_counted_duties(placement(committee, Q1.last).path, Q1, on=AFTER).exclude(organization=committee)
+        counted = table.facts(table.places[committee.pk]).read("duties_below", Q1)
+        assert counted == Measure(duties.met().count(), duties.count())
+
+
+def test_a_merged_branch_stays_in_the_score_and_the_closing_page_says_so(cast, demo_day):
+    quarter.owed()
+    quarter.met(cast.first)
+    schemes.published()
+    merge_organizations(
+        organization=cast.second, into=cast.first, on=DAY, because="支部合并", by=by(cast.district_officer, DAY)
+    )
+    table = facts.load_only([cast.community.pk], 2018, AFTER, measures=["duties_below"])
+    assert_as_in_ledger(table, cast.community)
+    below = table.facts(0).read("duties_below", Q1)
+    assert below.numerator < below.denominator
+    page = browser_of(cast.district_officer).get("/scores/?view=closing&period=2018-Q1").text
+    assert "本期有1个党组织合并、撤销或划转" in page
+
+
+def test_a_moved_branch_and_its_correction_count_on_both_sides_by_the_due_day(cast):
+    quarter.owed()
+    move_organization(
+        organization=cast.second, under=cast.unit, on=DAY, because="隶属调整", by=by(cast.district_officer, DAY)
+    )
+    scheme = load_scheme(schemes.find_file("default-quarter")).scheme
+    frozen = calculate_period("/", scheme, Q1, AFTER).facts
+    assert_as_in_ledger(frozen, cast.community, cast.street, cast.unit)
+    quarter.met(cast.second)
+    assert_as_in_ledger(
+        reload_rows(frozen, scheme, Q1, [cast.second.pk], AFTER), cast.community, cast.street, cast.unit
+    )
