@@ -20,6 +20,7 @@ from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.measures import list_red_themes
 from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision, Draft
 from taizhang.kernel.period_kind import Kind as Every
@@ -50,7 +51,11 @@ TABLE = Table(
         Column("held_on", _("Held on"), by=("held_on",)),
         Column("present", _("Present"), by=("present",), align="end"),
         Column("expected", _("Expected"), align="end", shown=FILE),
-        Column("state", _("State"), lambda row: labels.state(row.known_state)["word"]),
+        Column(
+            "state",
+            _("State"),
+            lambda row: gettext("Found false") if row.is_false else labels.state(row.known_state)["word"],
+        ),
         Column("recorded_at", _("Recorded"), by=("recorded_at",)),
         Column("recorded_by", _("Recorded by"), "submission.submitted_by_name", shown=ASKED),
         Column("theme", _("Theme of the gathering"), "theme_name", shown=FILE),
@@ -64,13 +69,15 @@ TABLE = Table(
 RECORDS = "records"  # the view of the ledger that lists them
 MONTHS = 12  # in the chart
 VIEW = Permission.RECORDS_VIEW
-STANDING = "standing"  # handed in, and neither sent back nor withdrawn
+STANDING = "standing"  # handed in, and neither sent back, withdrawn nor found false
 UNANSWERED = "unanswered"
 DOUBTS = (("approved", _("Approved with doubts")), (UNANSWERED, _("Approved without an answer")))
 
 
 def _at_state(rows: Any, state: str) -> Any:
-    return rows.filter(known_state__in=STANDING_STATES if state == STANDING else [state])
+    if state == STANDING:
+        return rows.filter(known_state__in=STANDING_STATES, is_false=False)
+    return rows.filter(known_state=state)
 
 
 def _states() -> list[tuple[str, str]]:
@@ -174,7 +181,7 @@ def find_records(request: PageRequest, code: str = "", place: Placement | None =
     narrow = within_or_past if code else within  # the new office of an organisation reads its earlier records too
     rows: ActivityQuerySet = narrow(request, Activity.objects.select_related("submission"), VIEW)
     rows = rows.filter(held_on__lte=request.on) if request.on == request.today else rows.known_on(request.on)
-    rows = rows.with_state(request.on)
+    rows = rows.with_state(request.on).annotate(is_false=is_false(request.on))
     if not code:
         return rows
     place = place or _place(request, code)

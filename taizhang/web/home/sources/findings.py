@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import Case, F, Q, QuerySet, When
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
@@ -20,6 +20,7 @@ from taizhang.domain.orgs.waiting import find_ended
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.inspections.additions import UnnamedFinding, describe_unnamed
 from taizhang.web.inspections.findings.labels import describe_time_left
 from taizhang.web.inspections.findings.lookups import count_office_work
 from taizhang.web.ui.desk import Desk, View
@@ -53,6 +54,11 @@ def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.view is not View.OWN and desk.may(Permission.FINDINGS_RAISE):
         yield Lookup(prepare(count_office_work, key, request.on), FindingCounts, partial(_describe_counts, desk))
         yield Lookup(prepare(_select_orphaned, key, request.on), OpenFinding, _describe_orphaned)
+        yield Lookup(prepare(_select_unnamed, key, request.on), UnnamedFinding, describe_unnamed)
+
+
+def _select_unnamed(office_id: UUID, on: date) -> QuerySet[Any, Any]:
+    return Finding.objects.awaiting_records().dealt(on).filter(dealing=office_id).placed(F("seen_on")).order_by("id")
 
 
 def _select_unanswered() -> QuerySet[Any, Any]:
