@@ -109,7 +109,7 @@ def test_facts_meet_the_duty_when_the_approval_that_met_it_is_undone(receipts):
 
 
 def test_facts_take_the_place_of_a_record_that_does_not_show_the_duty(receipts):
-    without_amounts = receipts.branch.approved("L14")
+    receipts.branch.approved("L14")
     assert [receipts.change(None), receipts.change(PAID_ON), receipts.change(PAID_ON)] == [0, 1, 0]
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
     receipts.change(None)

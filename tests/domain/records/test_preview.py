@@ -64,7 +64,7 @@ def test_topics_minutes_and_decisions_that_say_nothing_are_no_content():
 
     def is_content(text):
         parts = ({"topics": (text,)}, {"minutes": text}, {"decisions": (DecisionEntry(text=text),)})
-        entries = [branch.entry("L05", "L04", **part) for part in parts]
+        entries = [branch.entry("L05", "L04", **{"topics": (), **part}) for part in parts]
         (verdict,) = {not preview_entry(entry, branch.recorder).doubts for entry in entries}
         return verdict
 
@@ -98,7 +98,7 @@ def test_late_and_too_few_and_odd_combinations_are_warnings():
     branch = records.branch(9)
     late = branch.recorder.later(EVENING + timedelta(days=9))
     absences = {member.pk: ("absent", "") for member in branch.members[:2]}
-    shown = preview_entry(branch.entry("L02", absences=absences), late)
+    shown = preview_entry(branch.entry("L02", absences=absences, topics=()), late)
     assert [remark.code for remark in shown.remarks] == ["records.late"]
     assert [doubt.code for doubt in shown.doubts] == ["records.no-content", "records.too-few"]
     odd = preview_entry(branch.entry("L08", "L14"), branch.recorder)

@@ -268,7 +268,7 @@ def test_points_follow_the_pack_of_the_day_of_the_gathering():
 
 
 # The three find the doubtful records, the duties that wait for a result, and the claims that an approved record shows.
-APPROVE_QUERIES = 15 + 3
+APPROVE_QUERIES = 14 + 3
 
 
 def test_a_record_on_which_locked_results_rest_is_not_taken_back():
