@@ -1,4 +1,4 @@
-"""On a phone, a secretary's score is one number, one reason and one action."""
+"""On a phone, a secretary's score opens with its causes, and the arithmetic is one click further."""
 
 import re
 
@@ -21,9 +21,7 @@ def test_a_score_fits_two_screens_and_opens_its_whole_explanation(district, live
     phone.goto(f"{live}/scores/")
     wait_until_loaded(phone)
     card = phone.locator("main .tz-card").first
-    expect(card.locator(".tz-item:visible")).to_have_count(1)
-    score = card.locator(".tz-score-result > b").inner_text()
-    assert re.findall(r"(?<![+\d])\d+\.\d\d", phone.locator("main").inner_text()) == [score]
+    expect(card.locator(".tz-item").first).to_contain_text(re.compile(r"未登记\d+项"))
     assert phone.evaluate("document.documentElement.scrollHeight") <= TWO_SCREENS
     assert (violations(phone), too_small(phone)) == ([], [])
     card.get_by_role("link", name="得分构成").click()

@@ -9,16 +9,20 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.assessments.losses import find_greatest_losses
 from taizhang.domain.assessments.models import Assessment, Result
+from taizhang.domain.cases.last_days import find_unchecked
 from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.organizations import BRANCH_LEVEL
 from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 
 COMMITTEES = Condition("above_branches", _("above the level of branches"), ~Q(kind__in=BRANCHES))
 LEVEL = replace(BRANCH_LEVEL, build={COMMITTEES.code: COMMITTEES}.get)
 UNDER = re.compile(r"under:([\w-]+)")  # with the label of an office
 LOSS = re.compile(r"loss:([0-9a-f]{32}):(.+)")  # with an assessment, and a cause or a part of its scheme
-EARLIER = re.compile(r"earlier:([0-9a-f]{32}):(.+)")  # with an assessment and a grade of its scheme
+# With an assessment and a grade of its scheme. An ending asks whether a quarter still needs its second look.
+EARLIER = re.compile(r"earlier:([0-9a-f]{32}):([^:]+)(?::(checked|unchecked))?")
 RESULT_DIMENSIONS = (
     Dimension("under", _("directly below the office"), (), build=lambda code: _parse_under(code)),
     Dimension("loss", _("with the same greatest loss"), (), build=lambda code: _parse_loss(code)),
@@ -50,4 +54,12 @@ def _parse_earlier(code: str) -> Condition | None:
         return None
     published = Result.objects.filter(assessment=UUID(match[1]), assessment__published_at__isnull=False)
     graded = published.filter(revision=F("assessment__revision"), grade=match[2]).order_by()
-    return Condition(code, _("with the same earlier grade"), Q(organization__in=graded.values("organization")))
+    had_grade = Q(organization__in=graded.values("organization"))
+
+    def select(extent: Extent) -> Q:
+        quarters = Period.of_year(extent.days.first.year).split(Kind.QUARTER)
+        within = [quarter for quarter in quarters if extent.days.first <= quarter.last <= extent.days.last]
+        is_unchecked = Q(organization__in=[key for quarter in within for key in find_unchecked(quarter, extent.on)])
+        return had_grade & (is_unchecked if match[3] == "unchecked" else ~is_unchecked)
+
+    return Condition(code, _("with the same earlier grade"), select if match[3] else had_grade)

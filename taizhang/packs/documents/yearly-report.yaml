@@ -13,7 +13,7 @@ needs: [duties.owed, gatherings.held]
 longest: 5000
 title: "{{office.short}}{{period.name}}度基层党建工作总结"
 topic: year
-points: {problems: 4}
+points: {achievements: 6, problems: 5}
 text: |
   现将{{office.short}}{{period.name}}度基层党建工作情况总结如下。
   统计范围：{{start.text}}
@@ -38,8 +38,6 @@ text: |
   {{insights.achievements}}
   （选填：本年度的主要做法和取得的成效。）
   五、存在的问题
-  （如有）本级及所属党组织中，{{duties.organizations_behind}}个党组织共有{{duties.overdue}}项任务逾期未登记，也未说明原因。
-  {{outcomes.name}}已完成的{{outcomes.met}}项任务中，{{outcomes.recorded}}项已在系统中登记结果，其余只有活动记录。
   {{insights.problems}}
   （选填：工作中的不足和原因。）
   六、上年安排落实情况
@@ -50,6 +48,7 @@ text: |
   （选填：下一年度的主要工作安排。）
   八、数据说明
   本文数据根据截至{{period.known}}的日常记录统计，未要求基层另报材料。
+  {{outcomes.name}}已完成的{{outcomes.met}}项任务中，{{outcomes.recorded}}项已在系统中登记结果，其余只有活动记录。
   【以下为附件】
   【表：各项制度完成情况】
   【表：专项台账情况】

@@ -12,6 +12,7 @@ phrases:
   branches: {zh: 党支部, en: branches}
   graded_as: {zh: "{grade}{count}个", en: "{grade}: {count}"}
   lost_on: {zh: "{name}的{count}个", en: "{name} in {count}"}
+  commended: {zh: 予以通报表扬, en: is commended}
   names_left_out: {zh: 名单从略, en: The names are left out}
   and_the_rest: {zh: "{names}，以及其他{count}个{unit}", en: "{names}, and {count} other {unit}"}
 
@@ -40,18 +41,18 @@ kinds:
   praised_for_all:
     heading: {zh: "部分{unit}整体水平较高", en: "{some} do well throughout"}
     text:
-      zh: "{who}本级及所属党组织共{judged}个，全部评为{grade}，予以通报表扬。"
+      zh: "{who}本级及所属党组织共{judged}个，全部评为{grade}[，{commended}]。"
       en: "{who}: all {judged} organisations have {grade}."
   praised_for_most:
     heading: {zh: "部分{unit}整体水平较高", en: "{some} do well throughout"}
     text:
-      zh: "{who}本级评为{grade}，连同所属党组织共{judged}个，有{best}个评为{grade}，占{share}，高于{office}{average}的总体水平，予以通报表扬。"
+      zh: "{who}本级评为{grade}，连同所属党组织共{judged}个，有{best}个评为{grade}，占{share}，高于{office}{average}的总体水平[，{commended}]。"
       en: "{who}: {best} of the {judged} organisations have {grade}, which is {share} against {average} in all."
   praised:
     heading: {zh: "部分{unit}成绩突出", en: "{some} stand out"}
     text:
-      zh: "直接下级中有{best}个{unit}评为{grade}，即{who}，予以通报表扬。"
-      en: "{best} of the {unit} have {grade}: {who}."
+      zh: "{who}在考核中评为{grade}[，{commended}]。"
+      en: "{who}: the grade is {grade}."
   low_grades:
     heading: {zh: "{some}等次靠后", en: "{some} have low grades"}
     brief: 部分党组织等次靠后
@@ -62,8 +63,8 @@ kinds:
       by_scores: {zh: 从主要原因看, en: By their main cause}
   were_lowest:
     text:
-      zh: "{previous}评为{grade}的党组织中，本次评定等次的有{count}个[，{risen}个提升了等次][，{still}个仍为{grade}]。"
-      en: "Of those with {grade} in {previous}, {count} have a grade now[; {risen} have a better one][; {still} have the same]."
+      zh: "{previous}评为{grade}的党组织中，本次评定等次的有{count}个[，{risen}个提升了等次][，{still}个仍为{grade}][，{unchecked}个系集中补录、未经复核确认，暂不计为提升]。"
+      en: "Of those with {grade} in {previous}, {count} have a grade now[; {risen} have a better one][; {still} have the same][; {unchecked} entered their records at once and await a second look]."
   help_lowest:
     heading: {zh: 帮助靠后党组织整改, en: Help those with the lowest grade}
     text:

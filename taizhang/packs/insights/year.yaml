@@ -26,6 +26,22 @@ kinds:
   programme_part:
     heading: {zh: "{name}", en: "{name}"}
     text: {zh: "{items}。", en: "{items}."}
+  year_meetings:
+    heading: {zh: 落实组织生活等制度, en: Meetings and other requirements}
+    text: {zh: "[{when}，]各级党组织共完成{items}。", en: "Duties that were met[ in {when}]: {items}."}
+  year_appraisals:
+    heading: {zh: 开展民主评议党员, en: Appraisals of members}
+    text:
+      zh: "{branches}个党支部公布了评议结果[，{participants}名党员参加评议][，优秀率{rate}]。"
+      en: "{branches} branches announced their results[ for {participants} members][, of whom {rate} are excellent]."
+  year_grades:
+    heading: &assessments {zh: 开展党建工作考核, en: Assessments}
+    text:
+      zh: "[{quarters}和]年度考核结果已经公布。年度考核评定等次的{judged}个党组织中，{items}。"
+      en: "The results of[ {quarters} and] the year are published. Grades of the {judged} organisations: {items}."
+  year_quarters:
+    heading: *assessments
+    text: {zh: "{quarters}考核结果已经公布。", en: "The results of {quarters} are published."}
   came_back:
     worth: 10
     heading: {zh: 有的问题整改后反弹, en: Problems have recurred}
@@ -36,6 +52,11 @@ kinds:
       zh: "上年登记率最低的制度是{name}，为{before}；{when}该项登记率为{now}。"
       en: "Last year {name} had the lowest rate, {before}. In {when} it has {now}."
 
+  plan_low_grades:
+    heading: {zh: 帮助靠后党组织整改, en: Help those with the lowest grade}
+    text:
+      zh: "{next}对年度考核评为{grade}的党组织，对照失分原因逐个制定改进措施，跟踪落实情况。"
+      en: "In {next}, go through the causes with each organisation that has {grade}, and follow up its measures."
   plan_requirement:
     heading: {zh: "补齐{name}短板", en: "Improve {name}"}
     text:

@@ -18,6 +18,7 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.finders import gaps
+from taizhang.domain.insights.finders.grave import find_barred_units
 from taizhang.domain.insights.insight import DUE, WHO, Insight
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, get_watches, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
@@ -111,17 +112,22 @@ def judge_results(survey: Survey) -> Iterator[Insight]:
         yield Insight(kind, "", 0, cells if ungraded else {"participants": cells["participants"]}, words)
 
 
+def enumerate_grades(results: Results, *conditions: str) -> Enumeration:
+    """Count each grade that was given."""
+    cells = {band: results.find_cell(*conditions, results.match(band)) for band in results.bands}
+    results.survey.counter.load(cells.values())
+    grades = Enumeration()
+    for position, (band, cell) in enumerate(cells.items()):
+        if results.survey.counter.count(cell):
+            grades.add("graded_as", str(position), grade=name_grades([band]), count=cell)
+    return grades
+
+
 def describe_levels(survey: Survey) -> Iterator[Insight]:
     """Yield the grades of the committees, and apart from them those of the branches."""
     for results in Results.find(survey):
         for level, condition in LEVELS.items():
-            cells = {band: results.find_cell(condition, results.match(band)) for band in results.bands}
-            survey.counter.load(cells.values())
-            grades = Enumeration()
-            for position, (band, cell) in enumerate(cells.items()):
-                if survey.counter.count(cell):
-                    grades.add("graded_as", str(position), grade=name_grades([band]), count=cell)
-            if grades:
+            if grades := enumerate_grades(results, condition):
                 words = results.words | grades.words | {"level": say(level)}
                 counts = {"judged": results.find_cell(condition), **grades.cells}
                 yield Insight("level_grades", level, 0, counts, words, items=grades.join())
@@ -162,7 +168,9 @@ def find_praised(survey: Survey) -> Iterator[Insight]:
     """Yield the few units with the best grade whose organisations have it most clearly above the average."""
     for results in Results.find(survey):
         best = results.match(results.bands[0])
-        candidates = results.list_units(best)
+        rivals = results.list_units(best)
+        barred = find_barred_units(survey)
+        candidates = [path for path in rivals if path not in barred]
         most = min(get_thresholds().most_names, max(1, len(results.list_units()) // PRAISED_PART))
         if paths := _select_praised(results, candidates, most):
             area = Area.of(*paths)
@@ -174,13 +182,14 @@ def find_praised(survey: Survey) -> Iterator[Insight]:
             }
             is_perfect = survey.counter.count(cells["best"]) == survey.counter.count(cells["judged"])
             kind = "praised_for_all" if is_perfect else "praised_for_most"
-        elif 0 < len(candidates) <= most < len(results.list_units()):
+        elif candidates and len(rivals) <= most < len(results.list_units()):
             paths = candidates
-            cells = {"best": results.find_cell(results.direct, best)}
+            cells = {"best": results.find_cell(results.direct, best, area=Area.of(*paths))}
             kind = "praised"
         else:
             continue
         words = results.words | survey.name_units(paths) | {"grade": name_grades(results.bands[:1])}
+        words["commended"] = say("commended")
         yield Insight(kind, "", 0, cells, words, survey.list_units(paths))
 
 
@@ -233,7 +242,7 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
             losses.add("lost_on", str(position), name=causes[code].heading, count=by_cause[code])
     if losses:
         words["by_scores"] = get_patterns()["low_grades"].say("by_scores")
-    weight = GRADE_WEIGHT + 1 if level == "committees" else GRADE_WEIGHT
+    weight = GRADE_WEIGHT + results.bands.index(bands[-1])
     return Insight("low_grades", level, weight, cells | losses.cells, words | losses.words, items=losses.join("and"))
 
 
@@ -263,7 +272,8 @@ def follow_lowest(survey: Survey) -> Iterator[Insight]:
             were_lowest = f"earlier:{earlier.pk.hex}:{bands[-1].code}"
             cells: dict[str, Cell] = {
                 "count": results.find_cell(were_lowest),
-                "risen": results.find_cell(were_lowest, results.match(*bands[:-1])),
+                "risen": results.find_cell(f"{were_lowest}:checked", results.match(*bands[:-1])),
+                "unchecked": results.find_cell(f"{were_lowest}:unchecked", results.match(*bands[:-1])),
                 "still": results.find_cell(were_lowest, results.match(bands[-1])),
             }
             if cells := {name: cell for name, cell in cells.items() if survey.counter.count(cell)}:

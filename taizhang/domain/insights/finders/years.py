@@ -3,19 +3,24 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from taizhang.domain.assessments.announcements import list_announced
+from taizhang.domain.assessments.scores import find_judging_schemes
 from taizhang.domain.duties.indicators.programme import find_records_start
 from taizhang.domain.duties.indicators.progress import count_parts
 from taizhang.domain.indicators.due_days import format_due_from
 from taizhang.domain.indicators.query import name_days as name_span
 from taizhang.domain.insights.cells import Cell
-from taizhang.domain.insights.finders import achievements, gaps, judgements, quality, waiting
+from taizhang.domain.insights.enumerations import Enumeration
+from taizhang.domain.insights.finders import achievements, gaps, grades, judgements, quality, waiting
 from taizhang.domain.insights.insight import Insight, Request
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.survey import Survey
-from taizhang.domain.insights.words import name_day, name_days
+from taizhang.domain.insights.words import join_names, name_day, name_days
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Span
 
+MOST_REQUIREMENTS = 7
+WORK_WEIGHT = 100  # What took place comes before any other achievement.
 PLANS = {"gap": "plan_requirement", "silent": "plan_units", "behind": "plan_units", "widespread": "plan_records"}
 
 
@@ -24,11 +29,50 @@ def judge_year(survey: Survey) -> Iterator[Insight]:
     return _name_recorded_months(survey, judgements.judge_duties(survey))
 
 
+def describe_meetings(survey: Survey) -> Iterator[Insight]:
+    """Yield how many duties of the weightiest requirements were met."""
+    met = [code for code, progress in survey.parts.by_institution.items() if progress.done]
+    weightiest = sorted(met, key=lambda code: -survey.rules[code].weight)[:MOST_REQUIREMENTS]
+    items = Enumeration()
+    for code in (code for code in survey.rules if code in weightiest):
+        count = survey.find_cell(f"duties.met+{code}")
+        items.add("line", code.lower(), name=survey.name_requirement(code), count=count, unit=say("item"))
+    if items:
+        yield Insight("year_meetings", "", WORK_WEIGHT, items.cells, survey.words | items.words, items=items.join())
+
+
+def describe_appraisals(survey: Survey) -> Iterator[Insight]:
+    """Yield the appraisals of members whose results are announced."""
+    cells = {name: Cell(f"appraisal.{name}", survey.period) for name in ("branches", "participants", "rate")}
+    known = {name: cell for name, cell in cells.items() if survey.counter.has(cell.code) and survey.counter.count(cell)}
+    if "branches" in known:
+        yield Insight("year_appraisals", "", WORK_WEIGHT, known, survey.words)
+
+
+def describe_assessments(survey: Survey) -> Iterator[Insight]:
+    """Yield the published quarters, and the grades of the year once they are published."""
+    quarters = survey.period.split(Kind.QUARTER)
+    names = [name_days(quarter) for quarter in quarters if list_announced(survey.place, quarter, survey.viewer.today)]
+    words = survey.words | ({"quarters": join_names(names)} if names else {})
+    for results in grades.Results.find(survey):
+        if given := grades.enumerate_grades(results):
+            cells = {"judged": results.find_cell(), **given.cells}
+            yield Insight("year_grades", "", WORK_WEIGHT, cells, words | given.words, items=given.join())
+            return
+    if names:
+        yield Insight("year_quarters", "", WORK_WEIGHT, {}, words)
+
+
 def find_achievements(survey: Survey) -> Iterator[Insight]:
-    """Yield the achievements of any period, except the targets, which the programme reports."""
-    for find in (achievements.find_covered, achievements.find_units_ahead, achievements.find_recovered):
+    """Yield the achievements, except the targets. In a year that is assessed, only its circular chooses the praised."""
+    for praise in grades.find_praised(survey):
+        words = {name: word for name, word in praise.words.items() if name != "commended"}
+        yield replace(praise, weight=WORK_WEIGHT, words=words)
+    finders = [achievements.find_covered, achievements.find_rectified]
+    if not find_judging_schemes(survey.period) and not grades.Results.find(survey):
+        finders += [achievements.find_units_ahead, achievements.find_recovered]
+    for find in finders:
         yield from _name_recorded_months(survey, find(survey))
-    yield from _name_recorded_months(survey, achievements.find_rectified(survey))
 
 
 def find_lasting_gaps(survey: Survey) -> Iterator[Insight]:
@@ -81,6 +125,14 @@ def follow_weakest(survey: Survey) -> Iterator[Insight]:
             "when": name_days(survey.judged or survey.period),
         }
         yield Insight("last_weakest", code, 0, {"now": rate, "before": replace(rate, days=previous)}, words)
+
+
+def plan_against_low_grades(survey: Survey) -> Iterator[Insight]:
+    """Yield one plan for the lowest grade that was given."""
+    for problem in sorted(grades.find_low_grades(survey), key=lambda problem: -problem.weight)[:1]:
+        grade = problem.words.get("worst_grade", problem.words["grade"])
+        words = survey.words | {"next": name_days(survey.period.next), "grade": grade}
+        yield Insight("plan_low_grades", "", 4, {}, words, fixed_key=problem.key)
 
 
 def plan_against_gaps(survey: Survey) -> Iterator[Insight]:
