@@ -128,3 +128,22 @@ def test_a_circular_names_the_parts_without_data_and_those_that_cost_most(cast, 
     text = read(draft(cast.district))
     assert sentence in text and ("任务未登记的" if visits else "主要原因是任务未登记") in text
     assert ("“实地督查”失分的1个" in text) == bool(visits)
+
+
+def test_the_yearly_report_has_the_grades_the_praise_and_the_low_grades_of_the_circular(county):
+    publish(county, "2018")
+    report = read(write(orgs.district()))
+    circular = read(write(orgs.district(), "yearly-assessment-circular"))
+    for sentence in ("柏香镇本级及所属党组织共4个，全部评为“好”", "有2个党支部评为“一般”"):
+        assert (report.count(sentence), circular.count(sentence)) == (1, 1)
+    assert "年度考核评定等次的11个党组织中，“好”6个、“较好”2个、“一般”3个。" in report
+    assert "2019年对年度考核评为“一般”的党组织" in report
+    assert ("通报表扬" in report, "通报表扬" in circular) == (False, True)
+
+
+def test_a_quarter_that_awaits_its_second_look_is_no_improvement(county, monkeypatch):
+    first = publish(county)
+    branch = list(county)[-2]
+    publish(county | {branch: "good"}, "2018-Q2", first.scheme)
+    monkeypatch.setattr("taizhang.domain.assessments.result_conditions.find_unchecked", lambda *_days: {branch.pk})
+    assert "有3个，2个仍为“一般”，1个系集中补录" in read(draft(period="2018-Q2"))
