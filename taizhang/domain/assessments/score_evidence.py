@@ -16,6 +16,7 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver, met_until_revoked, waived_until_revoked
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS, UNMET_JUDGEMENTS
 from taizhang.domain.records.facts import find_source
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_gatherings
@@ -37,6 +38,7 @@ class EvidenceRow:
     held_on: date | None = None
     title: str = ""  # of the record
     because: str = ""  # of a waiver or a mark
+    outcome: str = ""  # of a duty
 
     def words(self, lang: str) -> str:
         """Describe the row in half a sentence."""
@@ -52,6 +54,8 @@ class EvidenceRow:
     def _standing(self, lang: str) -> str:
         if self.state == "waived":
             return localize(lang, zh=f"免办，{self.because}", en=f"waived, {self.because}")
+        if self.outcome in UNMET_JUDGEMENTS.values():
+            return str(OUTCOME_LABELS[self.outcome])
         if self.state == "missing":
             return localize(lang, zh="未完成", en="not met")
         title = localize(lang, zh=f"《{self.title}》", en=f", “{self.title}”") if self.title else ""
@@ -142,7 +146,13 @@ def _describe_duty(
     duty: Any, fulfilment: Fulfilment | None, let_off: Waiver | None, titles: dict[UUID, str]
 ) -> EvidenceRow:
     """Describe a duty loaded with `known(on)`, with what met or waived it on the day."""
-    common = {"kind": "duty", "id": duty.pk, "on": duty.due_on, "institution": duty.institution}
+    common = {
+        "kind": "duty",
+        "id": duty.pk,
+        "on": duty.due_on,
+        "institution": duty.institution,
+        "outcome": duty.outcome,
+    }
     if duty.stood == "waived" and let_off:
         return EvidenceRow(**common, state="waived", because=let_off.because)
     if duty.stood == "done" and fulfilment and (source := find_source(fulfilment.source_kind)):

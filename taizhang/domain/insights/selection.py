@@ -77,7 +77,7 @@ TOPICS: Mapping[str, Mapping[Section, Sequence[Finder]]] = {
         Section.EVENTS: [grades.describe_levels],
         Section.COMMENTS: [grades.list_unit_grades],
         Section.ACHIEVEMENTS: [grades.find_praised],
-        Section.PROBLEMS: [grades.find_low_grades, grades.find_gaps],
+        Section.PROBLEMS: [grades.find_low_grades, grades.find_problems],
         Section.REQUIREMENTS: [grades.require_help],
     },
     "year": {
@@ -85,9 +85,24 @@ TOPICS: Mapping[str, Mapping[Section, Sequence[Finder]]] = {
         Section.CHANGES: [years.follow_weakest],
         Section.EVENTS: [programme.describe_theme],
         Section.COMMENTS: [programme.describe_parts],
-        Section.ACHIEVEMENTS: [years.find_achievements],
-        Section.PROBLEMS: [years.find_lasting_gaps, years.find_recurring, years.find_other_problems],
-        Section.REQUIREMENTS: [years.plan_against_gaps, years.plan_targets, years.plan_elections],
+        Section.ACHIEVEMENTS: [
+            years.describe_meetings,
+            years.describe_appraisals,
+            years.describe_assessments,
+            years.find_achievements,
+        ],
+        Section.PROBLEMS: [
+            grades.find_low_grades,
+            years.find_lasting_problems,
+            years.find_recurring,
+            years.find_other_problems,
+        ],
+        Section.REQUIREMENTS: [
+            years.plan_against_low_grades,
+            years.plan_against_gaps,
+            years.plan_targets,
+            years.plan_elections,
+        ],
     },
 }
 

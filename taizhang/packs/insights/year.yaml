@@ -57,6 +57,11 @@ kinds:
     text:
       zh: "{next}对年度考核评为{grade}的党组织，对照失分原因逐个制定改进措施，跟踪落实情况。"
       en: "In {next}, go through the causes with each organisation that has {grade}, and follow up its measures."
+  plan_silence:
+    heading: {zh: 解决连续未登记问题, en: End the months without records}
+    text:
+      zh: "{next}对连续未登记的党组织逐个核实情况，按月督促其开展活动、及时登记。"
+      en: "In {next}, look into each organisation without records, and follow it up every month."
   plan_requirement:
     heading: {zh: "补齐{name}短板", en: "Improve {name}"}
     text:

@@ -18,7 +18,7 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.finders import gaps
-from taizhang.domain.insights.finders.grave import find_barred_units
+from taizhang.domain.insights.finders.grave import find_barred_units, find_grave_problems, omit_told_gaps
 from taizhang.domain.insights.insight import DUE, WHO, Insight
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, get_watches, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
@@ -246,15 +246,15 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
     return Insight("low_grades", level, weight, cells | losses.cells, words | losses.words, items=losses.join("and"))
 
 
-def find_gaps(survey: Survey) -> Iterator[Insight]:
-    """Yield the gaps of the duties. One that would point at a branch with the lowest grade names nobody."""
+def find_problems(survey: Survey) -> Iterator[Insight]:
+    """Yield what is grave, and the other gaps. One that would point at a branch with the lowest grade names nobody."""
     lowest = [
         survey.units[path]
         for results in Results.find(survey)
         for band in results.low_bands[-1:]
         for path in results.list_units(results.match(band), LEVELS["branches"])
     ]
-    for insight in gaps.find_gaps(survey):
+    for insight in omit_told_gaps(survey, [*find_grave_problems(survey), *gaps.find_gaps(survey)]):
         if any(unit in lowest for unit in insight.units):
             yield replace(insight, words={**insight.words, WHO: say("concerned", **survey.words)}, units=())
         else:

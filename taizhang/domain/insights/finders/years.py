@@ -21,7 +21,14 @@ from taizhang.kernel.periods import Span
 
 MOST_REQUIREMENTS = 7
 WORK_WEIGHT = 100  # What took place comes before any other achievement.
-PLANS = {"gap": "plan_requirement", "silent": "plan_units", "behind": "plan_units", "widespread": "plan_records"}
+PLANS = {
+    "gap": "plan_requirement",
+    "silent": "plan_units",
+    "behind": "plan_units",
+    "widespread": "plan_records",
+    "long_silence": "plan_silence",
+    "uneven_silence": "plan_silence",
+}
 
 
 def judge_year(survey: Survey) -> Iterator[Insight]:
@@ -75,9 +82,9 @@ def find_achievements(survey: Survey) -> Iterator[Insight]:
         yield from _name_recorded_months(survey, find(survey))
 
 
-def find_lasting_gaps(survey: Survey) -> Iterator[Insight]:
-    """Yield the gaps of the year. They lead to plans, since a year's meetings cannot be made up for."""
-    for insight in _name_recorded_months(survey, gaps.find_gaps(survey)):
+def find_lasting_problems(survey: Survey) -> Iterator[Insight]:
+    """Yield the problems of the circular. They lead to plans, since a year's meetings cannot be made up for."""
+    for insight in _name_recorded_months(survey, grades.find_problems(survey)):
         words = dict(insight.words)
         if "lowest" in words and _was_always_lowest(survey, insight.subject):
             words["lowest"] = say("always_lowest")
@@ -137,7 +144,8 @@ def plan_against_low_grades(survey: Survey) -> Iterator[Insight]:
 
 def plan_against_gaps(survey: Survey) -> Iterator[Insight]:
     """Yield a plan for each gap. It has the key of its problem, and so is printed only with it."""
-    for gap in sorted(gaps.find_gaps(survey), key=lambda gap: -gap.weight):
+    problems = (problem for problem in grades.find_problems(survey) if problem.kind in PLANS)
+    for gap in sorted(problems, key=lambda gap: -gap.weight):
         words = {**gap.words, "next": name_days(survey.period.next), "some": say("concerned", **survey.words)}
         yield Insight(PLANS[gap.kind], gap.subject, 3, {}, words, gap.units, fixed_key=gap.key)
 

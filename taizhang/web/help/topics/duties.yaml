@@ -92,8 +92,8 @@
   posts: [secretary, office, district_office, leader]
   question: {zh: "考核得分如何计算？能否提出异议？", en: "How is a score calculated, and can we object to it?"}
   answer:
-    zh: "在[/scores/]选择考核期，页面显示当前环节及应办事项；点击下级名称可查看其得分。在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
-    en: "Choose the period in [/scores/], which shows its present step. A name in the list opens that organisation. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
+    zh: "在[/scores/]选择考核期，页面显示当前环节及应办事项；点击下级名称可查看其得分和失分原因。在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
+    en: "Choose the period in [/scores/], which shows its present step. A name in the list opens that organisation's score with its causes. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
   steps:
     - {zh: "“{What would change the grade}”列出完成后可提升等次的事项及其分值。", en: "“{What would change the grade}” lists what you can still do to reach a higher grade, and how many points each item would bring."}
     - {zh: "公示期内可点击“{Object}”，写明异议事项和理由，由未参与相关评分的人员书面答复。", en: "During the preview, press “{Object}” and say which part is wrong and why. Someone who gave none of these marks will answer in writing."}
