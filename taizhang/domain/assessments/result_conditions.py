@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.assessments.losses import find_greatest_losses
 from taizhang.domain.assessments.models import Assessment, Result
 from taizhang.domain.cases.last_days import find_unchecked
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.organizations import BRANCH_LEVEL
@@ -59,7 +60,8 @@ def _parse_earlier(code: str) -> Condition | None:
     def select(extent: Extent) -> Q:
         quarters = Period.of_year(extent.days.first.year).split(Kind.QUARTER)
         within = [quarter for quarter in quarters if extent.days.first <= quarter.last <= extent.days.last]
-        is_unchecked = Q(organization__in=[key for quarter in within for key in find_unchecked(quarter, extent.on)])
+        unchecked = find_unchecked(Duty.objects.filter(had_grade), within, extent.on)
+        is_unchecked = Q(organization__in=[key for key, _first_day in unchecked])
         return had_grade & (is_unchecked if match[3] == "unchecked" else ~is_unchecked)
 
     return Condition(code, _("with the same earlier grade"), select if match[3] else had_grade)

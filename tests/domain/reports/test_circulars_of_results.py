@@ -145,5 +145,5 @@ def test_a_quarter_that_awaits_its_second_look_is_no_improvement(county, monkeyp
     first = publish(county)
     branch = list(county)[-2]
     publish(county | {branch: "good"}, "2018-Q2", first.scheme)
-    monkeypatch.setattr("taizhang.domain.assessments.result_conditions.find_unchecked", lambda *_days: {branch.pk})
+    monkeypatch.setattr("taizhang.domain.assessments.result_conditions.find_unchecked", lambda *_: {(branch.pk, None)})
     assert "有3个，2个仍为“一般”，1个系集中补录" in read(draft(period="2018-Q2"))

@@ -15,7 +15,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Label
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, UNCHECKED
 
 # These two stand for duties whose outcome does not show why the frozen facts gave them less.
 UNMET = "unmet"
@@ -47,6 +47,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     LOW_RATE: (N_("{name} marked at {rate}"), N_("points lost on “{name}”")),
     EVENTS: (N_("{name}: {events} in all"), N_("a deduction for “{name}”")),
     LOW_PART: (N_("points lost on “{name}”"),),
+    UNCHECKED: (N_("entered in the last days, and not upheld since"),),
     NO_DATA: (N_("no data for “{name}”"),),
     DEDUCTION: (N_("a deduction for “{name}”"),),
     VETO: (N_("a grade limited by “{name}”"),),
@@ -63,6 +64,7 @@ class CostlyDuty(NamedTuple):
     key: object
     institution: str
     month: Period
+    name: Label | None = None  # of its requirement
 
 
 @dataclass(frozen=True, slots=True)

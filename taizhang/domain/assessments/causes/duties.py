@@ -14,7 +14,7 @@ from taizhang.domain.duties.outcomes import MET_OUTCOMES, Outcome, earns_credit,
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import ByRate, Facts, Score
+from taizhang.kernel.scoring import ByRate, Facts, Label, Score
 from taizhang.kernel.scoring.nodes import ON_TIME, RECORDED, SHOWN
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES
 
@@ -29,9 +29,10 @@ def load_costly_duties(path: str, period: Period, on: date) -> DutyIndex:
     credit = Case(When(earns_full_credit(on), then=Value(2)), When(earns_credit(on), then=Value(1)), default=Value(0))
     rows = duties.annotate(credit=credit).filter(credit__lt=2)
     index = defaultdict[tuple[str, str, Period], list[tuple[str, CostlyDuty]]](list)
-    columns = rows.values_list("pk", "institution", "due_on", "org_path", "credit", select_outcome(on))
-    for key, institution, due_on, place, has_credit, outcome in columns:
-        duty = CostlyDuty(key, institution, Period.containing(due_on, Kind.MONTH))
+    names = ("standard__name_zh", "standard__name_en")
+    columns = rows.values_list("pk", "institution", "due_on", "org_path", "credit", select_outcome(on), *names)
+    for key, institution, due_on, place, has_credit, outcome, zh, en in columns:
+        duty = CostlyDuty(key, institution, Period.containing(due_on, Kind.MONTH), Label(zh, en))
         kind = UNMET if outcome in MET_OUTCOMES and not has_credit else outcome
         readers = [(place, OWN_DUTIES), (place, f"duty:{institution}")]
         for reader, measure in (*readers, *((above, DUTIES_BELOW) for above in trees.above(place))):

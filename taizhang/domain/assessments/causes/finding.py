@@ -18,6 +18,7 @@ from taizhang.domain.assessments.causes.cause import Cause, CostlyDuty
 from taizhang.domain.assessments.causes.duties import divide_by_duty, load_costly_duties
 from taizhang.domain.assessments.models import Assessment, Deviation, FrozenFacts, Override, Result
 from taizhang.domain.assessments.scores import OrganizationScore, open_result
+from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -26,10 +27,9 @@ from taizhang.kernel.scoring import ByCount, ByLine, ByRate, Effect, Leaf, Score
 from taizhang.kernel.scoring.grading import alone, capped, vetoed
 from taizhang.kernel.scoring.losses import list_losses
 from taizhang.kernel.scoring.nodes import PUBLISHED
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES, REVIEWING
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FALSE_RECORDS, OWN_DUTIES, REVIEWING, UNCHECKED
 
 RATES = {"attendance": kinds.ABSENCES, REVIEWING: kinds.SLOW_REVIEWS, "mark": kinds.LOW_RATE}
-UNCOUNTED = ("mark", "unchecked")  # The numbers of these measures are not events.
 
 
 def list_causes(place: Placement, score: OrganizationScore) -> list[Cause]:
@@ -109,8 +109,8 @@ def _describe_leaf(leaf: Score, measure: str, score: OrganizationScore, on: date
         kind = kinds.NO_DATA
     elif isinstance(node, ByRate) or (isinstance(node, ByLine) and not node.is_above):
         kind = RATES.get(family, kind)
-    elif isinstance(node, ByCount) and kind == kinds.DEDUCTION and node.each > 0 and family not in UNCOUNTED:
-        kind = kinds.EVENTS
+    elif isinstance(node, ByCount) and kind == kinds.DEDUCTION and node.each > 0 and family != "mark":
+        kind = UNCHECKED if measure == UNCHECKED else kinds.EVENTS  # A mark may count points instead of events.
     return Cause(kind, period, on, Fraction(1), measure or node.code, node.name, score.facts.read(measure, period))
 
 
@@ -135,13 +135,20 @@ def _merge(causes: Iterable[Cause]) -> list[Cause]:
     merged: list[Cause] = []
     for cause in sorted(causes, key=lambda cause: (-len(cause.duties), -cause.period.span.days)):
         for position, wider in enumerate(merged):
-            is_within = cause.duties <= wider.duties if cause.duties else wider.period.contains(cause.period)
-            if wider.code == cause.code and is_within:
+            if _includes(wider, cause):
                 merged[position] = replace(wider, lost=wider.lost + cause.lost)
                 break
         else:
             merged.append(cause)
     return merged
+
+
+def _includes(wider: Cause, cause: Cause) -> bool:
+    """Check whether one cause tells another. Duties with false records also stand for the deduction for these."""
+    if cause.measure == FALSE_RECORDS and wider.kind == Outcome.FALSE:
+        return any(cause.period.contains(duty.month) for duty in wider.duties)
+    is_within = cause.duties <= wider.duties if cause.duties else wider.period.contains(cause.period)
+    return wider.code == cause.code and is_within
 
 
 def _date(cause: Cause, whole: Period, *, is_repeated: bool) -> Cause:

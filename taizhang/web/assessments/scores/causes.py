@@ -13,7 +13,6 @@ from taizhang.domain.assessments.causes.cause import CORRECTION, Cause
 from taizhang.domain.assessments.causes.finding import list_causes
 from taizhang.domain.assessments.scores import OrganizationScore
 from taizhang.domain.duties.outcomes import OUTCOME_LABELS
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.models import Placement
@@ -52,11 +51,9 @@ def describe_causes(place: Placement, score: OrganizationScore, today: date, *, 
 
 def _describe_duties(cause: Cause, today: date) -> str:
     """Name the requirements that occur most, and the day if the duties may have changed since."""
-    pack = find_pack(min(cause.period.last, today))
-    counts = Counter(duty.institution for duty in cause.duties)
-    rules = [rule for rule in (pack.institutions if pack else ()) if counts[rule.code]]
-    named = sorted(rules, key=lambda rule: -counts[rule.code])[:MOST_REQUIREMENTS]
-    names = join_names([in_words(rule.everyday_name) for rule in named])
+    counts = Counter(duty.name for duty in sorted(cause.duties, key=lambda duty: duty.institution))
+    named = [in_words(name) for name, _count in counts.most_common(MOST_REQUIREMENTS) if name]
+    names = join_names(named)
     if named and len(named) < len(counts):
         names = gettext("{names} and other requirements").format(names=names)
     known = gettext("as known on {day}").format(day=format_day(cause.on, "short")) if cause.on < today else ""

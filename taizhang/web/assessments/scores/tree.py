@@ -26,7 +26,7 @@ from taizhang.kernel.scoring import (
     shown,
     walk,
 )
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING, WAIVED
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING, UNCHECKED, WAIVED
 from taizhang.kernel.scoring.telling import summarize
 from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.duties.lists import DAY
@@ -58,8 +58,7 @@ def evidence_links(
             gettext("Marks given"), _link("/scores/", view="marks", organization=code, measure=measure, period=period)
         )
         visits = EvidenceLink(gettext("Visits"), _link("/visits/", **query, state="made"))
-        findings = EvidenceLink(gettext("Findings"), _link("/findings/", organization=code))
-        return {"mark:visit": (visits, marks), "mark:deduction:false_records": (findings, marks)}.get(measure, (marks,))
+        return (visits, marks) if measure == "mark:visit" else (marks,)
     if kind == "review":
         return (EvidenceLink(gettext("Review meetings"), "/review-meetings/?view=meetings"),)
     if kind == "recount":
@@ -74,7 +73,8 @@ def _other_links(measure: str, query: dict[str, str], day: dict[str, date]) -> t
     links = {
         "findings": (gettext("Findings"), _link("/findings/", organization=code)),
         WAIVED: (gettext("Waived"), _link("/ledger/", view="duties", **query, state="waived", **day)),
-        "unchecked": (gettext("Records"), _link("/ledger/", view="records", **query, **day)),
+        "records": (gettext("Findings"), _link("/findings/", organization=code)),
+        UNCHECKED: (gettext("Records"), _link("/ledger/", view="records", **query, **day)),
         "published": (gettext("Published score"), _link("/scores/", **query)),
         DUTIES_BELOW: (gettext("Scores of organisations below"), _link("/scores/", view="below", **query, **day)),
         REVIEWING: (gettext("Records"), _link("/ledger/", view="records", **query, reviewer=code, **day)),

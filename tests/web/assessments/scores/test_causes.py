@@ -26,7 +26,7 @@ from tests.factories.schemes import FOLDER, OFFICER
 from tests.snapshots import built_once
 from tests.web.district import browser_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow, pytest.mark.usefixtures("demo_day")]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 20)
 TODAY = date(2018, 5, 31)
 
@@ -35,11 +35,17 @@ def list_duties(organization):
     return list(Duty.objects.filter(organization=organization).in_period(quarter.Q1))
 
 
+@pytest.fixture(autouse=True)
+def end_of_may(published, settings):
+    settings.TODAY = TODAY
+
+
 @pytest.fixture
 @built_once
 def published(cast):
     """The first branch enters the quarter after its publication. The second has a poor visit and two bad records."""
     quarter.owed()
+    Duty.objects.filter(due_on__gt=quarter.Q1.last).delete()
     for name in ("default-quarter", "default-year"):
         publish_scheme(scheme_file=load_scheme(FOLDER / f"{name}.yaml", rules=find_pack_or_first), by=OFFICER)
     quarter.met(cast.second, leaving=2)

@@ -1,6 +1,5 @@
 """Show the score of an organisation, and its place in the group."""
 
-from datetime import date
 from typing import Any
 
 from django.http import HttpResponse
@@ -11,6 +10,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Objection, Override, Stage
+from taizhang.domain.assessments.revisions import find_objection_day
 from taizhang.domain.assessments.scores import (
     OrganizationScore,
     calculate_live_lines,
@@ -149,12 +149,8 @@ def _result_context(request: PageRequest, place: Placement, score: OrganizationS
         "assessment": assessment,
         "objections": list(rows),
         "overrides": list(decided.filter(confirmed_at__isnull=False)),
-        "may_object": may and _is_objection_open(assessment, today),
+        "may_object": may and find_objection_day(assessment, place.organization_id, today),
     }
-
-
-def _is_objection_open(assessment: Any, today: date) -> bool:
-    return bool(assessment.stage == Stage.PREVIEW and assessment.objections_until >= today)
 
 
 def _scheme_tabs(request: PageRequest, place: Placement, period: Period) -> list[dict[str, Any]]:
