@@ -1,5 +1,6 @@
 """Load one district in a separate process that finds its pages and times requests for a benchmark."""
 
+import ctypes
 import gc
 import json
 import logging
@@ -11,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from html import unescape
 from pathlib import Path
-from time import perf_counter, process_time
+from time import clock_gettime, perf_counter, process_time
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
@@ -24,6 +25,7 @@ OWN_TIMER = ("-m", "bench.page_timer")
 THIS_TIMER = ("-c", f"import runpy; runpy.run_path({__file__!r}, run_name='__main__')")  # for another checkout
 HTMX = {"HX-Request": "true"}
 PART = "part:"  # begins the address of a part that a page fetches after it has loaded
+COLD = "cold"
 Page = tuple[str, str]  # the sign-in of a visitor, and an address
 
 
@@ -107,6 +109,32 @@ def user_cost(username: str, address: str, statuses: tuple[int, ...] = (200,)) -
     if answer.status_code not in statuses:
         raise RuntimeError(f"{address} answered {answer.status_code}.")
     return took
+
+
+def whole_cost(post: str, address: str, state: str) -> float:
+    """The same with the page's later parts and the database's time. If COLD, the cached counts are dropped first."""
+    from django.core.cache import caches
+
+    username = find_username(post)
+    browser = _browser(username)
+    if state == COLD:
+        caches["counts"].clear()
+    start = _read_database_time() + process_time()
+    answer = browser.get(address)
+    if answer.status_code != 200:
+        raise RuntimeError(f"{address} answered {answer.status_code}.")
+    list(_follow_parts(username, answer.content.decode(), set()))
+    return process_time() + _read_database_time() - start
+
+
+def _read_database_time() -> float:
+    """Read the seconds of processor time that the database has spent on this connection."""
+    from django.db import connection
+
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(connection.connection.info.backend_pid, ctypes.byref(clock)):
+        raise RuntimeError("The database does not run on this machine.")
+    return clock_gettime(clock.value)
 
 
 def find_username(post: str) -> str:
@@ -249,7 +277,8 @@ def _browser(username: str) -> Any:
 
 
 VERBS: Mapping[str, Callable[..., Any]] = {
-    each.__name__: each for each in (pages, first, visit, cost, user_cost, find_username, street_offices, pace, look)
+    each.__name__: each
+    for each in (pages, first, visit, cost, user_cost, whole_cost, find_username, street_offices, pace, look)
 }
 
 

@@ -105,6 +105,11 @@ SECTIONS = {
         "of the demo district, with empty caches. The baseline is one hand-written query that ignores moves, locks "
         "and notes. Both write the text of every cell; neither renders a page.",
     ),
+    "ledger": Section(
+        "The ledger and the home pages",
+        "The district office, a street's office and a secretary open each page with the parts that it fetches. The "
+        "result is the sum of their best of nine visits, in processor time of the server and the database.",
+    ),
     "streets": Section(
         "Walls and tables of streets",
         "The office of each of the demo's 16 streets opens its wall once, in one new process. The result is the mean "
