@@ -180,7 +180,7 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
         return Square(mark, months, str(day.day), localized(zh=pgettext("unit of a date", "day"), en=""), words)
     if months < QUARTER or not day:
         return Square(mark, months, sign, "", words)
-    if mark is Mark.DONE or (not sign and months > QUARTER):
+    if mark is Mark.DONE or not sign:
         return Square(mark, months, detail, "", words)
     return Square(mark, months, sign, f" {detail}", words)
 

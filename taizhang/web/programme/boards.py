@@ -9,10 +9,12 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.duties.indicators.programme import THREE_MEETINGS
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS
 from taizhang.domain.duties.packfile.definitions import LineRule, ProgrammeEntry
 from taizhang.domain.duties.packfile.programme import MECHANISMS, PROJECTS, Programme
 from taizhang.domain.duties.programmes import load_standard_programme
 from taizhang.domain.indicators.conditions import EITHER
+from taizhang.web.duties.lists import JUDGED
 from taizhang.web.programme.icons import choose_icon
 from taizhang.web.programme.lines import Card, Line, Value
 from taizhang.web.programme.numbers import YearNumbers
@@ -22,7 +24,7 @@ from taizhang.web.ui.pages import cached_for_user
 
 BRANCHES = "organizations.branches"
 TOTALS = {
-    **{name: f"duties.{name}" for name in ("owed", "met", "waiting", "unrecorded", "rate")},
+    **{name: f"duties.{name}" for name in ("owed", "met", "waiting", "unrecorded", "rate", *JUDGED)},
     "meetings": f"duties.rate+{EITHER.join(THREE_MEETINGS)}",
     "branches": BRANCHES,
     "members": "members",
@@ -40,6 +42,7 @@ class Board(NamedTuple):
     has_duties: bool
     is_partial: bool
     may_be_cached: bool
+    judged: Sequence[tuple[str, Value]]  # the other parts of the owed duties that are not zero, with their labels
 
 
 class BoardBuilder:
@@ -67,6 +70,11 @@ class BoardBuilder:
             study_groups=self._requirements.build_lines(of_study_groups=True),
             is_partial=numbers.is_partial,
             may_be_cached=numbers.may_be_cached,
+            judged=[
+                (str(OUTCOME_LABELS[name]), numbers.word(number))
+                for name, number in totals.items()
+                if name in JUDGED and number.part
+            ],
         )
 
     def _load(self) -> None:

@@ -90,9 +90,9 @@ class MonthProgress:
             text = gettext("No duties are due in {month}")
         elif total.is_complete:
             text = gettext("All duties of {month} are done")
-        elif not total.unrecorded:
+        elif total.recorded == total.owed:
             text = gettext("All duties of {month} are recorded")
-        elif not total.recorded:
+        elif total.unrecorded == total.owed:
             text = gettext("No duty of {month} is recorded yet")
         elif self.days_left <= LAST_DAYS and gap:
             text = gettext("{month}: {share} recorded; “{name}” lags")

@@ -13,8 +13,8 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.statements import Statement, bind_text, prepare, prepare_all
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.explanations import accounted_for, past_last_day
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet, met
+from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.inspections.models import Visit, VisitQuerySet
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.visits.models import VISIT_RELATIONS
@@ -218,7 +218,7 @@ def _count_by_day(query: CalendarQuery, column: str) -> list[Any]:
     rows = rows.filter(**{f"{column}__gte": query.span.first, f"{column}__lte": query.span.last})
     rows = _narrowed(query, rows).owed(on).placed(min(on, query.span.last))
     rows = within(query.request, rows.under(query.place.path), Permission.DUTIES_VIEW)
-    late = Count("pk", filter=past_last_day(on) & ~met(on) & ~accounted_for(on))
+    late = Count("pk", filter=build_state_filters(on)["overdue"])
     counts = rows.order_by().values_list(column, "institution")
     counts = counts.annotate(met=Count("pk", filter=met(on)), owed=Count("pk"), late=late)
     return list(counts.order_by(column, "institution"))

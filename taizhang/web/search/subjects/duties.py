@@ -40,6 +40,10 @@ LEDGER_STATES = {
     "met_late": "met_late",
     "made_up": "made_up",
     "entered_late": "entered_late",
+    "excused": "excused",
+    "doubted": "doubted",
+    "false_record": "false_record",
+    "waiver_pending": "waiver_pending",
     "explained": "explained",
     "waived": "waived",
 }

@@ -63,7 +63,7 @@ def describe_cell(counts: Counter[Mark], *, is_due: bool = True, has_begun: bool
     if is_due or mark is Mark.FALSE or (mark is Mark.DOUBTED and owed < MANY):
         return cell
     if not has_begun:
-        return cell._replace(look=Mark.NOT_YET, figure=str(SIGNS[Mark.NOT_YET]))
+        return cell._replace(look=Mark.NOT_YET, figure="")
     return cell._replace(look=Mark.NOT_YET) if Mark.OPEN in counts else cell
 
 

@@ -20,6 +20,7 @@ from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.ledger.grid.cells import DUE_MONTH, Cell, Tally, count_cells, describe_cell
 from taizhang.web.duties.ledger.grid.marks import Mark, list_key
@@ -109,9 +110,11 @@ class Grid(GridScope):
         columns = zip(self._sums, self.headings, strict=True)
         return summarize([(tally.counts, self._is_due(heading)) for tally, heading in columns], self.build_list_url)
 
-    def build_list_url(self, **conditions: str) -> str:
+    def build_list_url(self, *, is_early: bool = False, **conditions: object) -> str:
         """Build the address of those duties of the whole table that count so far, and meet some conditions."""
         whole = Heading("", "", self.period, self.rule.code if self.rule else "")
+        if is_early:
+            conditions["since"] = max(self.period.first, Period.containing(self.request.on, Kind.MONTH).next.first)
         return self._address(whole, self.filter.organization, counted=MONTH, **conditions)
 
     @cached_property
@@ -209,18 +212,17 @@ def _extend_spans(spans: dict[int, range], tallies: list[Tally], months: list[He
             return False
         return tally.first_on <= months[index].period.first and months[index].period.last <= tally.last_on
 
-    for index, tally in enumerate(tallies):
-        # Among all requirements, a later month is empty only because its duties are not issued yet.
-        if not tally.counts or not (months[index].institution or months[index].period.first <= on):
-            continue
+    filled = {index: tally for index, tally in enumerate(tallies) if tally.counts}
+    for index, tally in filled.items():
         first = last = index
         while is_free(first - 1, tally):
             first -= 1
-            del spans[first]
         while is_free(last + 1, tally):
             last += 1
-            del spans[last]
-        spans[index] = range(first, last + 1)
+        if months[first].period.first <= on:  # A later month may be empty only because it is not issued yet.
+            for taken in {*range(first, last + 1)} - {index}:
+                del spans[taken]
+            spans[index] = range(first, last + 1)
 
 
 @lru_cache(maxsize=1024)  # Most cells have the same counts as others.

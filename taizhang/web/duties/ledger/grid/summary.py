@@ -30,6 +30,7 @@ class Summary(NamedTuple):
     rate: Measure | None  # There is none while no duty is due.
     owed: Part
     waived: Part
+    early: Part  # owed only because they are met already
 
 
 def summarize(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[..., str]) -> Summary:
@@ -48,8 +49,10 @@ def summarize(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[
     met = Part(gettext("Met"), done, build_url(state="done"), Mark.DONE, list_outcomes(LATE))
     parts = [part for part in (met, *list_outcomes(UNMET), _describe_unrecorded(counts, build_url)) if part.number]
     owed = Part(gettext("Owed"), counts.total() - counts[Mark.WAIVED], build_url(), details=parts)
+    met_early = sum(marks[mark] for marks, is_due in groups for mark in MET if not is_due)
+    early = Part(gettext("met early"), met_early, build_url(state="done", is_early=True))
     has_rate = any(is_due and marks.total() > marks[Mark.WAIVED] for marks, is_due in groups)
-    return Summary(Measure(done, owed.number) if has_rate else None, owed, describe(Outcome.WAIVED))
+    return Summary(Measure(done, owed.number) if has_rate else None, owed, describe(Outcome.WAIVED), early)
 
 
 def _describe_unrecorded(counts: Counter[Mark], build_url: Callable[..., str]) -> Part:
