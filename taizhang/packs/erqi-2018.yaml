@@ -600,6 +600,9 @@ oddities:
 # What branches record all the time: these stand first in the form, in this order.
 everyday: [L05, L04, L02, L03, L01, L14]
 
+# A waiver of these counts only once the district office has confirmed it.
+essential: [L01, L04, L06, L07]
+
 # What a gathering may be about; nobody has to choose one. Those marked `red` count as 红色主题教育.
 themes:
   - {code: erqi, name: {zh: 二七革命精神, en: Spirit of the February 7 strike}, red: true}

@@ -473,6 +473,9 @@ oddities:
 # What branches record all the time: these stand first in the form, in this order.
 everyday: [L05, L04, L02, L03, L01, L14]
 
+# A waiver of these counts only once the district office has confirmed it.
+essential: [L01, L04, L06, L07]
+
 evidence_types:
   notice: {zh: 通知, en: notice}
   plan: {zh: 方案, en: plan}

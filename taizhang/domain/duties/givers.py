@@ -9,6 +9,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority, own_matter_error
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.kernel.errors import N_, Refused
 
@@ -34,6 +35,17 @@ def find_waiver_obstacles(duties: Collection[Duty], by: Actor) -> dict[UUID, Ref
     own = {duty.pk: own_matter_error() for duty in ordinary if authority.is_own(duty.organization_id)}
     required = find_required_rows([duty.pk for duty in ordinary], authority)
     return obstacles | required | find_overruled_waivers(ordinary, authority) | own
+
+
+def find_false_duties(duties: Collection[Duty]) -> dict[UUID, Refused]:
+    """Refuse, by duty, to waive one whose record was found to be false."""
+    judgements = Judgement.objects.standing().filter(kind=JudgementKind.FALSE, duty__in=duties)
+    refusal = Refused(
+        N_("A duty whose record was found to be false cannot be waived."),
+        N_("The organisation can make it up, or object to the finding."),
+        code="duties.false-record",
+    )
+    return dict.fromkeys(judgements.values_list("duty_id", flat=True), refusal)
 
 
 def find_required_rows(keys: Collection[UUID], authority: Authority) -> dict[UUID, Refused]:

@@ -6,6 +6,7 @@ from uuid import UUID
 from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Pack, Standard
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
@@ -24,6 +25,17 @@ def notify_waiver_withdrawn(duties: Sequence[Duty], because: str, by: Actor) -> 
     """Withdraw unread waiver notices; notify those who have read theirs that the duties are owed again."""
     withdraw_notices(kind=Kind.WAIVED, about_ids=[duty.pk for duty in duties])
     return _notify(duties, Kind.UNWAIVED, because, by)
+
+
+def notify_waivers_confirmed(requests: Sequence[Judgement], remark: str, by: Actor) -> None:
+    """Notify the users who requested some waivers that they were confirmed."""
+    _notify_requesters(requests, Kind.WAIVERS_CONFIRMED, remark, by)
+
+
+def notify_waivers_refused(requests: Sequence[Judgement], because: str, by: Actor) -> None:
+    """Notify the users who requested some waivers, and the organisations, that the duties are still to be done."""
+    _notify_requesters(requests, Kind.WAIVERS_REFUSED, because, by)
+    _notify([request.duty for request in requests], Kind.NOT_WAIVED, because, by)
 
 
 def notify_explained(duties: Sequence[Duty], office: UUID, because: str, by: Actor) -> int:
@@ -88,6 +100,15 @@ def _notify(duties: Sequence[Duty], kind: Kind, because: str, by: Actor) -> int:
         for duty in duties
     ]
     return notify_many(kind=kind, tellings=tellings, by=by)
+
+
+def _notify_requesters(requests: Sequence[Judgement], kind: Kind, because: str, by: Actor) -> None:
+    for source_id, request in {request.source_id: request for request in requests}.items():
+        count = sum(other.source_id == source_id for other in requests)
+        values = {"count": count, "name": by.name} | ({"because": because} if because else {})
+        about = About("duty", request.duty_id, request.because)
+        people = [request.by_person_id] if request.by_person_id else []
+        notify(people=people, kind=kind, about=about, link=f"/duties/{request.duty_id}/", values=values, by=by)
 
 
 def _all(duties: Sequence[Duty], names: dict[UUID, str]) -> About:

@@ -1,15 +1,21 @@
 """Receive signals: let duties follow the term of an organisation, and apply the locks to the register."""
 
+from collections.abc import Collection
 from typing import Any
+from uuid import UUID
 
 from django.dispatch import receiver
 
 from taizhang.core.actions import Note, action_finishing
 from taizhang.core.actor import Actor
 from taizhang.core.tracking import Changes
+from taizhang.domain.duties.actions.judgements import end_judgements
 from taizhang.domain.duties.actions.terms import correct_term_duties
 from taizhang.domain.duties.corrections import note_corrections, refuse_changed_tree
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.seals import list_seals
+from taizhang.domain.duties.signals import duties_judged
+from taizhang.domain.duties.waiver_requests import find_requests
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.reorganizations import Lock, locks_wanted
 from taizhang.domain.orgs.terms import term_changed
@@ -19,6 +25,13 @@ from taizhang.domain.orgs.terms import term_changed
 def follow_term(organization: Organization, by: Actor, **more: Any) -> None:
     """Correct the duties that were issued for the organisation's former term."""
     correct_term_duties(organizations=[organization.pk], by=by)
+
+
+@receiver(duties_judged, dispatch_uid="taizhang.waivers-of-false-records")
+def follow_false_records(duty_ids: Collection[UUID], by: Actor, **_signal: Any) -> None:
+    """End the requested waivers of duties whose records were found to be false."""
+    false = Judgement.objects.standing().filter(kind=JudgementKind.FALSE, duty__in=duty_ids)
+    end_judgements(judgements=find_requests().filter(duty__in=false.values("duty")), by=by)
 
 
 @receiver(locks_wanted, dispatch_uid="taizhang.tree-of-locked-periods")

@@ -73,6 +73,8 @@ SENTENCES: Mapping[str, StrPromise] = {
     "imports.apply": _("imported “%(subject)s”: %(added)s added, %(changed)s corrected"),
     "imports.undo": _("undid the import of “%(subject)s”"),
     "duties.waive": _("waived: %(institution)s, %(occurrence)s"),
+    "duties.request-waiver": _("requested a waiver: %(institution)s, %(occurrence)s"),
+    "duties.refuse-waiver": _("refused the waiver: %(institution)s, %(occurrence)s"),
     "duties.unwaive": _("withdrew the waiver: %(institution)s, %(occurrence)s"),
     "duties.met_by_facts": _("recorded entries met the duty on %(on)s"),
     "duties.unmet_by_facts": _("reopened the duty, because the entries that had met it were withdrawn"),

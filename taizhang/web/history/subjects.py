@@ -46,6 +46,8 @@ ORGANIZATION_VERBS = (
     "groups.",
     "offices.",
     "duties.waive",
+    "duties.request-waiver",
+    "duties.refuse-waiver",
     "duties.unwaive",
     "duties.close",
     "duties.explain",

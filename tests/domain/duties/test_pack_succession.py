@@ -44,7 +44,7 @@ def rules(every: str, version: int = 2, first: str = "2019-01-01") -> PackFile:
     change = {OFF: {"active": False}, FOURTH_QUARTER: {"rhythm": {"every": "year", "in": "Q4"}}}
     day = content["institutions"][4] | {"weight": 100, "combines_with": []}
     day |= change.get(every, {"rhythm": {"every": every}})
-    heading = {"version": version, "valid_from": first, "everyday": None, "checklists": None}
+    heading = {"version": version, "valid_from": first, "everyday": None, "essential": None, "checklists": None}
     return build_pack({**content, **heading, "institutions": [day]})
 
 

@@ -1,7 +1,7 @@
 """Waive duties, or explain why they cannot be met and answer that."""
 
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from uuid import UUID
 
@@ -10,22 +10,32 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.language import in_site_language
 from taizhang.core.reasons import WAIVER_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.explanations import Explanation
-from taizhang.domain.duties.givers import find_waiver_obstacles
+from taizhang.domain.duties.givers import find_false_duties, find_waiver_obstacles
+from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.notifications import (
     notify_answered,
     notify_explained,
     notify_waived,
     notify_waiver_withdrawn,
+    notify_waivers_confirmed,
     withdraw_explained_notices,
 )
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.duties.signals import waivers_withdrawn
+from taizhang.domain.duties.waiver_requests import (
+    find_confirmation_grounds,
+    find_open_requests,
+    find_requests,
+    is_district_office,
+)
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.names import reviewer_of
 from taizhang.kernel.errors import N_, Refused
@@ -35,27 +45,28 @@ MAX_EXPLANATION_LENGTH = 400
 
 
 @action
-def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
-    """Let an organisation off a duty, with a reason; it leaves the denominator. Sending it twice is harmless."""
+def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver | None:
+    """Let an organisation off a duty, with a reason; None if that awaits the district. Sending it twice is harmless."""
     because = require_reason(because, WAIVER_REASON)
     _lock_waivable(duty, by)
+    sent = {"because": because, "by_person_id": by.person_id}
     if Fulfilment.objects.filter(duty=duty).exists():
         raise already_met_error()
-    waiver = Waiver.objects.filter(duty=duty).first()
-    if waiver is not None:
-        sent = {"because": because, "by_person_id": by.person_id}
+    if waiver := Waiver.objects.filter(duty=duty).first():
         return require_same(waiver, sent, refusal=already_waived_error(waiver))
-    waiver = Waiver.objects.create(duty=duty, because=because, at=by.at, by_person_id=by.person_id, by_name=by.name)
-    Explanation.objects.filter(duty=duty).answer(because, by)
-    notify_waived([duty], because, by)
-    note(waiver_note("duties.waive", duty, because, by))
-    return waiver
+    if find_requests().filter(duty=duty, **sent).exists():
+        return None
+    for _duty, refusal in waive_duties(duty_ids=[duty.pk], because=because, by=by).refused:
+        raise refusal
+    return Waiver.objects.filter(duty=duty).first()
 
 
 @action
 def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
-    """Withdraw a waiver, with a reason; the duty is owed again. The row is kept for the days on which it applied."""
+    """Withdraw a waiver or the request for it; the duty is owed again. The row is kept for the days when it applied."""
     because = require_reason(because, WAIVER_REASON)
+    if withdraw_requests(duty_ids=[duty.pk], because=because, by=by):
+        return duty
     _lock_waivable(duty, by)
     waiver = Waiver.objects.filter(duty=duty).first()
     if waiver is None:
@@ -83,6 +94,23 @@ def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     note(waiver_note("duties.unwaive", duty, because, by, waiver=waiver.because))
     waivers_withdrawn.send(sender=Duty, duties=[duty], by=by)
     return duty
+
+
+@action
+def withdraw_requests(*, duty_ids: Collection[UUID], because: str, by: Actor) -> list[Duty]:
+    """Withdraw those waivers of some duties that await the district office; return their duties."""
+    because = require_reason(because, WAIVER_REASON)
+    lock_duties(duty_ids)
+    requests = find_open_requests(by.on).filter(duty__in=duty_ids).select_related("duty")
+    authority = Authority(by, Permission.DUTIES_WAIVE)
+    for request in requests:
+        authority.require(request.duty.organization_id, request.by_person_id, request.at)
+        note(waiver_note("duties.unwaive", request.duty, because, by, waiver=request.because))
+    duties = [request.duty for request in requests]
+    if duties:
+        end_judgements(judgements=requests, because=because, by=by)
+        notify_waiver_withdrawn(duties, because, by)
+    return duties
 
 
 def lock_open_duty(duty: Duty, by: Actor) -> None:
@@ -146,47 +174,90 @@ class WaivableDuties:
 
     possible: tuple[Duty, ...]
     refused: tuple[tuple[Duty, Refused], ...]
+    pending: Mapping[UUID, str] = field(default_factory=dict)  # the possible ones that await the district, with why
 
 
 def find_waivable(duties: Sequence[Duty], by: Actor) -> WaivableDuties:
     """Check which duties an actor can waive; they are loaded with their fulfilment and waiver."""
     obstacles = find_waiver_obstacles(duties, by)
+    judged = _find_requested(duties, by) | find_false_duties(duties)
     possible: list[Duty] = []
     refused: list[tuple[Duty, Refused]] = []
     for duty in duties:
-        why = obstacles.get(duty.pk) or _why_not(duty, by.on)
+        why = obstacles.get(duty.pk) or _why_not(duty, by.on) or judged.get(duty.pk)
         if why is None:
             possible.append(duty)
         else:
             refused.append((duty, why))
-    return WaivableDuties(tuple(possible), tuple(refused))
+    return WaivableDuties(tuple(possible), tuple(refused), find_confirmation_grounds(possible, by))
+
+
+def _find_requested(duties: Sequence[Duty], by: Actor) -> dict[UUID, Refused]:
+    """Refuse, by duty, to request a waiver again. If the district office waives such a duty, that confirms it."""
+    keys = list(find_requests().filter(duty__in=duties).values_list("duty_id", flat=True))
+    if not keys or is_district_office(Authority(by, Permission.DUTIES_WAIVE)):
+        return {}
+    refusal = Refused(
+        N_("The waiver of this duty already awaits confirmation."),
+        N_("To change the reason, revoke the waiver first."),
+        code="duties.waiver-pending",
+    )
+    return dict.fromkeys(keys, refusal)
 
 
 @action
 def waive_duties(*, duty_ids: Collection[UUID], because: str, by: Actor) -> WaivableDuties:
-    """Waive these duties for one reason; those that cannot be waived are left and reported.
+    """Waive these duties for one reason, or ask the district to; those that cannot be waived are left and reported.
 
     Refused as a whole if locked results are based on one of them.
     """
     because = require_reason(because, WAIVER_REASON)
     duties = find_waivable(lock_duties(duty_ids), by)
     require_unsealed(duties.possible)
+    if granted := [duty for duty in duties.possible if duty.pk not in duties.pending]:
+        grant_waivers(granted, because, by)
+    if duties.pending:
+        _request_waivers([duty for duty in duties.possible if duty.pk in duties.pending], because, by)
+    return duties
+
+
+def grant_waivers(duties: Sequence[Duty], because: str, by: Actor, remark: str = "") -> None:
+    """Write the waivers of locked duties, which settles their requests and explanations; part of an action."""
+    requests = find_requests().filter(duty__in=duties)
+    requested = {request.duty_id: request.at for request in requests}
+    is_confirmed = bool(requested) or is_district_office(Authority(by, Permission.DUTIES_WAIVE))
+    confirmed_at = by.at if is_confirmed else None
+    values = {"because": because, "at": by.at, "by_person_id": by.person_id, "by_name": by.name}
     rows = [
-        Waiver(id=uuid7(), duty=duty, because=because, at=by.at, by_person_id=by.person_id, by_name=by.name)
-        for duty in duties.possible
+        Waiver(duty=duty, requested_at=requested.get(duty.pk), confirmed_at=confirmed_at, **values) for duty in duties
     ]
     insert_many(Waiver, rows)
-    Explanation.objects.filter(duty__in=duties.possible).answer(because, by)
-    notify_waived(duties.possible, because, by)
-    for duty in duties.possible:
+    if requested:
+        notify_waivers_confirmed(list(requests), remark, by)
+        end_judgements(judgements=requests, because=remark, by=by)
+    Explanation.objects.filter(duty__in=duties).answer(because, by)
+    notify_waived(duties, because, by)
+    for duty in duties:
         note(waiver_note("duties.waive", duty, because, by))
-    return duties
+
+
+def _request_waivers(duties: Sequence[Duty], because: str, by: Actor) -> None:
+    """Ask the district office. What one user waives for one reason is one request, even if it comes duty by duty."""
+    earlier = find_open_requests(by.on).filter(because=because, by_person_id=by.person_id).first()
+    source_id = earlier.source_id if earlier else uuid7()
+    keys = [duty.pk for duty in duties]
+    judge_duties(duty_ids=keys, kind=JudgementKind.WAIVER_PENDING, source_id=source_id, because=because, by=by)
+    Explanation.objects.filter(duty__in=duties).answer(in_site_language(N_("A waiver has been requested.")), by)
+    for duty in duties:
+        note(waiver_note("duties.request-waiver", duty, because, by))
 
 
 @action
 def withdraw_waivers(*, at: datetime, duty_ids: Collection[UUID], because: str, by: Actor) -> WaivableDuties:
     """Withdraw this person's waivers of these duties given at one time; those whose books have closed stay."""
     because = require_reason(because, WAIVER_REASON)
+    requests = find_requests().filter(at=at, by_person_id=by.person_id, duty__in=duty_ids)
+    requested = withdraw_requests(duty_ids=[request.duty_id for request in requests], because=because, by=by)
     rows = Waiver.objects.filter(at=at, by_person_id=by.person_id, duty__in=duty_ids, lapsed=False)
     waivers = {waiver.about_id: waiver for waiver in rows}
     duties = [duty for duty in lock_duties(list(waivers)) if duty.pk in waivers]
@@ -198,7 +269,7 @@ def withdraw_waivers(*, at: datetime, duty_ids: Collection[UUID], because: str, 
     for duty in back:
         note(waiver_note("duties.unwaive", duty, because, by, waiver=waivers[duty.pk].because))
     waivers_withdrawn.send(sender=Duty, duties=back, by=by)
-    return WaivableDuties(tuple(back), tuple(closed))
+    return WaivableDuties((*back, *requested), tuple(closed))
 
 
 def lock_duties(keys: Iterable[UUID]) -> list[Duty]:

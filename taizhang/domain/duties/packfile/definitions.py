@@ -67,6 +67,8 @@ ASKS_BY_EVIDENCE = {
     "analysis": "nothing",
 }
 ASKS_BY_ATTENDEES = {"persons": "people", "birthday_members": "birthdays"}
+# The essential requirements of the supplied packs. They also hold for a pack that does not list its own.
+USUAL_ESSENTIALS = {"L01": "支部党员大会", "L04": "党课", "L06": "组织生活会", "L07": "民主评议党员"}
 RED_THEME = ("红色主题教育", "Revolutionary heritage")  # the one theme of gatherings in a pack that lists none
 METHODS = {
     "record": ("查阅记录", "read a record"),

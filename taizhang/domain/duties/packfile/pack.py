@@ -18,6 +18,7 @@ from taizhang.core.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem
 from taizhang.domain.duties.packfile.checklists import Checklist, read_checklists
 from taizhang.domain.duties.packfile.definitions import (
     CATEGORIES,
+    USUAL_ESSENTIALS,
     Document,
     InstitutionRule,
     Lights,
@@ -50,6 +51,7 @@ from taizhang.domain.duties.packfile.sections import (
 from taizhang.domain.duties.packfile.themes import Theme, read_themes
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.recurrence import Every
+from taizhang.packs import SHIPPED
 
 REQUIRED = [
     "pack",
@@ -64,9 +66,10 @@ REQUIRED = [
     "institutions",
 ]
 OPTIONAL = (
-    *("valid_to", "note", *SECTIONS, "everyday", "themes"),
+    *("valid_to", "note", *SECTIONS, "everyday", "essential", "themes"),
     *("visits", "supervision", "checklists", "rectification", "oddities"),
 )
+SUPPLIED_CODES = tuple(path.stem for path in SHIPPED)
 FORM_KEYS = ("everyday", "themes")  # what a form offers, and in which order, is no rule
 # The keys of a pack, of an institution and of what both hold, as people write them.
 _ORDER = (
@@ -165,6 +168,7 @@ class PackFile:
     member_scheme: PointScheme
     institutions: tuple[InstitutionRule, ...]
     everyday: tuple[str, ...]  # the codes of those that branches record all the time, in the order of a form
+    essential: tuple[str, ...]  # the codes of those whose waivers the district office confirms
     themes: tuple[Theme, ...]  # that a gathering may have
     content: Mapping[str, Any]
     sha256: str
@@ -253,6 +257,7 @@ def _read(item: YamlItem | None, log: ProblemLog, *, pictures: bool) -> PackFile
     read = [read_institution(place, order, context) for order, place in enumerate(places, 1)]
     checklists = read_checklists(root.at("checklists"), documents, pictures=pictures)
     everyday = root.at("everyday").choices(codes) if root.at("everyday").given else ()
+    essential = _read_essential(root, read)
     check_whole(root, places)
     organization = schemes.organization.scheme()
     member = schemes.member.scheme()
@@ -269,9 +274,19 @@ def _read(item: YamlItem | None, log: ProblemLog, *, pictures: bool) -> PackFile
         member_scheme=member,
         institutions=_combined_both_ways(read),
         everyday=everyday,
+        essential=essential,
         content=content,
         sha256=calculate_digest(content),
     )
+
+
+def _read_essential(root: Cursor, rules: Sequence[InstitutionRule]) -> tuple[str, ...]:
+    """Read the essential requirements. By default they are the usual ones: by code in a supplied pack, else by name."""
+    if root.at("essential").given:
+        return root.at("essential").choices([rule.code for rule in rules], 0)
+    if root.at("pack").plain() in SUPPLIED_CODES:
+        return tuple(rule.code for rule in rules if rule.code in USUAL_ESSENTIALS)
+    return tuple(rule.code for rule in rules if rule.name.zh in USUAL_ESSENTIALS.values())
 
 
 def _head(root: Cursor, documents: Documents) -> dict[str, Any]:
@@ -311,6 +326,8 @@ def _combined_both_ways(rules: list[InstitutionRule]) -> tuple[InstitutionRule, 
 def calculate_digest(content: Mapping[str, Any]) -> str:
     """SHA-256 of the content, its keys sorted."""
     rules = {name: value for name, value in content.items() if name not in FORM_KEYS}
+    if rules.get("pack") in SUPPLIED_CODES and rules.get("essential") == list(USUAL_ESSENTIALS):
+        del rules["essential"]  # It states the default, so a version that was stored without it is the same version.
     return hashlib.sha256(json.dumps(rules, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
 
 

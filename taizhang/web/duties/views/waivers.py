@@ -3,6 +3,7 @@
 from typing import Any
 from uuid import UUID
 
+from django.db.models import Q
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
@@ -15,15 +16,18 @@ from taizhang.domain.duties.actions.waivers import (
     find_waivable,
     waive_duties,
     waive_duty,
+    withdraw_requests,
     withdraw_waiver,
     withdraw_waivers,
 )
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.waiver_requests import find_requests
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.lists import DutyFilter, find_chosen_duties
 from taizhang.web.duties.lookups import find_duty
+from taizhang.web.duties.waiving import describe_ground, describe_pending, describe_waived
 from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
@@ -36,16 +40,21 @@ WAIVE = Permission.DUTIES_WAIVE
 def waiver(request: PageRequest, key: UUID) -> HttpResponse:
     """Let the organisation off, with a reason."""
     duty = find_duty(request, key)
-    waive_duty(duty=duty, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("The duty has been waived and no longer counts."))
+    is_waived = waive_duty(duty=duty, because=request.POST.get("because", ""), by=request.by)
+    show_message(
+        request, gettext("The duty has been waived and no longer counts.") if is_waived else describe_pending(1)
+    )
     return _back_to(duty.pk)
 
 
 @page(Permission.DUTIES_WAIVE, methods=("POST",))
 def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
-    """Take a waiver back, with a reason."""
+    """Withdraw a waiver, or the whole request of which it is a part, with a reason."""
     duty = find_duty(request, key)
-    withdraw_waiver(duty=duty, because=request.POST.get("because", ""), by=request.by)
+    because = request.POST.get("because", "")
+    others = _list_requested_with(request, duty) if request.POST.get("whole") else []
+    if not (others and withdraw_requests(duty_ids=others, because=because, by=request.by)):
+        withdraw_waiver(duty=duty, because=because, by=request.by)
     show_message(request, gettext("The waiver has been withdrawn. The duty is required again."))
     return _back_to(duty.pk)
 
@@ -61,6 +70,7 @@ def waivers(request: PageRequest) -> HttpResponse:
     skipped = [(_called(duty, rules, request), why.sentence(gettext)) for duty, why in duties.refused]
     context: dict[str, Any] = {"found": duties, "skipped": skipped, "name": duty_name, "rules": rules}
     context |= {"conditions": DutyFilter.carried(request.GET), "back": DutyFilter.from_query(request.GET).build_url()}
+    context["grounds"] = {key: describe_ground(ground) for key, ground in duties.pending.items()}
     return render_page(request, "duties/waivers.html", context)
 
 
@@ -68,9 +78,9 @@ def waivers(request: PageRequest) -> HttpResponse:
 def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
     """Undo what this person waived at one moment, as a whole."""
     at = batch_moment(number)
-    waived_duties = Duty.objects.filter(
-        waiver__at=at, waiver__by_person_id=request.account.person_id, waiver__lapsed=False
-    )
+    requests = find_requests().filter(at=at, by_person_id=request.account.person_id)
+    is_waived = Q(waiver__at=at, waiver__by_person_id=request.account.person_id, waiver__lapsed=False)
+    waived_duties = Duty.objects.filter(is_waived | Q(pk__in=requests.values("duty")))
     keys = list(within(request, waived_duties).values_list("pk", flat=True))
     if not keys:
         raise Refused(
@@ -84,6 +94,12 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
     words_ = ngettext("%(n)s waiver has been withdrawn.", "%(n)s waivers have been withdrawn.", n) % {"n": n}
     show_message(request, join_sentences(words_, *(why.sentence(gettext) for _duty, why in result.refused)))
     return _to_list(request)
+
+
+def _list_requested_with(request: PageRequest, duty: Duty) -> list[UUID]:
+    """List the duties in the user's scope whose waivers belong to the same request as that of a duty."""
+    requests = find_requests().filter(source_id__in=find_requests().filter(duty=duty).values("source_id"))
+    return list(within(request, Duty.objects.filter(pk__in=requests.values("duty"))).values_list("pk", flat=True))
 
 
 def _back_to(key: UUID) -> HttpResponse:
@@ -110,11 +126,8 @@ def _chosen(request: PageRequest) -> list[Duty]:
 
 def _waive(request: PageRequest, keys: list[Any]) -> HttpResponse:
     result: WaivableDuties = waive_duties(duty_ids=keys, because=request.POST.get("because", ""), by=request.by)
-    n = len(result.possible)
-    sentence = ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", n) % {"n": n}
-    sentence = join_sentences(sentence, *dict.fromkeys(why.sentence(gettext) for _duty, why in result.refused))
     undo = reverse("duties:withdrawals", args=[batch_number(request.by.at)]) + DutyFilter.carried(request.GET)
-    show_message(request, sentence, undo=undo if n else "")
+    show_message(request, describe_waived(result), undo=undo if result.possible else "")
     return _to_list(request)
 
 

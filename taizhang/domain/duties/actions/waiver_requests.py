@@ -1,0 +1,77 @@
+"""Confirm or refuse the waivers that await the district office."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from taizhang.core.actions import action, note
+from taizhang.core.actor import Actor
+from taizhang.core.reasons import WAIVER_REASON, require_reason
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.judgements import end_judgements
+from taizhang.domain.duties.actions.waivers import grant_waivers, lock_duties, waiver_note
+from taizhang.domain.duties.judgements import Judgement
+from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.duties.notifications import notify_waivers_refused
+from taizhang.domain.duties.seals import require_unsealed
+from taizhang.domain.duties.waiver_requests import (
+    REFUSAL_VERB,
+    find_open_requests,
+    find_requests,
+    get_branch_quarter,
+    is_district_office,
+)
+from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def confirm_waivers(*, duty_ids: Collection[UUID], because: str = "", by: Actor) -> int:
+    """Waive those of some duties whose waiver waits, for the reason that was given then; return how many."""
+    remark = WAIVER_REASON.clean(because)
+    requests = _lock_requests(duty_ids, by)
+    require_unsealed(request.duty for request in requests)
+    for reason in dict.fromkeys(request.because for request in requests):
+        duties = [request.duty for request in requests if request.because == reason]
+        grant_waivers(duties, reason, by, remark)
+        _confirm_earlier_waivers(duties, reason, by)
+    return len(requests)
+
+
+@action
+def refuse_waivers(*, duty_ids: Collection[UUID], because: str, by: Actor) -> int:
+    """Refuse the waiting waivers of some duties, which are then to be done again; return how many."""
+    because = require_reason(because, WAIVER_REASON)
+    requests = _lock_requests(duty_ids, by)
+    end_judgements(judgements=find_requests().filter(duty__in=duty_ids), because=because, by=by)
+    notify_waivers_refused(requests, because, by)
+    for request in requests:
+        note(waiver_note(REFUSAL_VERB, request.duty, because, by))
+    return len(requests)
+
+
+def _lock_requests(duty_ids: Collection[UUID], by: Actor) -> list[Judgement]:
+    authority = Authority(by, Permission.DUTIES_WAIVE)
+    if authority.held and not is_district_office(authority):
+        raise Refused(
+            N_("Only the responsible office at the top can confirm or refuse this waiver."),
+            N_("Ask that office."),
+            code="duties.waiver-not-district",
+        )
+    lock_duties(duty_ids)
+    requests = list(find_open_requests(by.on).filter(duty__in=duty_ids).select_related("duty"))
+    if not requests:
+        raise Refused(
+            N_("No waiver that awaits confirmation is selected."),
+            N_("Open the page again. It may be out of date."),
+            code="duties.waiver-decided",
+        )
+    return requests
+
+
+def _confirm_earlier_waivers(duties: Sequence[Duty], reason: str, by: Actor) -> None:
+    """Confirm what was waived at once in the same quarters for the same reason, such as a flood's first weeks."""
+    quarters = set(map(get_branch_quarter, duties))
+    organizations = {duty.organization_id for duty in duties}
+    earlier = Duty.objects.filter(organization__in=organizations, waiver__because=reason, waiver__confirmed_at=None)
+    covered = [duty for duty in earlier if get_branch_quarter(duty) in quarters]
+    Waiver.objects.filter(duty__in=covered).update(confirmed_at=by.at)

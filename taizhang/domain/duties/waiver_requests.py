@@ -1,0 +1,104 @@
+"""Decide which waivers need the confirmation of the district office, and find those that await it."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from taizhang.core.actor import Actor
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.begun_periods import is_left_out
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, JudgementQuerySet, judged
+from taizhang.domain.duties.models import Duty, waived
+from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+
+REFUSAL_VERB = "duties.refuse-waiver"
+ESSENTIAL = N_("it is an essential requirement")
+DOUBTED = N_("its record is in doubt")
+REFUSED = N_("an earlier waiver was refused")
+MOST = N_("more than half of the quarter's duties would be waived")
+
+BranchQuarter = tuple[UUID, Period]
+
+
+def is_district_office(authority: Authority) -> bool:
+    """Check whether an actor holds the permission at the top of the tree."""
+    return any(trees.depth(grant.part.path) == 1 for grant in authority.grants)
+
+
+def find_requests() -> JudgementQuerySet:
+    """Find the requested waivers that were neither decided nor withdrawn. Those of one request share their source."""
+    return Judgement.objects.standing().filter(kind=JudgementKind.WAIVER_PENDING)
+
+
+def find_open_requests(on: date) -> JudgementQuerySet:
+    """Find those whose duties are still asked for, and have not been met meanwhile."""
+    return find_requests().filter(Exists(Duty.objects.filter(pk=OuterRef("duty")).unfinished().within_reach(on)))
+
+
+def find_refusals(duty_id: UUID | OuterRef) -> QuerySet[AuditEntry]:
+    """Find the audit entries of the refused waivers of a duty, the latest first."""
+    return AuditEntry.objects.filter(verb=REFUSAL_VERB, subject_id=duty_id).order_by("-number")
+
+
+def find_confirmation_grounds(duties: Collection[Duty], by: Actor, account: Account | None = None) -> dict[UUID, str]:
+    """Say, by duty, why its waiver would await the district office if an actor waived all these duties together."""
+    authority = Authority(by, Permission.DUTIES_WAIVE, account)
+    chosen = {duty.pk: duty for duty in duties if duty.standard_id}
+    if not chosen or not authority.grants or is_district_office(authority):
+        return {}
+    essential = {pack.pk: load_rules(pack).essential for pack, _days in find_validities()}
+    grounds = {}
+    for (_organization, quarter), rows in _load_quarters(chosen.values()).items():
+        count = sum(row.pk in chosen or row.is_released for row in rows)
+        is_most = count > 1 and 2 * count > len(rows) + _count_unissued(rows, quarter, by.on)
+        for row in rows:
+            if row.pk in chosen and (ground := _find_own_ground(row, essential) or (MOST if is_most else "")):
+                grounds[row.pk] = ground
+    return grounds
+
+
+def get_branch_quarter(duty: Duty) -> BranchQuarter:
+    """Return the organisation of a duty, and the quarter in which it is due."""
+    return duty.organization_id, Period.containing(duty.due_on, Kind.QUARTER)
+
+
+def _load_quarters(duties: Collection[Duty]) -> dict[BranchQuarter, list[Any]]:
+    """Load the duties of the same organisations and quarters, without those that the district or a rule has waived."""
+    organizations, quarters = zip(*map(get_branch_quarter, duties), strict=True)
+    days = (min(quarters).first, max(quarters).last)
+    is_settled = Q(waiver__lapsed=True) | Q(waiver__confirmed_at__isnull=False) | is_left_out()
+    rows = Duty.objects.filter(~waived() | ~is_settled, organization__in=set(organizations), due_on__range=days)
+    rows = rows.filter(standard__isnull=False).annotate(
+        pack_id=F("standard__pack"),
+        is_released=waived() | judged(None, JudgementKind.WAIVER_PENDING) & Q(fulfilment=None),
+        is_doubted=judged(None, JudgementKind.DOUBTED),
+        was_refused=Exists(find_refusals(OuterRef("pk"))),
+    )
+    groups = defaultdict(list)
+    for row in rows:
+        groups[get_branch_quarter(row)].append(row)
+    return groups
+
+
+def _find_own_ground(row: Any, essential: Mapping[UUID, Collection[str]]) -> str:
+    applies = {ESSENTIAL: row.institution in essential[row.pack_id], DOUBTED: row.is_doubted, REFUSED: row.was_refused}
+    return next((ground for ground, holds in applies.items() if holds), "")
+
+
+def _count_unissued(duties: Sequence[Duty], quarter: Period, today: date) -> int:
+    """Count the monthly duties that the rest of a running quarter will bring, since they are issued month by month."""
+    months = [duty.due_on.month for duty in duties if duty.span == Period.containing(duty.due_on, Kind.MONTH).span]
+    if not months or today > quarter.last:
+        return 0
+    return months.count(max(months)) * (quarter.last.month - max(months))

@@ -1,0 +1,70 @@
+"""Say what a user can do about the waiver of a duty, and what waiving has come to."""
+
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.language import join_sentences
+from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.waivers import WaivableDuties
+from taizhang.domain.duties.givers import find_false_duties, find_overruled_waivers, find_required_rows
+from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.duties.waiver_requests import (
+    find_confirmation_grounds,
+    find_refusals,
+    find_requests,
+    is_district_office,
+)
+from taizhang.domain.orgs.kinds import DistrictWord
+from taizhang.web.ui.pages import PageRequest
+
+WAIVE = Permission.DUTIES_WAIVE
+
+
+def describe_waiving(request: PageRequest, duty: Duty, waiver: Waiver | None, *, is_met: bool) -> dict[str, object]:
+    """Say whether the user decides about a duty's explanation and waiver, why an office cannot, and what would wait."""
+    is_today = request.on == request.today
+    is_open = is_today and not (is_met or waiver or hasattr(duty, "recipient"))
+    context: dict[str, object] = dict.fromkeys(
+        ("may_waive", "is_of_other_office", "waiver_obstacle", "waiver_request", "waiver_warning", "may_confirm")
+    )
+    context["waiver_refusal"] = find_refusals(duty.pk).first() if is_open else None
+    if not (is_today and policy.may(request.account, WAIVE, duty.organization_id, on=request.today)):
+        return context
+    authority = Authority(request.by, WAIVE, request.account)
+    decided = (waiver.by_person_id, waiver.at) if waiver else (None, None)
+    obstacle = authority.find_obstacle(duty.organization_id, *decided)
+    context["may_waive"] = obstacle is None
+    if obstacle is None and is_open:
+        obstacles = find_required_rows([duty.pk], authority) | find_overruled_waivers([duty], authority)
+        obstacle = (obstacles | find_false_duties([duty])).get(duty.pk)
+        ground = find_confirmation_grounds([duty], request.by, request.account).get(duty.pk)
+        context["waiver_request"] = find_requests().filter(duty=duty).first()
+        context["waiver_warning"] = ground and describe_ground(ground)
+        context["may_confirm"] = is_district_office(authority)
+    return context | {"is_of_other_office": obstacle is not None, "waiver_obstacle": obstacle}
+
+
+def describe_ground(ground: str) -> str:
+    """Say why a waiver will await the district office."""
+    sentence = gettext("The {district} office must confirm this waiver, because {ground}.")
+    return sentence.format(district=DistrictWord(), ground=gettext(ground))
+
+
+def describe_pending(count: int) -> str:
+    """Say that some waivers were sent for confirmation."""
+    sentence = gettext("Waivers sent to the {district} office: {count}. The duties count until it confirms them.")
+    return sentence.format(district=DistrictWord(), count=count)
+
+
+def describe_waived(result: WaivableDuties) -> str:
+    """Say how many duties were waived, how many waivers wait, and why the other duties were left out."""
+    count = len(result.possible) - len(result.pending)
+    sentences = []
+    if count or not result.pending:
+        sentences.append(
+            ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", count) % {"n": count}
+        )
+    if result.pending:
+        sentences.append(describe_pending(len(result.pending)))
+    return join_sentences(*sentences, *dict.fromkeys(why.sentence(gettext) for _duty, why in result.refused))
