@@ -62,7 +62,7 @@ declare(
     ),
     Reference(N_("Earlier absences"), models.PastAbsence, withdrawal=Withdrawal.DELETE),
     Actors({models.Exemption: "approved_by_id", models.CalendarChange: "by_person_id"}),
-    Actors({models.ImportRun: "offered_by_id"}),
+    Actors({models.ImportRun: "offered_by_id", models.ExemptionDecision: "by_person_id"}),
 )
 leave_unchanged(
     {

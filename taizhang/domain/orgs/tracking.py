@@ -18,6 +18,7 @@ OF_PERSON = (
 track(N_("organisation"), models.Organization, named_by=("code",), remembered=("id", "founded_on"))
 track(N_("organisation"), models.Placement, named_by=("organization__code", "starts_on"), remembered=OF_PLACEMENT)
 track(N_("organisation"), models.Office, models.Group, named_by=("organization__code", "starts_on"))
+track(N_("organisation"), models.ExemptionDecision, named_by=("organization__code",))
 track(N_("person"), models.Person, remembered=OF_PERSON)
 track(N_("person"), models.Exemption, remembered=(*DATED, "ground"))
 track(N_("person"), models.PastAbsence, remembered=(*DATED, "kind"))

@@ -26,6 +26,7 @@ from taizhang.kernel.errors import N_
 
 # Why a person does not count, or has no vote; the labels are in `EXCLUSION_LABELS`.
 EXCLUSION_CODES = {Ground.ARTICLE_23: "exempt", Ground.FLOATING: "floating", Ground.ABROAD: "abroad"}
+EXEMPT_CODES = (*EXCLUSION_CODES.values(), "lost_contact", "suspended", "expelled")  # all that a roster can state
 GROUND_BY_CODE = {code: ground.value for ground, code in EXCLUSION_CODES.items()}
 ROLL = "roll"
 TALK = "talk"
@@ -358,6 +359,11 @@ class Turnout:
     def attended(self) -> int:
         """How many came, counted or not."""
         return sum(mark.came for mark in self.marks)
+
+    @property
+    def exempt(self) -> list[AttendanceMark]:
+        """The lines of the members who did not have to come."""
+        return [mark for mark in self.marks if not mark.counts and mark.why_not in EXEMPT_CODES]
 
     @property
     def voters(self) -> tuple[int, int]:

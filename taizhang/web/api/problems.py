@@ -30,6 +30,7 @@ SEALED = "registers.sealed"  # a permission that is missing, though the endpoint
 # Rules that are broken only because of an earlier change or an earlier, different request.
 CONFLICTS = frozenset(
     {
+        *("duties.waiver-pending", "duties.waiver-decided", "orgs.exemptions-decided"),
         *("api.other-content", "reviews.decided", "duties.waived", "duties.not-waived", "points.reversed"),
         *("records.approved", "records.another-organization", "workflow.impossible"),
         *("findings.state", "entries.saved-already"),

@@ -6,13 +6,16 @@ from dataclasses import dataclass
 from functools import partial
 from uuid import UUID
 
+from django.db.models import F
+from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.begun_periods import is_left_out
 from taizhang.domain.duties.models import Duty
-from taizhang.web.additions import Addition, AssessedPeriod, Lookup, ToDo
+from taizhang.domain.duties.waiver_requests import find_open_requests
+from taizhang.web.additions import Addition, AssessedPeriod, Counted, Lookup, ToDo
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
 
@@ -28,12 +31,21 @@ class WaivedDuty:
 
 
 def list_waivers(request: PageRequest, assessed: AssessedPeriod) -> Iterator[Addition]:
-    """Add a line about the waivers that offices gave; those of lapsed duties and of begun periods are left out."""
+    """Add lines about the waivers that wait, and those that offices gave, without lapsed duties and begun periods."""
     if policy.may(request.account, Permission.DUTIES_VIEW, assessed.place.organization_id, on=request.today):
         period = assessed.period
+        pending = Duty.objects.in_period(period).filter(pk__in=find_open_requests(request.today).values("duty"))
+        yield Lookup(pending.placed(F("starts_on")).under(assessed.place.path), Counted, _describe_requests)
         rows = Duty.objects.in_period(period).filter(~is_left_out(), standard__isnull=False, waiver__lapsed=False)
         rows = rows.placed(period.last).under(assessed.place.path).order_by("org_path")
         yield Lookup(rows, WaivedDuty, partial(_describe_waivers, assessed))
+
+
+def _describe_requests(duties: list[Counted]) -> Iterator[ToDo]:
+    if duties:
+        what = gettext("Waivers that await confirmation: {count}").format(count=format_number(len(duties)))
+        note = gettext("These duties count as missed unless their waivers are confirmed before publication.")
+        yield ToDo(what, note, reverse("reviews:queue", query={"kind": "waivers"}), "inspect")
 
 
 def _describe_waivers(assessed: AssessedPeriod, duties: list[WaivedDuty]) -> Iterator[ToDo]:

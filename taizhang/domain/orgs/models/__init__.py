@@ -2,6 +2,7 @@
 
 from taizhang.domain.orgs.models.absence import PastAbsence
 from taizhang.domain.orgs.models.calendar import CalendarChange, CalendarDay
+from taizhang.domain.orgs.models.exemption_decision import ExemptionDecision
 from taizhang.domain.orgs.models.import_run import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.merge import MergeUndo, PersonMerge
 from taizhang.domain.orgs.models.person import Exemption, Membership, Person, Post
@@ -11,6 +12,7 @@ __all__ = [
     "CalendarChange",
     "CalendarDay",
     "Exemption",
+    "ExemptionDecision",
     "Group",
     "ImportRun",
     "ImportUndo",

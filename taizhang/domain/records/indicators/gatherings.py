@@ -20,6 +20,7 @@ from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_wor
 from taizhang.domain.indicators.definitions import Indicator, Remark, RequiredRows, RowAggregate, Subject
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.categories import build_categories
+from taizhang.domain.records.exemptions import select_expected, select_present
 from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Decision
 from taizhang.domain.records.queries import list_gathered_codes
@@ -27,8 +28,8 @@ from taizhang.domain.reviews.models import Submission, has_state
 from taizhang.kernel.workflow import State
 
 WAITING = (Remark("gatherings.waiting", _("The gatherings counted include {number} whose records await review.")),)
-EXPECTED = RowAggregate("expected", amount="expected")
-PRESENT = RowAggregate("present", amount="present")
+EXPECTED = RowAggregate("expected", amount=lambda extent: select_expected(extent.on))
+PRESENT = RowAggregate("present", amount=lambda extent: select_present(extent.on))
 INDICATORS = (
     Indicator(
         "gatherings.held",

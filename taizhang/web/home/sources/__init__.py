@@ -1,6 +1,6 @@
 """What the core puts on the to-do list and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
-from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, home_page
+from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, gathering_page, home_page, organization_page
 from taizhang.web.assignments import additions as assignments
 from taizhang.web.duties.additions import list_waivers
 from taizhang.web.home.sources import (
@@ -17,6 +17,7 @@ from taizhang.web.home.sources import (
 )
 from taizhang.web.inspections.additions import list_inspection_shortcuts, list_overdue_findings
 from taizhang.web.oddities.additions import list_open_anomalies
+from taizhang.web.records import exemptions
 from taizhang.web.records.additions import list_unconfirmed_records
 from taizhang.web.records.calendar.lines import list_plans
 from taizhang.web.registers import inbox as registers
@@ -34,6 +35,9 @@ def register_sources() -> None:
     assessment_page.register("anomalies", list_open_anomalies, order=2)
     assessment_page.register("findings", list_overdue_findings, order=3)
     assessment_page.register("waivers", list_waivers, order=4)
+    assessment_page.register("exemptions", exemptions.list_unconfirmed_exemptions, order=4)
+    gathering_page.register("exemptions", exemptions.add_to_gathering, order=5)
+    organization_page.register("exemptions", exemptions.add_to_organization, order=5)
     home_page.register("returned", records.list_returned_records, order=1, reads=OWN_FACTS)
     home_page.register("reviews", reviews.list_own_queue, order=1)
     home_page.register("plans", list_plans, order=2)

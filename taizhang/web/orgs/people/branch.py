@@ -29,6 +29,7 @@ from taizhang.core.statements import Statement
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.attendance import ROLL
+from taizhang.domain.records.exemptions import is_often_sick
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.records.talks import OWED_A_TALK, list_talk_codes, select_talk_status
 from taizhang.web.orgs.people.columns import list_module_columns, read_module_cells
@@ -58,6 +59,7 @@ def annotate_members(memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
         last_talk=talks["last_talk"],
         last_talk_on=talks["last_talk_on"],
         presences=ArraySubquery(expected.values("presence")),
+        is_often_sick=_is(is_often_sick(on)),
         org_code=F("organization__code"),
         birthday=Cast(ExtractMonth("person__born_on") * 100 + ExtractDay("person__born_on"), IntegerField()),
     ).alias(has_talked=has_talked, last_missed=_select_last_missed(lines, on))

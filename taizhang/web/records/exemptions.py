@@ -1,0 +1,139 @@
+"""Add lines about exempt members to the pages of a record, an organisation and an assessment."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.language import join_sentences
+from taizhang.core.statements import prepare
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kinds import KIND_RULES, Kind
+from taizhang.domain.orgs.models import ExemptionDecision, Membership, Placement
+from taizhang.domain.records.exemptions import (
+    find_sick_leaves,
+    find_waiting_shares,
+    has_unconfirmed,
+    is_often_sick,
+)
+from taizhang.domain.records.models import LEAST_EXEMPT, Activity
+from taizhang.kernel.errors import N_
+from taizhang.web.additions import Addition, AssessedPeriod, Lookup, ToDo
+from taizhang.web.ui.pages import PageRequest
+
+EFFECT = N_("The branch's attendance counts unconfirmed members as expected. They lose nothing themselves.")
+MOST_NAMED = 12  # organisations
+
+
+@dataclass(frozen=True, slots=True)
+class Share:
+    """A number of exempt members that is not confirmed."""
+
+    exempt: int
+
+
+@dataclass(frozen=True, slots=True)
+class Decided:
+    """The decision that applies to a branch."""
+
+    id: UUID
+    exempt: int
+    confirmed: bool
+    because: str
+    by_name: str
+
+
+@dataclass(frozen=True, slots=True)
+class Named:
+    """A member or an organisation, with the key of its page."""
+
+    key: str
+    name: str
+
+
+def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
+    """Say that exempt members are not confirmed, and suggest to the secretary an exemption after repeated sick leave."""
+    today = request.today
+    if activity.exempt >= LEAST_EXEMPT:
+        rows = Activity.objects.filter(has_unconfirmed(request.on), pk=activity.pk)
+        yield Lookup(rows, Share, partial(_describe_share, activity.organization.code))
+    may = partial(policy.may, request.account, on=today)
+    needed = (Permission.RECORDS_WRITE, Permission.PEOPLE_EDIT)
+    if activity.present < activity.expected and all(may(permission, activity.organization_id) for permission in needed):
+        sick = find_sick_leaves().filter(activity=activity).values("person")
+        members = Membership.objects.on(today).filter(organization=activity.organization_id, person__in=sick)
+        members = members.filter(is_often_sick(today)).order_by("person__sort_key")
+        yield Lookup(members.annotate(key=F("person"), name=F("person__name")), Named, _suggest_exemptions)
+
+
+def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:
+    """Say that a branch's exempt members await confirmation, and what was decided last."""
+    may = partial(policy.may, request.account, on=request.today)
+    if request.on == request.today and KIND_RULES[Kind(place.kind)].members:
+        code = place.organization.code
+        waiting = prepare(_select_waiting, place.pk, request.today)
+        yield Lookup(waiting, Share, partial(_describe_share, code))
+        decisions = ExemptionDecision.objects.standing(request.today).filter(organization=place.organization_id)
+        may_withdraw = may(Permission.RECORDS_REVIEW, place.organization_id)
+        yield Lookup(decisions[:1], Decided, partial(_describe_decision, code, may_withdraw))
+
+
+def list_unconfirmed_exemptions(request: PageRequest, assessed: AssessedPeriod) -> Iterator[Addition]:
+    """Name the branches whose attendance in a period includes exempt members, because these are not confirmed."""
+    if policy.may(request.account, Permission.RECORDS_REVIEW, assessed.place.organization_id, on=request.today):
+        rows = Activity.objects.standing().in_period(assessed.period).filter(has_unconfirmed(request.today))
+        rows = rows.placed(F("held_on")).under(assessed.place.path).order_by("org_path")
+        yield Lookup(rows.annotate(key=F("organization__code"), name=F("org_short")), Named, _describe_branches)
+
+
+def _describe_share(code: str, shares: list[Share]) -> Iterator[ToDo]:
+    for share in shares:
+        what = gettext("The office above has not confirmed that {count} members need not attend")
+        yield ToDo(what.format(count=share.exempt), gettext(EFFECT), _build_roster_url(code), "people")
+
+
+def _describe_decision(code: str, may_withdraw: bool, decisions: list[Decided]) -> Iterator[ToDo]:
+    for decision in decisions:
+        confirmed = gettext("{name} confirmed that {count} members need not attend")
+        refused = gettext("{name} refused to confirm that {count} members need not attend")
+        what = (confirmed if decision.confirmed else refused).format(name=decision.by_name, count=decision.exempt)
+        line = ToDo(what, decision.because, _build_roster_url(code), "people")
+        url = reverse("reviews:exemption_withdrawal", args=[code], query={"decision": str(decision.id)})
+        yield replace(line, action=gettext("Withdraw"), action_url=url, post={}) if may_withdraw else line
+
+
+def _suggest_exemptions(members: list[Named]) -> Iterator[ToDo]:
+    if members:
+        names = gettext(", ").join(member.name for member in members)
+        note = gettext(
+            "A member who is ill for long can be exempted, and then does not lower attendance. No diagnosis is needed."
+        )
+        url = (
+            reverse("people", query={"view": "branch"})
+            if members[1:]
+            else reverse("person_exemptions", args=[members[0].key])
+        )
+        yield ToDo(gettext("Repeatedly on sick leave: {names}").format(names=names), note, url, "people")
+
+
+def _describe_branches(rows: list[Named]) -> Iterator[ToDo]:
+    if names := list({row.key: row.name for row in rows}.values()):
+        what = gettext("Branches whose exempt members are not confirmed: {count}").format(count=len(names))
+        named = gettext("They include {names}.").format(names=gettext(", ").join(names[:MOST_NAMED]))
+        url = reverse("reviews:queue", query={"kind": "exemptions"})
+        yield ToDo(what, join_sentences(named, gettext(EFFECT)), url, "people")
+
+
+def _select_waiting(place_id: UUID, on: date) -> QuerySet[Any]:
+    return find_waiting_shares(Placement.objects.filter(pk=place_id), on)
+
+
+def _build_roster_url(code: str) -> str:
+    return reverse("people", query={"organization": code})

@@ -1,0 +1,139 @@
+"""Show and decide the unusual shares of exempt members."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.lookups import StartsWith
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.days import end_of_day
+from taizhang.core.reasons import GENERAL_REASON
+from taizhang.domain.access import policy
+from taizhang.domain.access.past_scopes import covered_condition
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.records.actions.exemptions import decide_exemptions, withdraw_exemption_decision
+from taizhang.domain.records.attendance import EXCLUSION_LABELS, Rosters
+from taizhang.domain.records.exemptions import (
+    find_latest_places,
+    find_undecided_records,
+    find_waiting_shares,
+    select_decided,
+)
+from taizhang.domain.reviews.models import LATE_AFTER
+from taizhang.kernel.periods import full_years
+from taizhang.web.additions import Act
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.ui.http import redirect_back, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest, find_organization, page
+
+REVIEW = Permission.RECORDS_REVIEW
+CONFIRM = "confirm"
+
+
+@page(REVIEW, methods=("POST",))
+def exemption_decision(request: PageRequest, code: str) -> HttpResponse:
+    """Confirm or refuse the number of a branch's exempt members."""
+    seen = request.POST.get("exempt", "")[:9]
+    decision = decide_exemptions(
+        organization_id=find_branch(request, code).organization_id,
+        confirmed=request.POST.get("verdict") == CONFIRM,
+        because=request.POST.get("because", ""),
+        seen=int(seen) if seen.isdecimal() else None,
+        by=request.by,
+    )
+    undo = reverse("reviews:exemption_withdrawal", args=[code], query={"decision": str(decision.pk)})
+    confirmed = gettext("Confirmed. These members do not lower the branch's attendance.")
+    refused = gettext("Not confirmed. The branch's attendance counts these members as expected.")
+    show_message(request, confirmed if decision.confirmed else refused, undo=undo)
+    return redirect_back(request, EXEMPTIONS.url)
+
+
+@page(REVIEW, methods=("POST",))
+def exemption_withdrawal(request: PageRequest, code: str) -> HttpResponse:
+    """Withdraw that decision."""
+    branch = find_branch(request, code)
+    key = next(iter(read_identifiers(request.GET.getlist("decision"))), None)
+    withdraw_exemption_decision(organization_id=branch.organization_id, decision_id=key, by=request.by)
+    show_message(request, gettext("The decision about the exempt members has been withdrawn."))
+    return redirect_back(request, EXEMPTIONS.url)
+
+
+def find_branches(request: PageRequest) -> QuerySet[Placement]:
+    """Find the organisations whose records the user reviews, including those that have ended."""
+    scope = policy.scope(request.account, REVIEW, on=request.today)
+    return find_latest_places(request.today).filter(covered_condition(scope, "path"))
+
+
+def find_branch(request: PageRequest, code: str) -> Placement:
+    """Find one of them, or refuse."""
+    return find_branches(request).filter(organization__code=code).first() or find_organization(request, code)
+
+
+def _select(decider: Decider) -> QuerySet[Any]:
+    """Select the branches next below an office. The district also gets those that others leave or cannot decide."""
+    on = decider.on
+    is_below = Q(path__startswith=decider.path) & ~Q(organization=decider.office_id)
+    offices = Placement.objects.on(on).filter(is_below, kind__in=REVIEWING).exclude(pk=OuterRef("pk"))
+    is_asked = Q(~Exists(offices.filter(StartsWith(OuterRef("path"), F("path")))))
+    if decider.is_district:
+        late = find_undecided_records(on).filter(recorded_at__lt=end_of_day(on - LATE_AFTER))
+        is_asked |= Q(organization__in=late.values("organization"))
+    places = find_latest_places(on).filter(is_below, is_asked).select_related("organization")
+    return find_waiting_shares(places, on).annotate(accepted=select_decided("accepted", on))
+
+
+def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    today = request.today
+    rosters = Rosters.load((row.organization_id for row in rows), today, today)
+    answers = (Answer(gettext("Confirm"), CONFIRM, needs_reason=False), Answer(gettext("Do not confirm"), "refuse"))
+    for row in rows:
+        members = list(_list_members(rosters, row, today))
+        remarks = {
+            gettext("Confirmed earlier: {count}.").format(count=row.accepted): row.accepted,
+            gettext("That number is from a submitted record. The roster now has {count}.").format(
+                count=len(members)
+            ): len(members) != row.exempt,
+        }
+        url = reverse("reviews:exemption_decision", args=[row.organization.code])
+        yield Decision(
+            who=row.short_name,
+            what=gettext("{count} of {members} members need not attend").format(count=row.exempt, members=row.members),
+            url=f"/organizations/{row.organization.code}/",
+            text="",
+            effect=gettext(
+                "Until you confirm, the branch's attendance counts them as expected. The members themselves lose "
+                "nothing. Do not ask for a diagnosis."
+            ),
+            since=row.since,
+            form=AnswerForm(url, answers, {"exempt": row.exempt}, max_length=GENERAL_REASON.max_length),
+            parts=members,
+            remarks=list(filter(remarks.get, remarks)),
+        )
+
+
+def _list_members(rosters: Rosters, place: Placement, on: date) -> Iterator[Act]:
+    births = {row["person_id"]: row["person__born_on"] for row in rosters.members.get(place.organization_id, ())}
+    for line in rosters.roll(place.organization_id, on, committee=False):
+        if not line.counts:
+            born_on = births.get(line.person_id)
+            age = gettext("aged {years}").format(years=full_years(born_on, on)) if born_on else ""
+            ground = gettext("elderly or ill") if line.why_not == "exempt" else gettext(EXCLUSION_LABELS[line.why_not])
+            yield Act(" ".join(filter(None, (line.label, age, ground))), reverse("person", args=[line.person_id]))
+
+
+EXEMPTIONS = DecisionKind(
+    "exemptions",
+    _("Exempt members"),
+    _("Branches whose exempt members await confirmation: {count}"),
+    REVIEW,
+    _select,
+    _describe,
+)

@@ -1,0 +1,120 @@
+"""Show and decide the waivers that await the district office."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Min, QuerySet
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.waiver_requests import confirm_waivers, refuse_waivers
+from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.seals import leave_out_sealed
+from taizhang.domain.duties.waiver_requests import find_open_requests, get_branch_quarter
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.web.duties.labels import duty_name
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.ui.formats import format_period
+from taizhang.web.ui.http import redirect_back, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest, page
+
+CONFIRM = "confirm"
+MOST_NAMED = 3  # organisations in a heading
+
+
+@page(Permission.DUTIES_WAIVE, methods=("POST",))
+def waiver_decision(request: PageRequest) -> HttpResponse:
+    """Confirm or refuse the ticked waivers; the others go on waiting."""
+    keys = list(read_identifiers(request.POST.getlist("id")))
+    because = request.POST.get("because", "")
+    if request.POST.get("verdict") == CONFIRM:
+        count = confirm_waivers(duty_ids=keys, because=because, by=request.by)
+        message = gettext("Waivers confirmed: {count}.")
+    else:
+        count = refuse_waivers(duty_ids=keys, because=because, by=request.by)
+        message = gettext("Waivers refused: {count}. The duties are still to be done.")
+    show_message(request, message.format(count=count))
+    return redirect_back(request, WAIVERS.url)
+
+
+def _select(decider: Decider) -> QuerySet[Any, Any]:
+    requests = find_open_requests(decider.on).order_by().values("source_id").annotate(since=Min("at"))
+    return requests if decider.is_district else requests.filter(source_id=None)
+
+
+def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    waiting = find_open_requests(request.today).filter(source_id__in=[row["source_id"] for row in rows])
+    judgements = list(
+        waiting.select_related("duty__standard").order_by("duty__organization__code", "duty__due_on", "pk")
+    )
+    duties = [judgement.duty for judgement in judgements]
+    places = find_last_places({duty.organization_id for duty in duties}, request.today)
+    labels = _label_duties(request, duties)
+    waived = Duty.objects.filter(organization__in=list(places), standard__isnull=False, waiver__lapsed=False)
+    earlier = Counter(map(get_branch_quarter, waived))
+    for row in rows:
+        own = [judgement for judgement in judgements if judgement.source_id == row["source_id"]]
+        if not own:
+            continue
+        names = {judgement.duty_id: places[judgement.duty.organization_id].short_name for judgement in own}
+        count = sum(earlier[quarter] for quarter in {get_branch_quarter(judgement.duty) for judgement in own})
+        remark = gettext("Other duties already waived in the same quarters: {count}.").format(count=count)
+        yield Decision(
+            who=_name_organizations(list(dict.fromkeys(names.values()))),
+            what=gettext("Duties to be waived: {count}").format(count=len(own)),
+            url=reverse("duties:duty", args=[own[0].duty_id]),
+            text=own[0].because,
+            author=own[0].by_name,
+            effect=gettext(
+                "A confirmed waiver costs nobody any points. After a refusal, the duty is still to be done. "
+                "Duties that are not ticked go on waiting."
+            ),
+            since=row["since"],
+            form=_build_form([(str(key), f"{name} · {labels[key]}") for key, name in names.items()]),
+            remarks=[remark] if count else [],
+        )
+
+
+def _label_duties(request: PageRequest, duties: Sequence[Duty]) -> dict[UUID, str]:
+    """Name each duty, with what the district should know about it."""
+    rules = find_pack(request.today)
+    unsealed = set(leave_out_sealed(duties))
+    doubted = set(Duty.objects.filter(judged(None, JudgementKind.DOUBTED), pk__in=[duty.pk for duty in duties]))
+    labels = {}
+    for duty in duties:
+        marks = {
+            gettext("essential requirement"): rules and duty.institution in rules.essential,
+            gettext("its record is in doubt"): duty in doubted,
+            gettext("the period must be unlocked before confirming"): duty not in unsealed,
+        }
+        labels[duty.pk] = " · ".join(
+            [duty_name(duty, rules), format_period(duty.occurrence), *filter(marks.get, marks)]
+        )
+    return labels
+
+
+def _name_organizations(names: Sequence[str]) -> str:
+    if len(names) <= MOST_NAMED:
+        return " · ".join(names)
+    return gettext("{name} and others, {count} organisations in all").format(name=names[0], count=len(names))
+
+
+def _build_form(choices: Sequence[tuple[str, str]]) -> AnswerForm:
+    answers = (
+        Answer(gettext("Confirm the waiver"), CONFIRM, needs_reason=False),
+        Answer(gettext("Refuse the waiver"), "refuse"),
+    )
+    return AnswerForm(reverse("reviews:waiver_decision"), answers, choices=choices)
+
+
+WAIVERS = DecisionKind(
+    "waivers", _("Waivers"), _("Requests for waivers to confirm: {count}"), Permission.DUTIES_WAIVE, _select, _describe
+)
