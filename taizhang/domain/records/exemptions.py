@@ -4,10 +4,9 @@ Both the roster and the frozen rolls are read, so it does not matter how an exem
 after the gathering. Rolls, quorums and the members' own numbers never depend on the confirmation.
 """
 
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from functools import lru_cache
 from typing import Any
-from uuid import UUID
 
 from django.db.models import Case, Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest, Least
@@ -66,12 +65,6 @@ def select_decided(column: str, on: date) -> Subquery:
     """Select a column of the decision that applies to the organisation of a row."""
     decisions = ExemptionDecision.objects.standing(on).filter(organization=OuterRef("organization"))
     return Subquery(decisions.values(column)[:1])
-
-
-def find_redecided(since: datetime) -> set[UUID]:
-    """Find the organisations about whose exempt members a decision was taken or withdrawn after a moment."""
-    decisions = ExemptionDecision.objects.filter(Q(at__gt=since) | Q(withdrawn_at__gt=since))
-    return set(decisions.values_list("organization", flat=True))
 
 
 def find_latest_places(on: date) -> QuerySet[Placement]:

@@ -32,7 +32,7 @@ from taizhang.domain.orgs.merges.rules import (
 )
 from taizhang.domain.orgs.merges.topics import Fact, Topic, fill_empty, holders
 from taizhang.domain.records import models
-from taizhang.domain.records.attendance import BIRTHDAYS, DUES, PRESENCE_LABELS, RecordRequirements
+from taizhang.domain.records.attendance import BIRTHDAYS, DUES, EXEMPT_CODES, PRESENCE_LABELS, RecordRequirements
 from taizhang.domain.records.models import Activity, Attendance, Decision, Mention, Presence
 from taizhang.domain.records.queries import calculate_digests
 from taizhang.domain.reviews.models import Submission
@@ -215,6 +215,8 @@ def _count_rolls(keys: Collection[UUID]) -> dict[UUID, dict[str, int]]:
     counts = Q(attendances__counts=True)
     came = Q(attendances__presence=Presence.PRESENT)
     conditions = {"expected": counts, "present": counts & came, "attended": came}
+    is_exempt = Q(attendances__counts=False, attendances__why_not__in=EXEMPT_CODES, exempt__gt=0)  # 0 in older records
+    conditions |= {"exempt": is_exempt, "exempt_present": is_exempt & came}
     numbers = {f"{name}_lines": Count("attendances", filter=condition) for name, condition in conditions.items()}
     rows = Activity.objects.filter(pk__in=keys).order_by().values("pk").annotate(**numbers).values_list("pk", *numbers)
     return {key: dict(zip(conditions, values, strict=True)) for key, *values in rows}

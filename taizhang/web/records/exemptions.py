@@ -59,7 +59,7 @@ class Named:
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
-    """Say that exempt members are not confirmed, and suggest to the secretary an exemption after repeated sick leave."""
+    """Say that exempt members are not confirmed, and suggest an exemption after repeated sick leave."""
     today = request.today
     if activity.exempt >= LEAST_EXEMPT:
         rows = Activity.objects.filter(has_unconfirmed(request.on), pk=activity.pk)

@@ -30,7 +30,7 @@ CONFIRM = "confirm"
 MOST_NAMED = 3  # organisations in a heading
 
 
-@page(Permission.DUTIES_WAIVE, methods=("POST",))
+@page(Permission.DUTIES_ISSUE, methods=("POST",))
 def waiver_decision(request: PageRequest) -> HttpResponse:
     """Confirm or refuse the ticked waivers; the others go on waiting."""
     keys = list(read_identifiers(request.POST.getlist("id")))
@@ -116,5 +116,5 @@ def _build_form(choices: Sequence[tuple[str, str]]) -> AnswerForm:
 
 
 WAIVERS = DecisionKind(
-    "waivers", _("Waivers"), _("Requests for waivers to confirm: {count}"), Permission.DUTIES_WAIVE, _select, _describe
+    "waivers", _("Waivers"), _("Requests for waivers to confirm: {count}"), Permission.DUTIES_ISSUE, _select, _describe
 )

@@ -16,6 +16,7 @@ from taizhang.core.repetition import require_same
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
+from taizhang.domain.duties.addressees import find_deciding_office
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.givers import find_false_duties, find_waiver_obstacles
 from taizhang.domain.duties.judgements import JudgementKind
@@ -303,7 +304,7 @@ def explain_duties(*, duty: Duty, also: Collection[UUID] = (), words: str, by: A
         stored = {key: explanation.words for key, explanation in waits.items()}
         return require_same(waits, sent, refusal=_already_explained_error(waits), words=stored)[duty.pk]
     _require_impossible(duties, by)
-    office = reviewer_of(duty.organization_id, by.on)
+    office = find_deciding_office(duties, reviewer_of(duty.organization_id, by.on), by)
     values = {"words": words, "at": by.at, "by_person_id": by.person_id, "by_name": by.name}
     explanations = {each.pk: Explanation(id=uuid7(), duty=each, office_id=office, **values) for each in duties}
     insert_many(Explanation, list(explanations.values()))

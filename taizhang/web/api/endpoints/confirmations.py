@@ -72,7 +72,7 @@ def waiver_requests(request: PageRequest) -> Items[WaiverRequest]:
     return Items(items=list(requests.values()))
 
 
-@post("waiver-requests/decisions", "waiver_decision", WAIVE, Items[WaiverRequest])
+@post("waiver-requests/decisions", "waiver_decision", Permission.DUTIES_ISSUE, Items[WaiverRequest])
 def waiver_decision(request: PageRequest, body: WaiverDecisionSent) -> Items[WaiverRequest] | Created:
     """Confirm or refuse waivers, as the district office; the answer lists those that still wait."""
     decide = confirm_waivers if body.confirmed else refuse_waivers

@@ -10,9 +10,9 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.answers import may_withdraw_answer
-from taizhang.domain.duties.givers import find_overruled_waivers, find_required_rows, is_giver
+from taizhang.domain.duties.givers import is_giver
 from taizhang.domain.duties.judgements import Judgement
-from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.obligations import find_not_applicable
 from taizhang.domain.duties.outcomes import JUDGED_KINDS, OUTCOME_LABELS, find_judgement
 from taizhang.domain.duties.packs import find_pack, find_rules_of
@@ -32,6 +32,7 @@ from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import describe_duty, find_institution
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.views.explanations import build_explanation_panel
+from taizhang.web.duties.waiving import describe_waiving
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
 
@@ -63,7 +64,7 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "judgement_history": _list_judgements(request, found),
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
-        **_describe_waiving(request, found, standing.waiver, is_met=standing.fulfilment is not None),
+        **describe_waiving(request, found, standing.waiver, is_met=standing.fulfilment is not None),
         "may_record": may_record,
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
@@ -142,19 +143,6 @@ def _describe_fulfilment(found: Duty, fulfilment: Fulfilment | None) -> dict[str
         "met_by": find_source(fulfilment.source_kind) if fulfilment else None,
         "sources": list_sources_of(found),
     }
-
-
-def _describe_waiving(request: PageRequest, duty: Duty, waiver: Waiver | None, *, is_met: bool) -> dict[str, object]:
-    """Say whether the user decides about a duty's explanation and waiver, and why an office cannot."""
-    if not _is_permitted(request, Permission.DUTIES_WAIVE, duty):
-        return {"may_waive": False, "is_of_other_office": False, "waiver_obstacle": None}
-    authority = Authority(request.by, Permission.DUTIES_WAIVE, request.account)
-    decided = (waiver.by_person_id, waiver.at) if waiver else (None, None)
-    obstacle = authority.find_obstacle(duty.organization_id, *decided)
-    may_waive = obstacle is None
-    if may_waive and not (is_met or waiver or hasattr(duty, "recipient")):
-        obstacle = (find_required_rows([duty.pk], authority) | find_overruled_waivers([duty], authority)).get(duty.pk)
-    return {"may_waive": may_waive, "is_of_other_office": obstacle is not None, "waiver_obstacle": obstacle}
 
 
 def _is_permitted(request: PageRequest, permission: Permission, found: Duty) -> bool:
