@@ -23,6 +23,7 @@ from taizhang.domain.duties.explanations import (
     select_correction_day,
 )
 from taizhang.domain.duties.judgements import Judgement as Judgement
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.results import select_awaited_result
 from taizhang.domain.duties.revocation import (
     Revocable,
@@ -251,10 +252,15 @@ def affects_light(on: date) -> Q:
 
     It does so once it is due within two weeks; otherwise every branch would begin June and December red.
     A duty issued well after its time had begun, as in the first weeks of a district, left less time than the rule
-    gives: it affects the light only once it is overdue. A reminder never does.
+    gives: it affects the light only once it is overdue. A reminder never does, and a rejected duty always.
     """
     in_time = Q(issued_at__date__lt=F("starts_on") + IN_TIME) | Q(standard__isnull=True)
-    return ((in_time & Q(due_on__lte=on + HORIZON)) | Q(grace_until__lt=on)) & ~is_reminder()
+    return ((in_time & Q(due_on__lte=on + HORIZON)) | Q(grace_until__lt=on) | rejected(on)) & ~is_reminder()
+
+
+def rejected(on: date) -> Q:
+    """Return the condition that a record for a duty was doubted or false at the end of a day."""
+    return judged(on, JudgementKind.DOUBTED, JudgementKind.FALSE)
 
 
 def is_reminder() -> Q:
@@ -337,7 +343,8 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         submitted records of every duty of the year, which takes four times as long.
         """
         month = Period.containing(on, Kind.MONTH)
-        rows = self.owed(on).begun(on).filter(~met(on) | Q(due_on__gte=month.first), due_on__lte=month.last)
+        is_asked = Q(due_on__lt=month.first) | rejected(on)  # A rejected duty is listed before its month too.
+        rows = self.owed(on).begun(on).filter(Q(due_on__range=(month.first, month.last)) | (is_asked & ~met(on)))
         # Work that was finished in time, and only entered with its deadline later, was never overdue.
         rows = rows.exclude(
             standard=None, due_on__lt=on, issued_at__gte=end_of_day(on), fulfilment__held_on__lte=F("due_on")
@@ -412,6 +419,8 @@ class Duty(BaseModel):
 
     def presses(self, on: date) -> bool:
         """Check whether it affects the light while it is unfinished; see `affects_light`."""
+        if getattr(self, "outcome", "") in ("doubted", "false_record"):
+            return True
         in_time = timezone.localtime(self.issued_at).date() < self.starts_on + IN_TIME or self.standard_id is None
         return ((in_time and self.due_on <= on + HORIZON) or self.grace_until < on) and not self.is_reminder
 
