@@ -468,6 +468,8 @@ class Waiver(Revocable):
     was_of = models.ForeignKey(Duty, models.PROTECT, null=True, related_name="former_waivers", db_index=False)
     because = models.CharField(max_length=400)
     lapsed = models.BooleanField(default=False, db_default=False)  # automatic: no rule or decision asks for it now
+    requested_at = models.DateTimeField(null=True)  # if it had to await the district office
+    confirmed_at = models.DateTimeField(null=True)  # when the district office confirmed it, or gave it itself
     at = models.DateTimeField()
     by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)

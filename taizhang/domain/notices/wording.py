@@ -17,6 +17,24 @@ RULES: Mapping[Kind, Rule] = {
         N_("Waiver revoked"),
         N_("The waiver for the duty “{about}” was revoked. You still need to complete it: {because}"),
     ),
+    Kind.NOT_WAIVED: Rule(
+        N_("Duty not waived"), N_("The waiver of “{about}” was refused. You still need to complete it: {because}")
+    ),
+    Kind.WAIVERS_CONFIRMED: Rule(N_("Waivers confirmed"), N_("{name} confirmed {count} of the waivers for “{about}”.")),
+    Kind.WAIVERS_REFUSED: Rule(
+        N_("Waivers refused"), N_("{name} refused {count} of the waivers for “{about}”: {because}")
+    ),
+    Kind.EXEMPTIONS_CONFIRMED: Rule(
+        N_("Exemptions confirmed"), N_("The office above confirmed that {count} members of {about} need not attend.")
+    ),
+    Kind.EXEMPTIONS_REFUSED: Rule(
+        N_("Exemptions not confirmed"),
+        N_("The {count} exempt members of {about} were not confirmed. Correct the list to ask again: {because}"),
+    ),
+    Kind.EXEMPTIONS_UNDECIDED: Rule(
+        N_("Decision about exemptions withdrawn"),
+        N_("The office above will decide again about the exempt members of {about}."),
+    ),
     Kind.EXPLAINED: Rule(
         N_("Duty that cannot be completed"), N_("{organization} says it can no longer complete “{about}”: {because}")
     ),

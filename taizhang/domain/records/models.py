@@ -25,6 +25,9 @@ from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import State
 
 STANDING_STATES = (State.SUBMITTED, State.APPROVED)  # handed in, and neither returned nor withdrawn
+LEAST_EXEMPT = 3  # So many exempt members are unusual if they are also more than 30% of a roll.
+SEVERAL_EXEMPT = Q(exempt__gte=LEAST_EXEMPT)
+UNUSUALLY_EXEMPT = SEVERAL_EXEMPT & Q(exempt__gt=(F("expected") + F("exempt")) * 30 / 100)
 
 
 PlacedActivity: TypeAlias = "WithAnnotations[Activity, PlaceColumns]"
@@ -117,6 +120,9 @@ class Activity(BaseModel):
     expected = models.PositiveIntegerField(default=0)  # people who count, from the frozen roll
     present = models.PositiveIntegerField(default=0)  # of those
     attended = models.PositiveIntegerField(default=0)  # everyone who came, counted or not
+    # The members who did not have to come, and those of them who came. Both are 0 in stored formats up to 18.
+    exempt = models.PositiveIntegerField(default=0, db_default=0)
+    exempt_present = models.PositiveIntegerField(default=0, db_default=0)
     submission = models.OneToOneField(Submission, models.PROTECT, related_name="activity")
     recorded_at = models.DateTimeField()  # when we learnt of it
     completed_at = models.DateTimeField(null=True)  # when an empty or withdrawn record was submitted again
@@ -146,6 +152,7 @@ class Activity(BaseModel):
             models.Index(fields=["organization", "held_on"], name="activity_of_organization"),
             models.Index(fields=["held_on", "id"], name="activity_by_day"),
             models.Index(fields=["held_on", "recorded_at", "id"], name="activity_handed_in_last"),
+            models.Index(fields=["organization"], condition=UNUSUALLY_EXEMPT, name="activity_unusually_exempt"),
             GinIndex(fields=["institutions"], name="activity_by_institution"),
         ]
 

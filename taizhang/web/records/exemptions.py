@@ -15,7 +15,8 @@ from taizhang.core.language import join_sentences
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.kinds import KIND_RULES, Kind
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ExemptionDecision, Membership, Placement
 from taizhang.domain.records.exemptions import (
     find_sick_leaves,

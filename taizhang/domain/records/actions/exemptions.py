@@ -69,7 +69,7 @@ def _lock_decision(organization_id: UUID, by: Actor) -> ExemptionDecision | None
 def _announce(decision: ExemptionDecision, verb: str, kind: Kind, by: Actor) -> None:
     key = decision.organization_id
     people = holders_below(Permission.RECORDS_WRITE, path=trees.ROOT, on=by.on, among={key}).get(key, [])
-    about = About("organization", key, find_last_places([key], by.on)[key].name)
+    about = About("organization", key, find_last_places([key], by.on)[key].short_name)
     values = {"count": decision.exempt, "because": decision.because}
     link = f"/organizations/{decision.organization.code}/"
     notify(people=people, kind=kind, about=about, link=link, values=values, by=by)

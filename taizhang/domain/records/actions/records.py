@@ -116,6 +116,8 @@ def update_activity(activity: Activity, plan: Plan) -> None:
     activity.expected = turnout.expected
     activity.present = turnout.present
     activity.attended = turnout.attended
+    activity.exempt = len(turnout.exempt)
+    activity.exempt_present = sum(mark.came for mark in turnout.exempt)
 
 
 def insert_activities(activities: Sequence[Activity], plans: Sequence[Plan]) -> None:
