@@ -16,16 +16,13 @@ from django.utils import timezone
 
 from taizhang.core.cache import SUBTREE, cached
 from taizhang.core.statements import prepare
-from taizhang.domain.access.models import Grant
-from taizhang.domain.access.staffing import REVIEWING_ROLES
 from taizhang.domain.assessments.models import Assessment, Deviation, Stage
 from taizhang.domain.duties.explanations import Explanation, explained, handed_in, unanswered
-from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.measures import find_counted_duties
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met
 from taizhang.domain.duties.seals import list_office_labels
 from taizhang.domain.duties.timeliness import find_recording_deadline, is_within_deadline, select_recording_deadline
-from taizhang.domain.orgs.models.placement import on_day
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
 
@@ -69,7 +66,6 @@ def count_unreviewed_duties(path: str, period: Period, on: date) -> int:
 class Cutoff:
     """Which submissions an assessment takes in. An upheld objection or a correction gives one organisation longer."""
 
-    office_id: UUID
     closed_on: date
     extensions: Mapping[UUID, date]
 
@@ -88,21 +84,12 @@ class Cutoff:
         return self.admits("recorded_at__date") | Q(pk__in=duties.values("fulfilment__source_id"))
 
     def admits_waiver(self) -> Q:
-        """Return the condition that a waiver was granted or requested in time, or by the assessing office itself.
+        """Return the condition that a waiver was granted or requested in time, or confirmed by the district office.
 
         A township, whose own score depends on them, cannot waive the duties that a preview has shown to be missed.
         """
         requests = Explanation.objects.filter(self._is_in_time("at__date", "duty__"), duty=OuterRef("pk"))
-        staff = Grant.objects.filter(
-            on_day(OuterRef("waiver__at__date")),
-            organization=self.office_id,
-            role__in=REVIEWING_ROLES,
-            person=OuterRef("waiver__by_person_id"),
-        )
-        confirmed = Judgement.objects.filter(
-            kind=JudgementKind.WAIVER_PENDING, duty=OuterRef("pk"), ended_at=OuterRef("waiver__at")
-        )
-        return self._is_in_time("waiver__at__date") | Exists(requests) | Exists(staff) | Exists(confirmed)
+        return self._is_in_time("waiver__at__date") | Exists(requests) | Q(waiver__confirmed_at__isnull=False)
 
     def _is_in_time(self, day: str, duty: str = "") -> Q:
         return self.admits(day, duty) | Q(**{f"{day}__lte": select_recording_deadline(duty)})
@@ -117,7 +104,7 @@ def load_cutoff(assessment: Assessment, on: date) -> Cutoff:
         *((key, max(day or published_on, published_on)) for key, day in upheld),
         *corrections.values_list("organization", "confirmed_at__date"),
     ]
-    return Cutoff(assessment.organization_id, timezone.localdate(assessment.closed_at), dict(sorted(days)))
+    return Cutoff(timezone.localdate(assessment.closed_at), dict(sorted(days)))
 
 
 def find_missed_assessment(path: str, duties: Iterable[Duty], recorded_on: date, on: date) -> Assessment | None:

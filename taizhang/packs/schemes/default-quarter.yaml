@@ -59,11 +59,11 @@ trees:
           most: 15
         - code: found-false
           name: {zh: 记录失实, en: Records found to be false}
-          clause: 经认定失实的记录每条扣10分，最多40分
+          clause: 经认定失实的记录每条扣15分，最多45分
           read: events
           measure: records:false
-          each: 10
-          most: 40
+          each: 15
+          most: 45
         - code: unchecked
           name: {zh: 集中补录未经核实, en: Quarter entered at its end and not verified}
           clause: 一个季度的记录大部分在季末或季后集中补录的，扣15分；经复核属实的不扣分

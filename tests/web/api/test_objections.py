@@ -15,7 +15,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_an_answer_is_previewed_given_and_its_excuses_withdrawn(program, cast):
-    day = date(2018, 5, 30)
+    day = date(2018, 5, 18)
     quarter.owed()
     quarter.met(cast.first, on=day)
     schemes.publish_scheme(scheme_file=load_scheme(schemes.FOLDER / "default-quarter.yaml"), by=schemes.OFFICER)

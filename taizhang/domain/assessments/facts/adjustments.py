@@ -39,13 +39,18 @@ def count_findings(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
 def count_waived(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     """Count the duties that an office waived, out of those issued, by the month in which they are due."""
     grouped = asked.within(_find_waivable(asked)).order_by().values_list("organization_id", ExtractMonth("due_on"))
-    rows = grouped.annotate(waived=Count("pk", filter=counts_as_waived(asked)), issued=Count("pk"))
+    rows = grouped.annotate(waived=Count("pk", filter=_is_unconfirmed(asked)), issued=Count("pk"))
     return {WAIVED: (counts.of(Kind.MONTH, rows, known=True),)}
 
 
 def count_waived_below(asked: FactQuery, facts: FactTable) -> FoundCounts:
     """Count the same below each committee."""
-    return count_below(asked, facts, _find_waivable(asked), {WAIVED_BELOW: counts_as_waived(asked)})
+    return count_below(asked, facts, _find_waivable(asked), {WAIVED_BELOW: _is_unconfirmed(asked)})
+
+
+def _is_unconfirmed(asked: FactQuery) -> Q:
+    """A waiver that the district office has confirmed costs nobody anything, whatever the scheme."""
+    return counts_as_waived(asked) & ~Q(waiver__confirmed_at__lt=end_of_day(asked.on))
 
 
 def _find_waivable(asked: FactQuery) -> DutyQuerySet:

@@ -65,6 +65,7 @@ from taizhang.domain.inspections.visits.recounts import CONFIRMED_PEOPLE
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
+from taizhang.domain.records.exemptions import select_expected, select_present
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.reviews.models import LATE_AFTER, Step
@@ -302,7 +303,7 @@ def count_attendance(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     if asked.cutoff:
         activities = activities.filter(asked.cutoff.admits_record())
     grouped = asked.within(activities).order_by().values_list("organization_id", ExtractMonth("held_on"))
-    rows = grouped.annotate(came=Sum("present"), awaited=Sum("expected"))
+    rows = grouped.annotate(came=Sum(select_present(asked.on)), awaited=Sum(select_expected(asked.on)))
     return {"attendance": (counts.of(Kind.MONTH, rows, known=True),)}
 
 

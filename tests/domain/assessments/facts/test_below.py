@@ -28,7 +28,8 @@ def assert_as_in_ledger(table, *committees):
         assert counted == Measure(duties.met().count(), duties.count())
 
 
-def test_a_merged_branch_stays_in_the_score_and_the_closing_page_says_so(cast, demo_day):
+def test_a_merged_branch_stays_in_the_score_and_the_closing_page_says_so(cast, settings):
+    settings.TODAY = AFTER
     quarter.owed()
     quarter.met(cast.first)
     schemes.published()

@@ -130,7 +130,7 @@ def test_overdue_findings_are_named_with_their_way_into_the_score(town, open_off
     assert find_line(office, SECOND_QUARTER, "逾期未整改") is None
 
 
-@pytest.mark.parametrize(("folder", "effect"), [(FIRST_VERSIONS, "照常计分"), (SCHEMES, "不得分")])
+@pytest.mark.parametrize(("folder", "effect"), [(FIRST_VERSIONS, "不得分"), (SCHEMES, "不得分")])
 def test_a_doubted_record_is_named_until_it_is_confirmed(town, open_office, folder, effect):
     records = [gathering(town), gathering(town, "L02", held_on=date(2018, 5, 17))]
     approve_records(submission_ids=[record.submission_id for record in records], by=actor(town.street_officer))

@@ -86,13 +86,13 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     confirm_override(override=Override.objects.get(), by=by(cast.leader, JANUARY))
     assert result(published, cast.first).units == FULL
     assert result(published, cast.street).units > street_before
-    assert result(year, cast.first).units > 90 * POINT
+    assert result(year, cast.first).units == result(year, cast.second).units
     assert not Notice.objects.filter(kind="score-changed", person=cast.other_secretary.person_id)
 
     office.post(f"{address}excuses/", {})
     quarter.second(cast, year, FEBRUARY)
     settings.TODAY = FEBRUARY
-    assert result(year, cast.first).units < 80 * POINT
+    assert result(year, cast.first).units < result(year, cast.second).units
     assert "提请更正" in browser_of(cast.district_officer).get(f"/scores/assessments/{year.pk}/?confirm=1").text
     assert not list(compare_results())
 
