@@ -14,9 +14,11 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.days import end_of_day
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access import policy
+from taizhang.domain.access.models import Grant
 from taizhang.domain.access.past_scopes import covered_condition
-from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.access.roles import Permission, Role
+from taizhang.domain.access.staffing import find_unstaffed_offices
+from taizhang.domain.orgs.models import ExemptionDecision, Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.records.actions.exemptions import decide_exemptions, withdraw_exemption_decision
 from taizhang.domain.records.attendance import EXCLUSION_LABELS, Rosters
@@ -27,7 +29,8 @@ from taizhang.domain.records.exemptions import (
     select_decided,
 )
 from taizhang.domain.reviews.models import LATE_AFTER
-from taizhang.kernel.periods import full_years
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, full_years
 from taizhang.web.additions import Act
 from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
 from taizhang.web.ui.http import redirect_back, show_message
@@ -78,16 +81,28 @@ def find_branch(request: PageRequest, code: str) -> Placement:
 
 
 def _select(decider: Decider) -> QuerySet[Any]:
-    """Select the branches next below an office. The district also gets those that others leave or cannot decide."""
+    """Select the branches next below an office. The district also gets those that others leave, and those that it refused."""
     on = decider.on
     is_below = Q(path__startswith=decider.path) & ~Q(organization=decider.office_id)
     offices = Placement.objects.on(on).filter(is_below, kind__in=REVIEWING).exclude(pk=OuterRef("pk"))
+    offices = offices.exclude(organization__in=find_unstaffed_offices(on).values("organization"))
     is_asked = Q(~Exists(offices.filter(StartsWith(OuterRef("path"), F("path")))))
     if decider.is_district:
-        late = find_undecided_records(on).filter(recorded_at__lt=end_of_day(on - LATE_AFTER))
-        is_asked |= Q(organization__in=late.values("organization"))
+        is_late = Q(recorded_at__lt=end_of_day(on - LATE_AFTER)) | Q(
+            held_on__lt=Period.containing(on, Kind.QUARTER).first
+        )
+        is_asked |= Q(organization__in=find_undecided_records(on).filter(is_late).values("organization"))
+        is_asked |= _is_refused_by_district(on)
+    else:
+        is_asked &= ~_is_refused_by_district(on)
     places = find_latest_places(on).filter(is_below, is_asked).select_related("organization")
     return find_waiting_shares(places, on).annotate(accepted=select_decided("accepted", on))
+
+
+def _is_refused_by_district(on: date) -> Q:
+    officers = Grant.objects.filter(role=Role.DISTRICT_OFFICE).values("person")
+    refusals = ExemptionDecision.objects.filter(confirmed=False, by_person_id__in=officers, pk=select_decided("pk", on))
+    return Q(organization__in=refusals.values("organization"))
 
 
 def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:

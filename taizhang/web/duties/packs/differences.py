@@ -89,6 +89,7 @@ def _heading(today: PackFile, new: PackFile) -> Iterator[Difference]:
             lambda pack: gettext(", ").join(in_words(theme.name) for theme in pack.themes),
         ),
         (gettext("editions of regulations"), lambda pack: _name_editions(pack, today, new)),
+        (gettext("essential requirement"), _name_essentials),
         (gettext("lights"), lambda pack: f"{pack.lights.green_up_to} / {pack.lights.yellow_up_to}"),
         (
             gettext("shown first in forms"),
@@ -107,6 +108,10 @@ def _name_editions(pack: PackFile, today: PackFile, new: PackFile) -> str:
         for version in (pack, today, new)
     )
     return gettext("; ").join(f"{title} {issued}" for title, issued in sorted(ours & (before ^ after)))
+
+
+def _name_essentials(pack: PackFile) -> str:
+    return gettext(", ").join(in_words(rule.short) for rule in pack.institutions if rule.code in pack.essential)
 
 
 def _foremost(pack: PackFile) -> list[InstitutionRule]:

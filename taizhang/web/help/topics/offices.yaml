@@ -19,7 +19,7 @@
     zh: "首页的“{What needs attention}”列出未完成事项最多的党组织，可打开了解原因；点击红灯、黄灯的数量可查看全部名单。连续两天红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
     en: "“{What needs attention}” on the home page names those with most unfinished items. Open one to see why, or select the number of red lights for all of them. Two red days with a missed due day start a support task."
   steps:
-    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason."}
+    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见；核心制度或当季过半任务须报上级确认。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason. Essential duties, or most of a quarter, await confirmation."}
     - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
 
 - code: organizations
