@@ -19,6 +19,7 @@ from taizhang.domain.orgs.models import (
     CalendarChange,
     CalendarDay,
     Exemption,
+    ExemptionDecision,
     Group,
     ImportRun,
     ImportUndo,
@@ -141,6 +142,22 @@ def import_run() -> ImportRun:
     return ImportRun.objects.create(
         kind="people", file_name="名册.xlsx", sha256="0" * 64, stored="x", offered_at=NOW, offered_by_name="seed"
     )
+
+
+def exemption_decision(of: Organization | None = None) -> ExemptionDecision:
+    """A confirmation of three exempt members."""
+    numbers = {"exempt": 3, "accepted": 3, "ceiling": 4}
+    return ExemptionDecision.objects.create(
+        organization=of or branch(), confirmed=True, at=SEED.at, by_name=SEED.name, **numbers
+    )
+
+
+def exempt_branch(parent: Organization) -> Organization:
+    """A branch whose exempt members await confirmation."""
+    made = branch(parent)
+    for _member in range(3):
+        exemption(person(made))
+    return made
 
 
 def past_absence(of: Person | None = None) -> PastAbsence:

@@ -20,6 +20,7 @@ counted: >-
 read but not counted:
   It says who is signed in and what they may see: access.Account access.Grant policies.LegalBasis sessions.Session
   It only grows, and gives the moments of changes: audit.AuditDigest audit.AuditEntry audit.AuditSubject
+  It bears the moments at which it was taken and withdrawn: orgs.ExemptionDecision
   It arranges a printout: duties.ProgrammeRevision preferences.SavedFilter reports.Template
   A version is never changed, and a result names its own: assessments.SchemeVersion
   It says what a result was used for, which follows the lock: assessments.Use
@@ -67,6 +68,9 @@ exempt:
   duties.await_review:
     writes: duties.DutySubmission
     because: The row counts only from the moment of its submission.
+  duties.confirm_waivers:
+    writes: duties.Explanation duties.Waiver
+    because: It is refused for duties on which locked results rest.
   duties.delete_future_duties:
     writes: duties.* records.Claim
     because: It deletes only duties that have not begun.

@@ -15,7 +15,7 @@ from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Reading
 from taizhang.domain.duties.actions.issue import issue_duties
-from taizhang.domain.duties.actions.waivers import explain_duties
+from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry, issue_letter
 from taizhang.domain.inspections.visits.actions.plans import create_plan
@@ -120,6 +120,9 @@ def _add_records(town) -> None:
     town.missed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M11")
     town.owed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M10")
     explain_duties(duty=town.missed, words="补不了", by=_by(town.secretary))
+    town.essential = Duty.objects.get(organization=town.first, institution="L01")
+    waive_duty(duty=town.essential, because="洪灾", by=_by(town.street_officer))
+    town.aged = orgs.exempt_branch(town.street)
     assignee_id = town.other_secretary.person_id
     town.decision = duties.decision_duty(town.first.placements.get(), due_on=SOON, assignee_id=assignee_id)
     town.offer = offer_help(organization=town.first.pk, by=OPERATOR)

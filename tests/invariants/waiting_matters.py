@@ -14,7 +14,8 @@ from taizhang.domain.cases.actions.peer_review import ReadingEntry, store_readin
 from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.actions.support import request_help
 from taizhang.domain.cases.models import Verdict
-from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty
+from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
+from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty, withdraw_waiver
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
@@ -27,6 +28,7 @@ from taizhang.domain.orgs.actions.endings import undo_ending
 from taizhang.domain.orgs.actions.people import tell_people_apart
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.drafts import discard_draft
+from taizhang.domain.records.actions.exemptions import decide_exemptions
 from taizhang.domain.records.actions.planning import cancel_plan
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, undo_approvals
@@ -59,7 +61,7 @@ APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
     *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, Kind.OBJECTION_RAISED, Kind.DEVIATION_PROPOSED),
     *("year end", "drafts", "help", "explanations", "second looks", "findings", "visits", "tours", "reports"),
-    *("decisions", "assigned", "readings", "assignments", "committees", "experts", "matches"),
+    *("decisions", "assigned", "readings", "assignments", "committees", "experts", "matches", "waivers", "exemptions"),
 }
 FOLLOWS_BRANCH = {"branch moved": "new_officer", "office merged": "new_officer"}
 FOLLOWS_MEMBER = {**FOLLOWS_BRANCH, "member moved": "new_officer"}
@@ -276,6 +278,19 @@ MATTERS = [
         lambda town, by: answer_case(case=town.correction, words=WHY, by=by),
         after=FOLLOWS_MEMBER,
         mark="{town.correction.pk}",
+    ),
+    Matter(
+        "waivers",
+        "district_officer",
+        lambda town, by: confirm_waivers(duty_ids=[town.essential.pk], by=by),
+        lambda town, by: withdraw_waiver(duty=town.essential, because=WHY, by=by),
+        {"locked": None},
+    ),
+    Matter(
+        "exemptions",
+        "street_officer",
+        lambda town, by: decide_exemptions(organization_id=town.aged.pk, confirmed=True, by=by),
+        after={"office merged": "new_officer"},
     ),
     Matter(
         "explanations",

@@ -67,6 +67,10 @@ def count_gatherings(records, reviews, doubtful):
         name: sum(getattr(record, name) or 0 for record in records)
         for name in ("expected", "present", "attended", "served")
     }
+    for record in records:  # No office has decided about exempt members in these districts.
+        if record.exempt >= 3 and 10 * record.exempt > 3 * (record.expected + record.exempt):
+            counts["expected"] += record.exempt
+            counts["present"] += record.exempt_present
     counts |= {
         "held": len(records),
         "approved": sum(reviews[record.submission_id] == "approved" for record in records),

@@ -164,6 +164,8 @@ def everything() -> Everything:
 
 
 def other_bodies(cast, waits):
+    essential = Duty.objects.filter(organization=cast.second, institution="L01").earliest("due_on")
+    waive_duty(duty=essential, because=BECAUSE, by=actor(cast.street_officer))
     probationer = member(cast.joint, standing="probationary", joined_on=THEN, starts_on=TODAY)
     return (
         course_bodies(cast)
@@ -172,6 +174,7 @@ def other_bodies(cast, waits):
         | {"report_handover": {"id": new(), "person": str(cast.district_officer.person_id)}}
         | word_form_bodies(cast)
         | bank_bodies()
+        | {"waiver_decision": {"id": new(), "duties": [str(essential.pk)], "confirmed": True}}
         | {"register_probationer": {"id": new(), "person": str(probationer.pk)}}
     )
 

@@ -15,6 +15,8 @@ STAFFING: dict[str, dict[str, Any]] = {
     "organization_office_closure": LATER,
     "person_exempting": {"ground": "floating", "starts_on": "2018-05-31", "ends_on": "2018-12-31"},
     "person_exemption_lifting": LATER,
+    "exemption_decision": {"confirmed": True},
+    "exemption_withdrawal": {},
 }
 
 
@@ -26,6 +28,8 @@ def staffed(cast: Cast) -> dict[str, dict[str, Any]]:
     return {
         "organization_post_release": {"code": "HJ1", "key": str(Post.objects.get(person=cast.secretary.person).pk)},
         **{f"organization_group_{noun}": group for noun in ("members", "dissolution")},
+        "exemption_decision": {"code": orgs.exempt_branch(cast.community).code},
+        "exemption_withdrawal": {"code": orgs.exemption_decision(cast.second).organization.code},
         "organization_offices": street,
         "organization_office_opening": {"code": cast.district.code},
         "organization_office_closure": street,

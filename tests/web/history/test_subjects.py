@@ -39,6 +39,7 @@ NOON = datetime(2018, 5, 20, 12, tzinfo=ZoneInfo("Asia/Shanghai"))
 TOLD_ELSEWHERE = {
     "an organisation or a person": ("instruction", "notice", "address", "addressee", "digest", "delivery", "attempt"),
     "a person": ("personmerge", "mergeundo", "pastabsence"),
+    "an organisation": ("exemptiondecision",),
     "an account": ("recovery",),
     "a record": ("step", "claim", "mention", "draft", "checkin", "leave", "secondlook"),
     "a duty": ("closing", "explanation", "dutysubmission", "judgement"),

@@ -155,7 +155,7 @@ def test_an_office_sees_its_queue_and_whom_to_help(signed_in, cast):
 def test_those_above_see_a_colour_a_day_after_the_organisation(signed_in, cast):
     moment = datetime(2018, 5, 18, 2, tzinfo=UTC)
     for duty in Duty.objects.filter(organization=cast.first):
-        waive_duty(duty=duty, because="试点整改", by=actor(cast.street_officer, moment))
+        waive_duty(duty=duty, because="试点整改", by=actor(cast.district_officer, moment))
     assert "5月没有到期的任务" in read(signed_in("secretary"))
     assert 'href="/organizations/HJ1/"' in read(signed_in("street_officer"), WHOLE)
 

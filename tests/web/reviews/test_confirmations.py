@@ -3,13 +3,12 @@
 from datetime import date, timedelta
 
 import pytest
-from django.db.models import Sum
 
 from taizhang.core.days import cut_off_after
 from taizhang.domain.duties.actions.issue import issue_duties
-from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
 from taizhang.domain.duties.actions.judgements import judge_duties
-from taizhang.domain.duties.actions.waivers import waive_duties, waive_duty
+from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
+from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.duties.packfile.pack import build_pack
@@ -153,10 +152,15 @@ def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signe
     assert "名党员中4人不计入应到" in street.get("/reviews/?kind=exemptions").text
     street.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗", "exempt": "4"})
     assert Notice.objects.filter(person=cast.secretary.person_id, kind="exemptions-refused").exists()
-    assert 'action="/reviews/exemptions/HJ1/withdrawal/' in signed_in("district_officer").get("/organizations/HJ1/").text
+    assert (
+        'action="/reviews/exemptions/HJ1/withdrawal/' in signed_in("district_officer").get("/organizations/HJ1/").text
+    )
     assert not list_shares()
     street.post("/reviews/exemptions/HJ1/withdrawal/")
-    assert list_shares()
+    district = signed_in("district_officer")
+    district.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗"})
+    Exemption.objects.first().delete()
+    assert ["名党员中3人" in user.get("/reviews/?kind=exemptions").text for user in (street, district)] == [False, True]
 
 
 def test_repeated_sick_leave_suggests_an_exemption_to_the_secretary(cast, signed_in):

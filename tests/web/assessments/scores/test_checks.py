@@ -15,12 +15,13 @@ from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.oddities.actions import judge_anomaly
 from taizhang.domain.oddities.models import Says
+from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Claim
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
 from tests.domain.assessments import reviewed
-from tests.factories import inspections, oddities
+from tests.factories import inspections, oddities, orgs
 from tests.factories.assessments import mark
 from tests.factories.orgs import SEED
 from tests.factories.schemes import FIRST_VERSIONS
@@ -143,6 +144,17 @@ def test_a_doubted_record_is_named_until_it_is_confirmed(town, open_office, fold
     assert find_line(office, "2018-Q3", "存疑") is None
     records[0].claims.update(confirmed_at=timezone.now())
     assert find_line(office, SECOND_QUARTER, "存疑") is None
+
+
+def test_unconfirmed_waivers_and_exemptions_are_listed(town, open_office):
+    essential = Duty.objects.get(organization=town.first, institution="L01")
+    waive_duty(duty=essential, because="洪灾", by=actor(town.street_officer))
+    for person in Person.objects.filter(memberships__organization=town.first, posts=None)[:4]:
+        orgs.exemption(person)
+    gathering(town, "L05")
+    office = open_office(SCHEMES)
+    assert find_line(office, SECOND_QUARTER, "1项免办待确认")
+    assert town.first.placements.get().short_name in find_line(office, SECOND_QUARTER, "可不参加人员未获确认")[0]
 
 
 def test_waivers_are_named_by_organisation_until_they_are_withdrawn(town, open_office):

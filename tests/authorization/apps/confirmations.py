@@ -1,0 +1,18 @@
+"""Decisions about requested waivers and exempt members."""
+
+from taizhang.kernel.ids import uuid7
+from tests.authorization import nouns
+from tests.authorization.matrix import rows
+
+
+def sent(**values):
+    return lambda _at: {"id": str(uuid7()), **values}
+
+
+rows("duties.waive", "api:waiver_requests")
+rows("duties.issue", "reviews:waiver_decision")
+rows("duties.issue", "api:waiver_decision", body=sent(duties=[str(uuid7())], confirmed=True), json=True, over="whole")
+rows("records.review", "api:exempt_shares")
+rows("records.review", "reviews:exemption_decision", "reviews:exemption_withdrawal", keys=nouns.code)
+rows("records.review", "api:exemption_decision", keys=nouns.code, body=sent(confirmed=True), json=True)
+rows("records.review", "api:exemption_withdrawal", keys=nouns.code, body=sent(), json=True)
