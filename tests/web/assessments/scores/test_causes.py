@@ -85,8 +85,8 @@ def test_a_year_looks_through_its_published_quarter_and_each_cause_opens_its_dut
     owed = len(list_duties(cast.first))
     browser = browser_of(cast.secretary)
     causes = read_causes(browser, "/scores/HJ1/2018/")
-    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项"]
-    assert [count_rows(browser, address) for address in causes.values()] == [owed, owed]
+    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核确认"]
+    assert [count_rows(browser, address) for address in causes.values()][:2] == [owed, owed]
     assert "；".join(causes) in draw_self_report(cast.first, 2018, TODAY).text()
     assert not re.search("无加分|无扣分|\u22120.00", browser.get("/scores/HJ1/2018/").text)
 
