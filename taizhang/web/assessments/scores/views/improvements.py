@@ -238,7 +238,7 @@ def _describe_stake(
     return replace(
         step,
         words=words.format(count=len(ahead), lost=labels.mark(now - units), mark=labels.mark(units)),
-        note=gettext("Next due: {institution}, by {day}.").format(institution=step.words, day=format_day(first.due_on)),
+        note=f"{step.words} · {step.note}",
     )
 
 
