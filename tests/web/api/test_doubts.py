@@ -23,7 +23,7 @@ def approve(officer, record, **sent):
     [
         ({}, ["L05"], ["L02"], 0),
         ({"answer": ANSWER}, ["L05"], ["L02"], 0),
-        ({"answer": ANSWER, "accept_all_institutions": True}, [], ["L02", "L05"], 1),
+        ({"answer": ANSWER, "accept_all_institutions": True}, [], ["L02"], 1),
     ],
 )
 def test_the_response_says_what_became_of_the_doubts(program, cast, sent, declined, met, doubted):
@@ -36,7 +36,7 @@ def test_the_response_says_what_became_of_the_doubts(program, cast, sent, declin
         assert (told["doubt_answer"], told["doubts_unanswered"]) == (sent.get("answer", ""), not sent)
         assert told["declined_institutions"] == declined
     assert sorted(Duty.objects.met().values_list("institution", flat=True)) == met
-    assert (len(activity["duties"]), len(activity["doubted_duties"])) == (len(met), doubted)
+    assert (len(activity["duties"]), len(activity["doubted_duties"])) == (len(met) + doubted, doubted)
 
 
 @pytest.mark.parametrize("sent", [{"answer": "无"}, {"accept_all_institutions": True}])

@@ -128,13 +128,14 @@ def test_the_day_of_the_grades_decides_whether_a_punctual_record_is_late(town, i
 
 @pytest.mark.parametrize("is_approved_first", [True, False])
 def test_grades_show_the_appraisal_of_an_empty_record_but_not_its_other_kinds(town, is_approved_first):
-    record = gathering(town, "L06", "L07", held_on=DAY, at=NOW)
+    record = gathering(town, "L06", "L07", held_on=DAY, topics=(), at=NOW)
     if is_approved_first:
         assert list_in_doubt(approve(town, record)) == {"L06", "L07"}
     announce(town, record)
     if not is_approved_first:
         approve(town, record)
     assert list_in_doubt(record) == {"L06"}
+    assert [duty.institution for duty in record.duties.met()] == ["L07"]
 
 
 def test_the_other_duties_of_the_record_do_not_wait(town):
@@ -232,7 +233,7 @@ def test_a_meeting_that_is_closed_after_the_deadline_is_late_only_for_its_office
 
 
 def test_a_review_meeting_shows_the_accounts_of_its_office_and_of_those_whom_it_heard(town):
-    records = [approve(town, submit(town, "L18", of=of)) for of in (town.street, town.first, town.joint)]
+    records = [approve(town, submit(town, "L18", of=of, topics=())) for of in (town.street, town.first, town.joint)]
     assert [list_in_doubt(record) for record in records] == [{"L18"}] * 3
     close_meeting(town)
     assert [list_in_doubt(record) for record in records] == [set(), set(), {"L18"}]
