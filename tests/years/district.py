@@ -56,6 +56,9 @@ class District:
     merged: dict[UUID, Any] = field(default_factory=dict)  # what is needed to undo each merge
     told_apart: list[set[UUID]] = field(default_factory=list)
     withdrawn: set[UUID] = field(default_factory=set)  # gatherings and lessons that give no hours
+    false_records: dict[UUID, UUID] = field(default_factory=dict)  # the record that each finding names
+    excused: dict[UUID, UUID] = field(default_factory=dict)  # the duty whose lateness each objection excuses
+    reversed: set[UUID] = field(default_factory=set)  # the sources of points that an office has reversed
     cash: Counter[UUID] = field(default_factory=Counter)  # what each organisation holds
     locks: dict[Period, LockedPeriod] = field(default_factory=dict)
     keeps_procedures: bool = False  # It has adopted the registers of admission and transfers.

@@ -24,7 +24,7 @@ from tests import databases
 from tests.harness.file_readers import run_directly
 from tests.harness.repeatable import clock_at, seeded_randomness
 from tests.settings import REAL_CACHES
-from tests.years.checks import balances, indicators, locks, pages, procedures, storage, visibility, waiting
+from tests.years.checks import balances, indicators, locks, outcomes, pages, procedures, storage, visibility, waiting
 from tests.years.district import District, NoSubject
 from tests.years.events import UNDOING, load_events
 from tests.years.founding import found_district
@@ -40,9 +40,9 @@ AFTER_EACH_EVENT = (
 AFTER_EACH_MONTH = (balances.check_money, balances.check_return, waiting.check_notices)
 # These checks request pages or count day by day. They take turns, so that most of the time goes to events.
 IN_TURN = (
-    (waiting.check_to_do_list, balances.check_hours),
+    (waiting.check_to_do_list, balances.check_hours, outcomes.check_outcomes),
     (locks.check_some_printouts, balances.check_points),
-    (waiting.check_to_do_list, balances.check_namesakes),
+    (waiting.check_to_do_list, balances.check_namesakes, outcomes.check_outcomes),
     (visibility.check_visibility, indicators.check_indicators),
 )
 AT_THE_END = (

@@ -14,6 +14,7 @@ from tests.years.model import ONE_DAY, list_days
 MONTHLY = ("record_gathering", "collect_dues", "approve_records")  # No seed switches these off.
 FREQUENCIES = (0, 0, 0.3, 0.3, 0.5, 0.5, 2)  # A seed multiplies the usual frequency of each kind by one of these.
 OF_PROCEDURES = (".admissions", ".transfers")  # modules of events
+OF_OUTCOMES = (".outcomes",)
 OFFICE_HOURS = range(8 * 60, 21 * 60)  # minutes of the day
 
 
@@ -35,8 +36,8 @@ class Script:
 
 
 def list_toured_events() -> list[str]:
-    """List the kinds of the tour. Those of procedures need each other, so test_procedures.py puts them in order."""
-    return [name for name, event in load_events().items() if not event.happen.__module__.endswith(OF_PROCEDURES)]
+    """List the kinds of the tour. Those of procedures and outcomes need each other, so their own tests order them."""
+    return [name for name, event in load_events().items() if not event.is_of(OF_PROCEDURES + OF_OUTCOMES)]
 
 
 def draw_script(seed: int, months: int) -> Script:

@@ -6,7 +6,7 @@ import pytest
 
 from tests.years.events import load_events
 from tests.years.life import live
-from tests.years.script import Script, Step, list_toured_events
+from tests.years.script import OF_PROCEDURES, Script, Step
 
 pytestmark = pytest.mark.slow
 SEED = 1
@@ -37,4 +37,5 @@ def test_procedure_and_roster_agree_after_each_kind_of_their_events(committing):
     script = Script(SEED, str(FIRST_DAY), "2018-09-29", steps)
     outcome = live(script, only=["check_members", "check_transfers", "check_admissions", "check_audit_trail"])
     assert not outcome.failures, "\n".join(map(str, outcome.failures))
-    assert not {*STORY.split(), *load_events().keys() - list_toured_events()} - set(outcome.happened), outcome.refused
+    kinds = [name for name, event in load_events().items() if event.is_of(OF_PROCEDURES)]
+    assert not {*STORY.split(), *kinds} - set(outcome.happened), outcome.refused

@@ -56,7 +56,7 @@ def check_hours(district: District) -> Problems:
     totals = Counter()
     for key, member in district.members.items():
         terms = [Span(post.starts_on, post.ends_on or date.max) for post in posts if post.person_id == key]
-        hours = member.count_hours(day, district.withdrawn)
+        hours = member.count_hours(day, {*district.withdrawn, *district.false_records.values()})
         required = member.calculate_required_hours(day, terms)
         progress = calculate_progress(histories[key], rule.norm, day)
         stored = Fraction(progress.requirement.hours if progress.requirement else 0)

@@ -36,6 +36,9 @@ class Event:
     times: float
     then: tuple[str, ...]
 
+    def is_of(self, modules: tuple[str, ...]) -> bool:
+        return self.happen.__module__.endswith(modules)
+
 
 _events: dict[str, Event] = {}
 

@@ -105,6 +105,7 @@ def accept_rectification(district):
 def withdraw_finding(district):
     finding = district.choose(Finding.objects.filter(withdrawn_at=None))
     findings.withdraw_finding(finding=finding, because=BECAUSE, by=district.office().by)
+    district.false_records.pop(finding.pk, None)
     return Affected(f"/findings/{finding.pk}/", finding.organization.code)
 
 

@@ -17,6 +17,8 @@ from tests.years.events import Affected, event
 from tests.years.model import list_hours
 from tests.years.users import BECAUSE, must_succeed
 
+TOPICS = ("学习党章",)
+
 
 @event(4)
 def record_gathering(district):
@@ -38,6 +40,7 @@ def record_gathering(district):
         ends_at=f"{ends:02d}:00",
         absences=[{"person_id": absent.pk}],
         decisions=[decision] if district.random.random() < 0.2 else [],
+        topics=TOPICS if district.random.random() < 0.8 else [],
     )
     for member in (member for member in expected if member is not absent):
         member.studied[UUID(answer["id"])] = list_hours(day, starts, ends)
@@ -155,6 +158,7 @@ def award_points(district):
 def reverse_points(district):
     entry = district.choose(PointEntry.objects.standing().filter(person=None))
     district.office().change(f"points/entries/{entry.pk}", "reversal", because=BECAUSE)
+    district.reversed.add(entry.source_id)
     return Affected(f"/points/?organization={entry.organization.code}", entry.organization.code)
 
 
