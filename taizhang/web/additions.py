@@ -79,6 +79,7 @@ class ToDo:
     meets: tuple[str, ...] = ()  # requirements for whose duties of its day, or of today, it stands in the list
     affects_light: bool = False
     is_draft: bool = False  # the reader has begun it and not yet sent it
+    decisions: int = 0  # how many of the reader's decisions it stands for; the page of reviews lists such lines
 
     def is_current(self, on: date) -> bool:
         """Check whether it belongs on the to-do list: work that is overdue, begun, or due within two weeks.

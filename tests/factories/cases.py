@@ -8,10 +8,23 @@ from taizhang.core.actor import Actor
 from taizhang.domain.cases.actions.cases import CaseEntry, file_case
 from taizhang.domain.cases.actions.peer_review import draw_samples
 from taizhang.domain.cases.kinds import CaseKind
-from taizhang.domain.cases.models import Case, CaseStep, Reading, Sample, SampleDraw, SecondLook, Verdict
+from taizhang.domain.cases.models import (
+    Case,
+    CaseStep,
+    QuarterLook,
+    Reading,
+    Sample,
+    SampleDraw,
+    SecondLook,
+    Verdict,
+    VerdictObjection,
+)
 from taizhang.domain.cases.queries import build_anonymous_actor, hash_receipt
-from taizhang.domain.orgs.models import Person
+from taizhang.domain.duties.models import Duty, Fulfilment, Standard
+from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.ids import uuid7
+from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from tests.factories import orgs, records
 
@@ -65,3 +78,34 @@ def second_look(activity: Activity | None = None, **changes: Any) -> SecondLook:
     activity = activity or records.branch().approved()
     values = {"verdict": Verdict.OVERTURNED, "reason": "记录没有内容", "by_name": "区委党建办", "at": LATER, **changes}
     return SecondLook.objects.create(activity=activity, round=1, reviewer_id=activity.submission.reviewer_id, **values)
+
+
+def quarter_look(of: Organization | None = None) -> QuarterLook:
+    """A verdict that upheld the second quarter of 2018."""
+    of = of or records.branch().organization
+    values = {"verdict": Verdict.UPHELD, "reason": "已核对记录本", "by_name": "区委党建办", "at": AT}
+    return QuarterLook.objects.create(organization=of, first_on=date(2018, 4, 1), reviewer=of, **values)
+
+
+def verdict_objection(to: SecondLook | QuarterLook | None = None) -> VerdictObjection:
+    """The objection of the organisation that was judged."""
+    to = to or second_look()
+    return to.objections.create(organization_id=to.organization_id, words="会议确已召开", by_name="王书记", at=to.at)
+
+
+def enter_first_quarter(of: Organization, days=("03-28",) * 3, issued="01-01") -> None:
+    """Meet one duty in each of the first three months of 2018 by records that were entered on some days."""
+    standard = Standard.objects.filter(code="L05").first()
+    for month, day in zip(Period.parse("2018-Q1").split(Kind.MONTH), days, strict=True):
+        duty = Duty.objects.create(
+            organization=of,
+            standard=standard,
+            institution="L05",
+            occurrence=str(month),
+            issued_at=f"2018-{issued}T09:00+08:00",
+            closes_on=date(2018, 12, 31),
+            **dict.fromkeys(("first_on", "starts_on", "warn_on"), month.first),
+            **dict.fromkeys(("last_on", "due_on", "grace_until"), month.last),
+        )
+        entered = {"recorded_on": f"2018-{day}", "learnt_at": f"2018-{day}T18:00+08:00"}
+        Fulfilment.objects.create(duty=duty, source_kind="activity", source_id=uuid7(), held_on=month.first, **entered)

@@ -13,12 +13,14 @@ from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrPromise, WithAnnotations
 
 from taizhang.core.days import end_of_day
+from taizhang.core.language import in_words
 from taizhang.core.models import BaseModel
 from taizhang.domain.cases.kinds import CaseKind, CaseMove, CaseState, Term
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.orgs.secrets import SecretField
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 
@@ -386,6 +388,20 @@ class SecondLook(BaseModel):
     def __str__(self) -> str:
         return f"{self.verdict} {self.at:%Y-%m-%d}"
 
+    def get_absolute_url(self) -> str:
+        """Return the address at which the verdict is shown."""
+        return f"/records/{self.activity_id}/"
+
+    @property
+    def title(self) -> str:
+        """The name of what was judged."""
+        return self.activity.title
+
+    @property
+    def label(self) -> str:
+        """The verdict in words, not yet translated."""
+        return N_("Approval upheld") if self.verdict == Verdict.UPHELD else N_("Approval overturned")
+
     @property
     def organization_id(self) -> UUID:
         """The organisation whose record was judged."""
@@ -424,6 +440,20 @@ class QuarterLook(BaseModel):
     def __str__(self) -> str:
         return f"{self.quarter} {self.verdict}"
 
+    def get_absolute_url(self) -> str:
+        """Return the address at which the verdict is shown."""
+        return f"/samples/verdicts/?period={self.quarter}#look-{self.pk}"
+
+    @property
+    def title(self) -> str:
+        """The name of what was judged."""
+        return in_words(self.quarter)
+
+    @property
+    def label(self) -> str:
+        """The verdict in words, not yet translated."""
+        return N_("Entries verified") if self.verdict == Verdict.UPHELD else N_("Entries not verified")
+
     @property
     def quarter(self) -> Period:
         """The quarter that was judged."""
@@ -445,8 +475,6 @@ class VerdictObjection(BaseModel):
     upheld = models.BooleanField(null=True)  # null while it waits, and if it was withdrawn
     answer = models.CharField(max_length=400, blank=True)
 
-    objects = PlacedQuerySet.as_manager()
-
     class Meta:
         ordering = ("at", "id")
         constraints = [
@@ -464,3 +492,10 @@ class VerdictObjection(BaseModel):
     def look(self) -> SecondLook | QuarterLook:
         """The verdict that it is about."""
         return self.second_look or cast(QuarterLook, self.quarter_look)
+
+    @property
+    def label(self) -> str:
+        """Its state in words, not yet translated."""
+        if self.upheld is None:
+            return N_("Objection withdrawn") if self.ended_at else N_("Objection awaiting an answer")
+        return N_("Objection upheld") if self.upheld else N_("Objection dismissed")

@@ -8,16 +8,19 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.lookups import IsNull
 
 from taizhang.domain.access.models import Grant
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import REVIEWING_ROLES
 from taizhang.domain.cases.models import Reading, Sample, SecondLook, SecondLookQuerySet, Verdict
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.claims import IN_DOUBT, in_doubt_on
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim
 from taizhang.domain.reviews.models import Submission, has_state
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 
+MAY_OBJECT = Permission.FINDINGS_RECTIFY  # Its holders answer for a branch or a street when it is checked.
 HAS_UNANSWERED_DOUBTS = Q(~Q(doubts=[]), doubt_answer="")
 
 
@@ -39,7 +42,7 @@ def find_overturned(year: int, on: date) -> SecondLookQuerySet:
 def find_doubted(on: date) -> ActivityQuerySet:
     """Find the approved records with doubted claims that no second look had confirmed by the end of a day."""
     records = Activity.objects.known_on(on).filter(has_state("submission", [State.APPROVED], on))
-    return records.filter(pk__in=_find_unconfirmed_claims(on).values("activity"))
+    return records.filter(~is_false(on), pk__in=_find_unconfirmed_claims(on).values("activity"))
 
 
 def find_waiting(on: date) -> ActivityQuerySet:
@@ -58,7 +61,7 @@ def find_waiting(on: date) -> ActivityQuerySet:
     }
     cause = Case(*(When(condition, then=cause.value) for cause, condition in causes.items()))
     has_verdict = Exists(verdicts.filter(activity=OuterRef("pk"), round=OuterRef("submission__round")))
-    records = Activity.objects.approved().annotate(cause=cause).filter(~has_verdict, cause__isnull=False)
+    records = Activity.objects.approved().annotate(cause=cause).filter(~has_verdict, ~is_false(on), cause__isnull=False)
     return records.filter(causes[Cause.DOUBTED] | ~is_sealed())
 
 
@@ -72,7 +75,7 @@ def keep_period(records: ActivityQuerySet, period: Period, on: date) -> Activity
 def with_second_looks(records: ActivityQuerySet) -> ActivityQuerySet:
     """Add `has_verdicts`, `has_doubted_claims` that are not confirmed, and `is_sealed`, which spare a page queries."""
     return records.annotate(
-        has_verdicts=Exists(SecondLook.objects.standing().filter(activity=OuterRef("pk"))),
+        has_verdicts=Exists(SecondLook.objects.filter(activity=OuterRef("pk"))),
         has_doubted_claims=Exists(Claim.objects.filter(IN_DOUBT, activity=OuterRef("pk"))),
         is_sealed=is_sealed(),
     )

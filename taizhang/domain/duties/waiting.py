@@ -1,17 +1,21 @@
 """Say which explanations still wait for an answer, and which duties have nobody to record them."""
 
 from datetime import date
+from itertools import groupby
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.lookups import IsNull, StartsWith
 from django.dispatch import receiver
 
+from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.duties.addressees import find_deciding_office
 from taizhang.domain.duties.explanations import Explanation, ExplanationQuerySet, handed_in
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.signals import day_begun, tree_changed
@@ -20,7 +24,8 @@ from taizhang.domain.orgs.waiting import find_current_offices, readdress
 
 def find_explanations_to_answer(on: date) -> ExplanationQuerySet:
     """Find the unanswered explanations of duties that are still asked for, and were not made up after all."""
-    duties = Duty.objects.filter(~handed_in(on), pk=OuterRef("duty")).unfinished(on).within_reach(on)
+    is_decided_elsewhere = handed_in(on) | judged(on, JudgementKind.WAIVER_PENDING)
+    duties = Duty.objects.filter(~is_decided_elsewhere, pk=OuterRef("duty")).unfinished(on).within_reach(on)
     return Explanation.objects.waiting_on(on).filter(Exists(duties))
 
 
@@ -55,10 +60,23 @@ def owes_duties(on: date) -> IsNull:
 
 @receiver([tree_changed, day_begun])
 def pass_on_explanations(by: Actor, **_signal: Any) -> None:
-    """Pass waiting explanations to the office that is now above their organisation."""
-    explanations = list(find_explanations_to_answer(by.on).waiting().select_related("duty"))
-    offices = find_current_offices((explanation.duty.organization_id for explanation in explanations), by.on)
-    for explanation in explanations:
-        office_id = offices.get(explanation.duty.organization_id)
-        if office_id and office_id != explanation.office_id:
-            readdress(explanation, "office", office_id, by, subject=explanation.duty)
+    """Pass on all waiting explanations whose office has changed."""
+    readdress_explanations(explanations=find_explanations_to_answer(by.on), by=by)
+
+
+@action
+def readdress_explanations(*, explanations: ExplanationQuerySet, by: Actor) -> int:
+    """Pass waiting explanations to the office that can now decide all of their duties; return how many duties."""
+    count = 0
+    rows = list(explanations.waiting().select_related("duty").order_by("duty__organization", "at"))
+    offices = find_current_offices((row.duty.organization_id for row in rows), by.on)
+    for (organization_id, _at), group in groupby(rows, lambda row: (row.duty.organization_id, row.at)):
+        if organization_id not in offices:
+            continue
+        together = list(group)
+        office_id = find_deciding_office([row.duty for row in together], offices[organization_id], by)
+        for row in together:
+            if row.office_id != office_id:
+                readdress(row, "office", office_id, by, subject=row.duty)
+                count += 1
+    return count

@@ -129,6 +129,19 @@ RULES: Mapping[Kind, Rule] = {
         N_("Visit concluded"), N_("The visit on {visit_on} has been concluded: {about}. You can view the observations.")
     ),
     Kind.SUPERVISED: Rule(N_("Supervision group"), N_("{group} supervises {about} from {from_on}.")),
+    Kind.VERDICT_GIVEN: Rule(
+        N_("Verdict of the second look"),
+        N_("The second look at “{about}” ended with: {verdict}. You can object on its page."),
+        with_reason=N_(
+            "The second look at “{about}” ended with: {verdict}. You can object on its page. Reason: {because}"
+        ),
+    ),
+    Kind.VERDICT_WITHDRAWN: Rule(
+        N_("Verdict withdrawn"), N_("The verdict on “{about}” ({verdict}) was withdrawn. You can object on its page.")
+    ),
+    Kind.VERDICT_OBJECTION_ANSWERED: Rule(
+        N_("Objection to a verdict answered"), N_("Your objection about “{about}” was answered ({verdict}): {because}")
+    ),
     Kind.SAMPLE_DRAWN: Rule(N_("Records to check"), N_("Records have been drawn for you to check: {about}.")),
     Kind.SURVEY_OPENED: Rule(N_("Survey opened"), N_("People can answer “{about}” until {due_on}. Put up its poster.")),
     Kind.POLICY_SWITCHED: Rule(N_("Policy changed"), N_("The policy “{about}” is now: {state}. Basis: {ground}")),

@@ -175,7 +175,7 @@ def _describe_incoming(url: str, totals: list[Total]) -> Iterator[ToDo]:
         if row.total:
             what = ngettext("%(count)s remittance to confirm", "%(count)s remittances to confirm", row.number)
             note = gettext("Party dues, %(amount)s yuan") % {"amount": format_yuan(row.total)}
-            yield ToDo(what % {"count": row.number}, note, url, ICON)
+            yield ToDo(what % {"count": row.number}, note, url, ICON, decisions=row.number)
 
 
 def _describe_requests(url: str, totals: list[Total]) -> Iterator[ToDo]:
@@ -184,7 +184,7 @@ def _describe_requests(url: str, totals: list[Total]) -> Iterator[ToDo]:
             what = ngettext(
                 "%(count)s request for relief to decide", "%(count)s requests for relief to decide", row.number
             )
-            yield ToDo(what % {"count": row.number}, gettext("Party dues"), url, ICON)
+            yield ToDo(what % {"count": row.number}, gettext("Party dues"), url, ICON, decisions=row.number)
 
 
 def _describe_roll(day: date, rows: list[Collecting]) -> Iterator[ToDo]:

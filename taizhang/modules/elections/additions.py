@@ -164,7 +164,11 @@ def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
     if waiting := stages.count(ElectionStage.SUBMITTED):
         what = gettext("Elections to confirm: {number}").format(number=waiting)
         yield ToDo(
-            what, gettext("The elected members take over the posts when you confirm."), f"{url}?state=submitted", ICON
+            what,
+            gettext("The elected members take over the posts when you confirm."),
+            f"{url}?state=submitted",
+            ICON,
+            decisions=waiting,
         )
     if unprepared := stages.count(None):
         what = gettext("Elections due within six months and not yet opened: {number}").format(number=unprepared)

@@ -72,4 +72,12 @@ def _describe_requests(rows: list[Counted]) -> Iterator[ToDo]:
         address = reverse("experts:consultation", args=[rows[0].id])
     else:
         address = reverse("experts:consultations", query={"stage": Stage.ASKED.value})
-    yield ToDo(what % {"count": len(rows)}, "", address, "review", gettext("Assign an expert"), urgent=True)
+    yield ToDo(
+        what % {"count": len(rows)},
+        "",
+        address,
+        "review",
+        gettext("Assign an expert"),
+        urgent=True,
+        decisions=len(rows),
+    )

@@ -3,12 +3,17 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
+from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.cases.actions.objections import find_party
 from taizhang.domain.cases.models import SecondLook, Verdict
+from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.kernel.workflow import State
 from taizhang.web.ui.pages import PageRequest
 
@@ -17,17 +22,40 @@ VERDICT_LABELS = {Verdict.UPHELD.value: _("Approval upheld"), Verdict.OVERTURNED
 
 
 @dataclass(frozen=True, slots=True)
-class SecondLookCard:
-    """The standing verdicts on a record, and what the user may do."""
+class ShownLook:
+    """A verdict with its objections, and the organisation for which the user may object to it."""
 
-    looks: Sequence[SecondLook]
+    look: Any  # on a record or on a quarter
+    party_id: UUID | None
+
+    @property
+    def is_superseded(self) -> bool:
+        """Whether the record has been reviewed or submitted again since."""
+        if not isinstance(self.look, SecondLook):
+            return False
+        submission = self.look.activity.submission
+        if self.look.verdict == Verdict.OVERTURNED:
+            return submission.state != State.RETURNED or submission.decided_at != self.look.at
+        return submission.state != State.APPROVED or submission.round != self.look.round
+
+    @property
+    def may_object(self) -> bool:
+        """Whether the user can object. A superseded overturning still counts against its office."""
+        is_moot = self.is_superseded and (self.look.verdict == Verdict.UPHELD or self.look.withdrawn_at is not None)
+        waiting = [row.organization_id for row in self.look.objections.all() if row.ended_at is None]
+        return self.party_id not in (None, *waiting) and not is_moot
+
+
+@dataclass(frozen=True, slots=True)
+class SecondLookCard:
+    """The verdicts on a record, and what the user may do."""
+
+    looks: Sequence[ShownLook]
     may_judge: bool
     is_open: bool  # The record is approved, and this approval has no verdict.
     is_own: bool
     is_doubted: bool  # Its claims earn nothing until it is upheld.
     is_sealed: bool
-
-    labels = VERDICT_LABELS
 
     def __bool__(self) -> bool:
         return bool(self.looks) or (self.is_open and (self.may_judge or self.is_doubted))
@@ -38,13 +66,20 @@ def build_second_look_card(request: PageRequest, activity: Any) -> SecondLookCar
     if not hasattr(activity, "has_verdicts"):
         return None
     submission = activity.submission
-    looks = list(activity.second_looks.standing()) if activity.has_verdicts else []
+    looks = describe_looks(request, activity.second_looks.all()) if activity.has_verdicts else []
+    judged_rounds = [shown.look.round for shown in looks if shown.look.withdrawn_at is None]
     parties = (activity.recorded_by_id, submission.submitted_by_id, submission.decided_by_id)
     return SecondLookCard(
         looks=looks,
         may_judge=policy.scope(request.account, JUDGE, on=request.today).covers(activity.org_path or ""),
-        is_open=submission.state == State.APPROVED and all(look.round != submission.round for look in looks),
+        is_open=submission.state == State.APPROVED and submission.round not in judged_rounds,
         is_own=request.account.person_id in parties,
         is_doubted=activity.has_doubted_claims,
         is_sealed=activity.is_sealed,
     )
+
+
+def describe_looks(request: PageRequest, looks: QuerySet[Any]) -> list[ShownLook]:
+    """Load verdicts on records or quarters with their objections."""
+    authority = Authority(request.by, MAY_OBJECT, request.account)
+    return [ShownLook(look, find_party(look, authority)) for look in looks.prefetch_related("objections")]

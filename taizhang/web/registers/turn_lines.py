@@ -11,7 +11,7 @@ from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
-from taizhang.domain.registers.turn_filters import RETURNS
+from taizhang.domain.registers.turn_filters import RETURNS, REVIEWS
 from taizhang.domain.registers.turns import CLOSING_DAYS, PROPOSALS
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
@@ -125,6 +125,8 @@ def _describe_reports(task: SharedTask, definition: RegisterDefinition, period: 
 
 def _schedule(line: ToDo, task: Task, on: date, *, warns: bool) -> ToDo:
     """Give a line its day. A hand-over or a warning stays among the current lines, however distant that is."""
+    if task.kind in (*REVIEWS, TurnKind.CONFIRM_ROW) or (task.kind is TurnKind.STEP and task.is_awaited):
+        line = replace(line, decisions=task.count if isinstance(task, SharedTask) else 1)
     if task.last_on is None:
         return replace(line, urgent=task.is_awaited)
     when = gettext("by {day}").format(day=format_day(task.last_on, "short" if task.last_on.year == on.year else "full"))

@@ -81,7 +81,10 @@ def _describe(office_id: UUID, reports: list[WaitingReport]) -> Iterator[ToDo]:
         # An office below can issue its signed report itself, so it does not wait for the reader who checked it.
         is_below = report.state is ReportState.SIGNED and report.organization_id != office_id
         is_urgent = report.passed_to_id is not None and not is_below
-        yield ToDo(report.title, note, report.url, "report", action, urgent=is_urgent, section=section)
+        decisions = int(report in requests or report.state is ReportState.CHECKED)
+        yield ToDo(
+            report.title, note, report.url, "report", action, urgent=is_urgent, section=section, decisions=decisions
+        )
     for draft in [report for report in reports if report.state is ReportState.DRAFT and not report.passed_to_id][-1:]:
         what = gettext("Draft: %(title)s") % {"title": draft.title}
         yield ToDo(what, "", draft.url, "report", section=Section.SHORTCUT)

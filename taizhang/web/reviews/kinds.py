@@ -1,8 +1,73 @@
 """The kinds of decision that are taken on the page of reviews besides records, in the order of their tabs."""
 
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.roles import Permission
+from taizhang.web.cases.samples.lists import find_quarters
+from taizhang.web.reviews import explanations, scores, second_looks
 from taizhang.web.reviews.decisions import DecisionKind
 from taizhang.web.reviews.exemptions import EXEMPTIONS
 from taizhang.web.reviews.finding_objections import FINDING_OBJECTIONS
 from taizhang.web.reviews.waivers import WAIVERS
 
-KINDS: tuple[DecisionKind, ...] = (WAIVERS, EXEMPTIONS, FINDING_OBJECTIONS)
+KINDS: tuple[DecisionKind, ...] = (
+    DecisionKind(
+        "explanations",
+        _("Explanations of duties"),
+        _("Explanations waiting for your answer: {count}"),
+        Permission.DUTIES_WAIVE,
+        explanations.select_explanations,
+        explanations.describe_explanations,
+        action=_("Answer"),
+    ),
+    WAIVERS,
+    EXEMPTIONS,
+    DecisionKind(
+        "second-looks",
+        _("Second looks at records"),
+        _("Doubtful approvals waiting for your second look: {count}"),
+        Permission.SAMPLES_DRAW,
+        second_looks.select_doubted,
+        second_looks.describe_approvals,
+        action=_("Second look"),
+        browse=second_looks.browse_approvals,
+        export_route="second_looks_waiting",
+    ),
+    DecisionKind(
+        "quarters",
+        _("Quarters entered late"),
+        _("Quarters entered in their last days, waiting for your second look: {count}"),
+        Permission.SAMPLES_DRAW,
+        second_looks.select_quarters,
+        second_looks.describe_quarters,
+        action=_("Second look"),
+        browse=find_quarters,
+    ),
+    DecisionKind(
+        "verdict-objections",
+        _("Objections to verdicts"),
+        _("Objections to verdicts waiting for your answer: {count}"),
+        Permission.SAMPLES_DRAW,
+        second_looks.select_objections,
+        second_looks.describe_objections,
+        action=_("Answer"),
+    ),
+    DecisionKind(
+        "objections",
+        _("Objections to scores"),
+        _("Objections to scores waiting for your answer: {count}"),
+        Permission.SCORES_ANSWER,
+        scores.select_objections,
+        scores.describe_requests,
+        action=_("Answer"),
+    ),
+    DecisionKind(
+        "overrides",
+        _("Changes of results"),
+        _("Changes of results waiting for your confirmation: {count}"),
+        Permission.SCORES_DECIDE,
+        scores.select_overrides,
+        scores.describe_requests,
+    ),
+    FINDING_OBJECTIONS,
+)

@@ -49,6 +49,7 @@ from taizhang.web.reviews.lists import (
     find_waiting,
     find_within_reach,
 )
+from taizhang.web.reviews.overview import RECORDS, read_overview, render_decisions
 from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
@@ -60,12 +61,19 @@ LOG_TABLES = watch_tables(*TREE_TABLES, "registers_register", "registers_entry",
 
 @page(REVIEW)
 def reviews(request: PageRequest) -> HttpResponseBase:
-    """List what waits for the office, longest first; several may be selected at once."""
+    """List what waits for the office by kind, longest first; several records may be selected at once."""
     queue = QueueFilter.from_query(request.GET)
     rows = find_addressed(request, queue)
+    overview = read_overview(request)
+    code = request.GET.get("kind") or RECORDS
+    if not request.GET and overview.first_code != RECORDS and not rows.exists():
+        code = overview.first_code
+    if code != RECORDS:
+        return render_decisions(request, overview, code)
     offered = filter_choices(request, queue)
     context = {
         "queue": queue,
+        "overview": overview,
         "summarize": summarize_records,
         "steps": _count_waiting_steps(request),
         "find_approved": partial(find_approved_lately, request),

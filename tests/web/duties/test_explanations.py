@@ -119,7 +119,7 @@ def test_what_was_said_is_taken_back_with_what_was_told(cast, late):
 def test_the_home_page_counts_as_many_explanations_as_its_list_has_rows(signed_in, late):
     signed_in("secretary").post(f"/duties/{late[0].pk}/explanation/", {"words": WORDS, "also": [late[1].pk]})
     office = signed_in("street_officer")
-    assert "2条情况说明待您答复" in office.get("/").text
+    assert "1条情况说明待您答复" in office.get("/").text
     assert "共2条" in office.get("/ledger/?view=duties&state=explained&period=2018").text
 
 

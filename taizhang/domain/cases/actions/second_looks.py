@@ -9,13 +9,16 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.core.reasons import SECOND_LOOK_REASON
-from taizhang.domain.cases.models import SecondLook, Verdict
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
+from taizhang.domain.cases.notifications import notify_verdict
 from taizhang.domain.cases.second_looks import find_approving_office, is_own
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.records.actions.doubts import confirm_by_results
+from taizhang.domain.records.actions.outcomes import settle_duties
+from taizhang.domain.records.actions.points import follow_outcomes
 from taizhang.domain.records.actions.reviews import recall_record, send_back_record, undo_approvals
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
@@ -41,7 +44,7 @@ def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> Secon
     submission = activity.submission
     _refuse_settled(activity, entry.round)
     if by.person_id and Activity.objects.filter(is_own(by.person_id), pk=activity.pk).exists():
-        raise _own_record()
+        raise own_record_error()
     look = SecondLook.objects.create(
         id=entry.id,
         activity=activity,
@@ -57,10 +60,12 @@ def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> Secon
     if entry.verdict == Verdict.UPHELD:
         report_late_entries((activity.organization_id, activity.held_on))
         activity.claims.filter(confirmed_at=None).update(confirmed_at=by.at)
+        _follow_claims(activity, by)
         note(Note("samples.uphold", activity, by, details=details))
     else:
         _overturn(activity, look.reason, by)
         note(Note("samples.overturn", activity, by, details=details))
+    announce_verdict(look, by)
     return look
 
 
@@ -69,26 +74,51 @@ def withdraw_verdict(*, look: SecondLook, by: Actor) -> SecondLook:
     """Withdraw a verdict. An overturned record waits for review again, unless its branch has begun to correct it."""
     activity = _lock_record(look.activity_id)
     look = SecondLook.objects.get(pk=look.pk)
-    if look.withdrawn_at is not None:
-        raise Refused(
-            N_("This verdict has already been withdrawn."),
-            N_("No further action is needed."),
-            code="second-looks.withdrawn",
-        )
+    require_standing(look)
     if by.person_id and by.person_id in _list_parties(activity, look.round):
-        raise _own_record()
+        raise own_record_error()
     if look.verdict == Verdict.UPHELD:
         claims = activity.claims.filter(confirmed_at=look.at)
         require_unsealed((claim.duty for claim in claims.filter(doubted=True).select_related("duty")), look.at)
         claims.update(confirmed_at=None)
         confirm_by_results(duties=Duty.objects.filter(claims__activity=activity), by=by)
+        _follow_claims(activity, by)
     elif _is_untouched(activity, look):
         recall_record(submission_id=activity.submission_id, by=by)
     report_late_entries((activity.organization_id, activity.held_on))
     look.withdrawn_at = by.at
     look.save(update_fields=["withdrawn_at"])
     note(Note("samples.withdraw-verdict", activity, by, details={"round": look.round}))
+    announce_verdict(look, by)
     return look
+
+
+def require_standing(look: SecondLook | QuarterLook) -> None:
+    """Refuse a verdict that has been withdrawn."""
+    if look.withdrawn_at is not None:
+        raise Refused(
+            N_("This verdict has already been withdrawn."),
+            N_("No further action is needed."),
+            code="second-looks.withdrawn",
+        )
+
+
+def announce_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
+    """Tell of a verdict or its withdrawal, and settle the objections to what stood before; part of an action."""
+    waiting = VerdictObjection.objects.filter(ended_at=None)
+    if isinstance(look, SecondLook):
+        waiting = waiting.filter(second_look__activity=look.activity_id, second_look__round=look.round)
+    else:
+        waiting = waiting.filter(quarter_look__organization=look.organization_id, quarter_look__first_on=look.first_on)
+    for objection in waiting:
+        is_upheld = objection.look.verdict == look.verdict
+        waiting.filter(pk=objection.pk).update(ended_at=by.at, ended_by_name=by.name, upheld=is_upheld)
+    notify_verdict(look, by)
+
+
+def _follow_claims(activity: Activity, by: Actor) -> None:
+    settle_duties(list(activity.claims.values_list("duty", flat=True)), by)
+    follow_outcomes(activity_ids=[activity.pk], by=by)
 
 
 def _lock_record(key: UUID) -> Activity:
@@ -150,7 +180,8 @@ def _list_parties(activity: Activity, round_: int) -> list[UUID | None]:
     return [activity.recorded_by_id, activity.submission.submitted_by_id, *approvers[round_ - 1 : round_]]
 
 
-def _own_record() -> Refused:
+def own_record_error() -> Refused:
+    """Return the error for a user who had a part in what is to be judged."""
     return Refused(
         N_("You cannot take a second look at a record that you recorded, submitted or approved."),
         N_("A colleague who had no part in it must do this."),

@@ -45,3 +45,20 @@ class VerdictForm(forms.Form):
     verdict = forms.ChoiceField(label=_("Verdict of the second look"), choices=Verdict.choices)
     round = forms.IntegerField(label=_("Record"), min_value=1, max_value=32767)
     because = forms.CharField(label=_("Reason"), required=False)
+
+
+class QuarterVerdictForm(forms.Form):
+    """A verdict on a quarter, with its reason."""
+
+    verdict = forms.ChoiceField(label=_("Verdict of the second look"), choices=Verdict.choices)
+    period = forms.CharField(label=_("Period"))
+    because = forms.CharField(label=_("Reason"))
+
+
+class ObjectionAnswerForm(forms.Form):
+    """The answer to an objection."""
+
+    verdict = forms.ChoiceField(
+        label=_("Answer"), choices=[("upheld", _("Objection upheld")), ("dismissed", _("Objection dismissed"))]
+    )
+    because = forms.CharField(label=_("Reason"))

@@ -1,6 +1,6 @@
 """Declare the lists of the approvals that wait for a second look, and of the verdicts."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -8,10 +8,14 @@ from uuid import UUID
 from django.db.models import F, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
+from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.models import SecondLook
+from taizhang.domain.cases.last_days import find_waiting_quarters
+from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
 from taizhang.domain.cases.second_looks import Cause, find_waiting, keep_period
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import office_name
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -44,8 +48,7 @@ WAITING_LISTING = Listing(
         phone=("org_name", "held_on"),
         state="cause",
     ),
-    "cases/samples/waiting.html",
-    chips=("doubted",),
+    "",  # It is only exported and printed. The page of reviews shows its rows.
 )
 VERDICT_LISTING = Listing(
     _("Verdicts of second looks"),
@@ -113,6 +116,51 @@ def find_verdict(request: PageRequest, key: UUID) -> SecondLook:
     looks = within_or_past(request, SecondLook.objects.select_related("reviewer"))
     look: SecondLook = first_or_refuse(looks.filter(pk=key), record_not_found())
     return look
+
+
+def find_look(request: PageRequest, key: UUID) -> SecondLook | QuarterLook:
+    """Find a verdict on a record or a quarter in scope; else 404."""
+    return within_or_past(request, QuarterLook.objects.filter(pk=key)).first() or find_verdict(request, key)
+
+
+def find_objection(request: PageRequest, key: UUID) -> VerdictObjection:
+    """Find an objection to such a verdict; else 404."""
+    objection = first_or_refuse(VerdictObjection.objects.filter(pk=key), record_not_found())
+    find_look(request, objection.look.pk)
+    return objection
+
+
+def find_judged_places(request: PageRequest) -> QuerySet[Placement]:
+    """Find the past and present places of the organisations whose quarters the user may judge."""
+    return Placement.objects.filter(policy.scope(request.account, JUDGE, on=request.today).condition("path"))
+
+
+def find_judged_organization(request: PageRequest, code: str) -> UUID:
+    """Find one of these organisations, even if it has ended; else 404."""
+    return first_or_refuse(
+        find_judged_places(request).filter(organization__code=code), record_not_found()
+    ).organization_id
+
+
+def find_quarters(request: PageRequest) -> QuerySet[Any, Any]:
+    """Find the quarters in scope that wait for a second look: those of `?period=`, or of this year and the last."""
+    period = WaitingFilter.from_query(request.GET).period
+    years = (period.first.year,) if period else (request.on.year - 1, request.on.year)
+    quarters = [quarter for year in years for quarter in Period.of_year(year).split(Kind.QUARTER)]
+    chosen = [
+        quarter for quarter in quarters if not period or (quarter.first <= period.last and period.first <= quarter.last)
+    ]
+    rows = find_waiting_quarters(chosen, request.on)
+    return rows.filter(organization__in=find_judged_places(request).values("organization")).order_by(
+        "since", "organization_id"
+    )
+
+
+def find_quarter_verdicts(request: PageRequest, asked: VerdictFilter) -> QuerySet[Any]:
+    """Find the verdicts on quarters that match a filter, also withdrawn ones; without a period, those of two years."""
+    looks = within_or_past(request, QuarterLook.objects.filter(at__lt=end_of_day(request.on)))
+    days = (asked.period.first, asked.period.last) if asked.period else (date(request.on.year - 1, 1, 1), request.on)
+    return replace(asked, period=None).apply(looks).filter(first_on__range=days).order_by("-at", "-id")
 
 
 def list_period_options(chosen: Period | None, today: date) -> list[tuple[str, str]]:

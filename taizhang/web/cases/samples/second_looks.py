@@ -1,40 +1,50 @@
-"""List what waits for a second look and what was found, give a verdict, and withdraw one."""
+"""List the verdicts of second looks, give and withdraw them, and object to them."""
 
 from uuid import UUID
 
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, withdraw_verdict
+from taizhang.domain.cases.actions import objections
+from taizhang.domain.cases.actions.quarter_looks import judge_quarter
+from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.models import Verdict
 from taizhang.domain.cases.queries import find_offices
+from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.period_words import read_period
 from taizhang.web.cases.forms import clean_form
-from taizhang.web.cases.samples.forms import VerdictForm
+from taizhang.web.cases.samples.forms import ObjectionAnswerForm, QuarterVerdictForm, VerdictForm
 from taizhang.web.cases.samples.lists import (
     VERDICT_LISTING,
     WAITING_LISTING,
     VerdictFilter,
     WaitingFilter,
-    find_verdict,
+    find_judged_organization,
+    find_look,
+    find_objection,
+    find_quarter_verdicts,
     find_verdicts,
     find_waiting_approvals,
     list_period_options,
 )
 from taizhang.web.records.lookups import find_record
-from taizhang.web.records.second_looks import JUDGE
-from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.lists.views import render_list
+from taizhang.web.records.second_looks import JUDGE, describe_looks
+from taizhang.web.ui.http import find_origin, redirect_back, see_other, show_message
+from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
 from taizhang.web.ui.pages import PageRequest, page, within
 from taizhang.web.ui.templating import organization_options
 
 
 @page(JUDGE)
 def waiting_list(request: PageRequest) -> HttpResponseBase:
-    """List the approvals that wait for a second look, the most pressing first."""
+    """Export the approvals that wait for a second look, or lead to them on the page of reviews."""
+    if request.GET.get("format") not in FILE_FORMATS:
+        query = {**request.GET.dict(), "kind": "second-looks", "all": "1"}
+        return HttpResponseRedirect(reverse("reviews:queue", query=query))
     asked = WaitingFilter.from_query(request.GET)
     options = {"period": list_period_options(asked.period, request.today)}
     return render_list(request, WAITING_LISTING, asked, find_waiting_approvals(request, asked.period), options=options)
@@ -48,7 +58,10 @@ def verdict_list(request: PageRequest) -> HttpResponseBase:
         "office": organization_options(within(request, find_offices(request.today)).order_by("path"), asked.office),
         "period": list_period_options(asked.period, request.today),
     }
-    context = {"may_judge": policy.may(request.account, JUDGE, on=request.today)}
+    context = {
+        "may_judge": policy.may(request.account, JUDGE, on=request.today),
+        "quarters": describe_looks(request, find_quarter_verdicts(request, asked)),
+    }
     return render_list(request, VERDICT_LISTING, asked, find_verdicts(request), options=options, context=context)
 
 
@@ -64,16 +77,64 @@ def verdict(request: PageRequest, key: UUID) -> HttpResponse:
         show_message(request, gettext("Upheld: %(title)s.") % {"title": activity.title}, undo=undoing)
     else:
         show_message(request, gettext("Overturned and sent back: %(title)s.") % {"title": activity.title})
-    return see_other(reverse("second_looks_waiting"))
+    origin = find_origin(request)
+    queue = reverse("reviews:queue")
+    return see_other(origin if origin.startswith(queue) else f"{queue}?kind=second-looks")
 
 
 @page(JUDGE, methods=("POST",))
 def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
-    """Withdraw a verdict, and show its record."""
-    look = withdraw_verdict(look=find_verdict(request, key), by=request.by)
-    if Activity.objects.waiting().filter(pk=look.activity_id).exists():
+    """Withdraw a verdict, and show what it was about."""
+    look = objections.withdraw_look(find_look(request, key), request.by)
+    if Activity.objects.waiting().filter(second_looks=look.pk).exists():
         message = gettext("The verdict has been withdrawn. The record must be approved again; you can do so now.")
     else:
         message = gettext("The verdict has been withdrawn.")
     show_message(request, message)
-    return see_other(f"/records/{look.activity_id}/")
+    return see_other(look.get_absolute_url())
+
+
+@page(JUDGE, methods=("POST",))
+def quarter_verdict(request: PageRequest, code: str) -> HttpResponse:
+    """Judge a quarter that an organisation entered in its last days."""
+    organization_id = find_judged_organization(request, code)
+    values = clean_form(QuarterVerdictForm(request.POST))
+    look = judge_quarter(
+        organization_id=organization_id,
+        quarter=read_period(values["period"]),
+        verdict=Verdict(values["verdict"]),
+        reason=values["because"],
+        by=request.by,
+    )
+    message = gettext("The verdict has been saved. The organisation and its office have been told.")
+    show_message(request, message, undo=reverse("second_look_withdrawal", args=[look.pk]))
+    return redirect_back(request, look.get_absolute_url())
+
+
+@page(MAY_OBJECT, methods=("POST",))
+def objecting(request: PageRequest, key: UUID) -> HttpResponse:
+    """Object to a verdict, or to its withdrawal."""
+    look = find_look(request, key)
+    objections.object_to_verdict(look=look, words=request.POST.get("because", ""), by=request.by)
+    show_message(request, gettext("Your objection has been sent. You will be told of the answer."))
+    return see_other(look.get_absolute_url())
+
+
+@page(MAY_OBJECT, methods=("POST",))
+def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Withdraw an objection."""
+    objection = find_objection(request, key)
+    objections.withdraw_verdict_objection(objection=objection, by=request.by)
+    show_message(request, gettext(objection.label))
+    return see_other(objection.look.get_absolute_url())
+
+
+@page(JUDGE, methods=("POST",))
+def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
+    """Uphold or dismiss an objection."""
+    objection = find_objection(request, key)
+    values = clean_form(ObjectionAnswerForm(request.POST))
+    is_upheld = values["verdict"] == "upheld"
+    objections.answer_verdict_objection(objection=objection, upheld=is_upheld, words=values["because"], by=request.by)
+    show_message(request, gettext("The objection has been answered."))
+    return redirect_back(request, objection.look.get_absolute_url())

@@ -13,6 +13,14 @@ urlpatterns = [
     path("samples/waiting/<uuid:key>/verdict/", second_looks.verdict, name="second_look_verdict"),
     path("samples/verdicts/", second_looks.verdict_list, name="second_looks"),
     path("samples/verdicts/<uuid:key>/withdrawal/", second_looks.withdrawal, name="second_look_withdrawal"),
+    path("samples/verdicts/<uuid:key>/objection/", second_looks.objecting, name="verdict_objection"),
+    path("samples/objections/<uuid:key>/answer/", second_looks.objection_answer, name="verdict_objection_answer"),
+    path(
+        "samples/objections/<uuid:key>/withdrawal/",
+        second_looks.objection_withdrawal,
+        name="verdict_objection_withdrawal",
+    ),
+    path("samples/quarters/<str:code>/verdict/", second_looks.quarter_verdict, name="quarter_verdict"),
     path("samples/<str:month>/", views.one_draw, name="sample_draw"),
     path("samples/<str:month>/file/", views.draw_file, name="sample_file"),
 ]

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from django.http import HttpResponse
 from django.urls import reverse
-from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
 from taizhang.domain.access.roles import Permission
@@ -18,12 +18,15 @@ from taizhang.domain.duties.actions.waivers import (
     withdraw_explanation,
 )
 from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.duties.waiting import find_explanations_to_answer, readdress_explanations
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.lookups import find_duty
+from taizhang.web.duties.waiving import describe_waived
 from taizhang.web.ui.formats import format_period
-from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, page
 
@@ -57,7 +60,7 @@ def build_explanation_panel(
         rows = rows.filter(pk__in=find_explained_together(duty) if last else ())
     others = list(rows.order_by("institution", "due_on", "id"))
     alike = [str(each.pk) for each in others if each.standard_id and each.institution == duty.institution]
-    return ExplanationPanel(last, [(str(each.pk), _named(each, rules)) for each in others], alike)
+    return ExplanationPanel(last, [(str(each.pk), name_with_period(each, rules)) for each in others], alike)
 
 
 @page(Permission.RECORDS_WRITE, methods=("POST",))
@@ -85,22 +88,30 @@ def explanation_answer(request: PageRequest, key: UUID) -> HttpResponse:
     reason = request.POST.get("words", "")
     verdict = request.POST.get("verdict", "")
     if verdict == "waived":
-        result = waive_duties(duty_ids=duties, because=reason, by=request.by)
-        if result.refused and not result.possible:
-            raise result.refused[0][1]
-        message = ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", len(result.possible))
-        reasons = dict.fromkeys(why.sentence(gettext) for _duty, why in result.refused)
-        show_message(request, join_sentences(message % {"n": len(result.possible)}, *reasons))
-        return see_other(f"/duties/{key}/")
-    answer_explanations(duties=duties, words=reason, noted=verdict == "noted", by=request.by)
-    still = gettext("Your answer has been sent. The duty must still be done.")
-    show_message(
-        request,
-        gettext("Recorded as not done. No more reminders will be sent.") if verdict == "noted" else still,
-    )
-    return see_other(f"/duties/{key}/")
+        message = _waive_or_pass_on(request, duties, reason)
+    else:
+        answer_explanations(duties=duties, words=reason, noted=verdict == "noted", by=request.by)
+        still = gettext("Your answer has been sent. The duty must still be done.")
+        message = gettext("Recorded as not done. No more reminders will be sent.") if verdict == "noted" else still
+    show_message(request, message)
+    return redirect_back(request, f"/duties/{key}/")
 
 
-def _named(duty: Duty, rules: PackFile | None) -> str:
+def _waive_or_pass_on(request: PageRequest, keys: list[UUID], reason: str) -> str:
+    """Waive what the user may. The rest goes to a higher office, which may have demanded it after it was explained."""
+    waiting = find_explanations_to_answer(request.today).filter(duty__in=keys)
+    passed = gettext("Duties that only a higher office can waive were passed on to it, with their explanation.")
+    is_reserved = len(find_waiver_obstacles(Duty.objects.filter(pk__in=keys), request.by)) == len(keys)
+    if is_reserved and readdress_explanations(explanations=waiting, by=request.by):
+        return passed
+    result = waive_duties(duty_ids=keys, because=reason, by=request.by)
+    if result.refused and not result.possible:
+        raise result.refused[0][1]
+    is_passed = result.refused and readdress_explanations(explanations=waiting, by=request.by)
+    return join_sentences(describe_waived(result), passed) if is_passed else describe_waived(result)
+
+
+def name_with_period(duty: Duty, rules: PackFile | None) -> str:
+    """Name a duty so that it differs from the others of its organisation."""
     name = duty_name(duty, rules)
     return name if duty.source_id else f"{name} · {format_period(duty.occurrence)}"

@@ -1,5 +1,7 @@
 """What the core puts on the to-do list and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
+from functools import partial
+
 from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, gathering_page, home_page, organization_page
 from taizhang.web.assignments import additions as assignments
 from taizhang.web.duties.additions import list_waivers
@@ -11,7 +13,6 @@ from taizhang.web.home.sources import (
     notices,
     records,
     reviews,
-    second_looks,
     shortcuts,
     visits,
 )
@@ -23,6 +24,7 @@ from taizhang.web.records.calendar.lines import list_plans
 from taizhang.web.registers import inbox as registers
 from taizhang.web.registers.matches import list_match_work
 from taizhang.web.reports.additions import list_reports
+from taizhang.web.reviews.kinds import KINDS
 from taizhang.web.tours import additions as tours
 from taizhang.web.years import additions as years
 
@@ -42,9 +44,9 @@ def register_sources() -> None:
     home_page.register("reviews", reviews.list_own_queue, order=1)
     home_page.register("plans", list_plans, order=2)
     home_page.register("help", cases.list_offers_of_help, order=2)
-    home_page.register("explanations", records.list_explanations, order=4, reads=FACTS)
+    for kind in KINDS:
+        home_page.register(kind.code.replace("-", " "), partial(reviews.list_decisions, kind), order=4, reads=FACTS)
     home_page.register("findings", findings.list_findings, order=5, reads=OWN_FACTS)
-    home_page.register("second looks", second_looks.list_doubted, order=5, reads=FACTS)
     home_page.register("cases", cases.list_cases, order=6)
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)
     home_page.register("tours", tours.list_tours, order=7, reads=tours.TABLES)

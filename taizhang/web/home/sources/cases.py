@@ -69,11 +69,20 @@ def _describe_cases(request: PageRequest, desk: Desk, rows: list[OpenCase]) -> I
         kind = str(TERMS[case.kind].name)
         url = reverse("case", args=[case.pk])
         note = gettext("%(kind)s · answer by %(day)s") % {"kind": kind, "day": format_day(case.due_on, "short")}
-        yield ToDo(case.subject or case.about or kind, note, url, "inbox", gettext("Answer"), due_on=case.due_on)
+        yield ToDo(
+            case.subject or case.about or kind, note, url, "inbox", gettext("Answer"), due_on=case.due_on, decisions=1
+        )
     if len(cases) > MOST_CASES:
         what = ngettext("%(count)s case to answer in all", "%(count)s cases to answer in all", len(cases))
         url = f"{reverse('cases')}?{urlencode({'state': CaseState.OPEN, 'office': desk.code})}"
-        yield ToDo(what % {"count": len(cases)}, "", url, "inbox", due_on=cases[MOST_CASES].due_on)
+        yield ToDo(
+            what % {"count": len(cases)},
+            "",
+            url,
+            "inbox",
+            due_on=cases[MOST_CASES].due_on,
+            decisions=len(cases) - MOST_CASES,
+        )
 
 
 def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:

@@ -107,7 +107,9 @@ def _describe_counts(desk: Desk, rows: list[FindingCounts]) -> Iterator[ToDo]:
             what = ngettext("%(count)s correction to accept", "%(count)s corrections to accept", counts.accept)
             what = what % {"count": counts.accept}
             action = pgettext("inbox", "Accept")
-            yield ToDo(what, note, f"{url}?state=handed-in&{office}", "flag", action, urgent=True)
+            yield ToDo(
+                what, note, f"{url}?state=handed-in&{office}", "flag", action, urgent=True, decisions=counts.accept
+            )
         if counts.again:
             what = ngettext("%(count)s finding to re-check", "%(count)s findings to re-check", counts.again)
             what = what % {"count": counts.again}

@@ -1,26 +1,23 @@
-"""Records that came back or were not handed in, and duties that a branch has said it cannot make up."""
+"""Records that came back or were not handed in."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import datetime
 from functools import partial
 from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef, QuerySet
-from django.utils.translation import gettext, ngettext
+from django.db.models import Exists, OuterRef, QuerySet
+from django.utils.translation import gettext
 
 from taizhang.core.statements import prepare, prepare_all
-from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.ui.desk import Desk, View, may_record
+from taizhang.web.ui.desk import Desk, may_record
 from taizhang.web.ui.formats import format_day, format_moment, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
@@ -45,14 +42,6 @@ class Begun:
     pk: UUID
     body: dict[str, Any]
     updated_at: datetime
-
-
-@dataclass(frozen=True, slots=True)
-class Explained:
-    """A duty that a branch cannot meet."""
-
-    duty: UUID
-    is_in_list: bool  # the office's list of this year's duties has it
 
 
 def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -100,29 +89,3 @@ def _read_title(title: object) -> str:
     """Return the title entered; drafts store each input as entered, one value or several."""
     first = title[0] if isinstance(title, list) and title else title
     return str(first or "").strip()
-
-
-def list_explanations(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield how many explained duties wait for an office's answer; the list of duties has one row for each."""
-    if desk.view is not View.OWN and desk.may(Permission.RECORDS_REVIEW):
-        explanations = prepare(_select_explanations, desk.place.organization_id, desk.place.path, request.on)
-        yield Lookup(explanations, Explained, partial(_describe_explanations, desk, request.on.year))
-
-
-def _select_explanations(office_id: UUID, path: str, on: date) -> QuerySet[Any, Any]:
-    duties = Duty.objects.filter(pk=OuterRef("duty"), standard__isnull=False, due_on__year=on.year)
-    is_in_list = Exists(duties.placed(F("due_on")).under(path))
-    return find_explanations_to_answer(on).filter(office=office_id).annotate(is_in_list=is_in_list)
-
-
-def _describe_explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:
-    if count := len(rows):
-        what = ngettext(
-            "%(count)s explanation of an unmet duty is waiting for your answer",
-            "%(count)s explanations of unmet duties are waiting for your answer",
-            count,
-        )
-        url = f"/ledger/?view=duties&state=explained&period={year}&organization={quote(desk.code)}"
-        if unlisted := [row.duty for row in rows if not row.is_in_list]:
-            url = f"/duties/{unlisted[0]}/"
-        yield ToDo(what % {"count": count}, gettext("Duties"), url, "inbox", gettext("Answer"), urgent=True)

@@ -1,8 +1,9 @@
-"""The records that the reader is to review, as one line."""
+"""What awaits the reader on the page of reviews, as one line for each kind."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -16,6 +17,7 @@ from taizhang.domain.access.staffing import find_unstaffed_offices
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import LATE_AFTER, Submission
 from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.reviews.decisions import Decider, DecisionKind
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest
@@ -28,6 +30,26 @@ class OwnQueue:
     count: int
     late: int
     oldest: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class WaitingDecision:
+    """A decision of any other kind."""
+
+    since: datetime
+
+
+def list_decisions(kind: DecisionKind, request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the waiting decisions of one kind."""
+    if kind.is_for(desk):
+        yield Lookup(prepare(kind.select, Decider.at(request, desk)), WaitingDecision, partial(_describe_kind, kind))
+
+
+def _describe_kind(kind: DecisionKind, rows: list[WaitingDecision]) -> Iterator[ToDo]:
+    if rows:
+        what = kind.line.format(count=format_number(len(rows)))
+        note = _choose_note(0) % {"day": format_day(timezone.localdate(min(row.since for row in rows)), "short")}
+        yield ToDo(what, note, kind.url, "review", str(kind.action), urgent=True, decisions=len(rows))
 
 
 def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -57,7 +79,9 @@ def _describe(queues: list[OwnQueue]) -> Iterator[ToDo]:
             ) % {"count": format_number(queue.count)}
             note = _choose_note(queue.late) % {"day": format_day(queue.oldest, "short"), "count": queue.late}
             due_on = timezone.localdate(queue.oldest) + LATE_AFTER
-            yield ToDo(what, note, "/reviews/", "review", gettext("Review"), due_on=due_on, urgent=True)
+            yield ToDo(
+                what, note, "/reviews/", "review", gettext("Review"), due_on=due_on, urgent=True, decisions=queue.count
+            )
 
 
 def _choose_note(late: int) -> str:

@@ -11,9 +11,8 @@ LINE = "1条存疑记录待复核"
 
 
 def approve(cast, by, *, doubted=True, **changes):
-    record = gathering(cast, topics=("学习党章",), **changes)
+    record = gathering(cast, topics=() if doubted else ("学习党章",), **changes)
     approve_records(submission_ids=[record.submission_id], by=actor(by))
-    record.claims.update(doubted=doubted)
     return record
 
 
@@ -26,14 +25,14 @@ def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_i
     district = signed_in("district_officer")
     assert LINE in district.get("/inbox/").text
     assert LINE not in signed_in("street_officer").get("/inbox/").text
-    assert record.title in district.get("/samples/waiting/?doubted=1&period=2018-Q2").text
-    assert record.title not in district.get("/samples/waiting/?period=2018-Q1").text
+    assert record.title in district.get("/samples/waiting/?doubted=1&period=2018-Q2", follow=True).text
+    assert record.title not in district.get("/samples/waiting/?period=2018-Q1", follow=True).text
     assert "维持审核的理由" in district.get(f"/records/{record.pk}/").text
     page = signed_in("secretary").get(f"/records/{record.pk}/").text
-    assert "支部无需办理" in page
+    assert "或经复核维持后" in page
     assert "/verdict/" not in page
 
-    assert judge(district, record, "upheld", "纸质记录齐全").url == "/samples/waiting/"
+    assert judge(district, record, "upheld", "纸质记录齐全").url == "/reviews/?kind=second-looks"
     assert LINE not in district.get("/inbox/").text
     assert "纸质记录齐全" in signed_in("secretary").get(f"/records/{record.pk}/").text
     district.post(f"/samples/verdicts/{SecondLook.objects.get().pk}/withdrawal/")

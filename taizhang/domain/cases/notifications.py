@@ -1,0 +1,47 @@
+"""Tell a branch, and the office that approved its records, of verdicts and of the answers to their objections."""
+
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
+from taizhang.domain.cases.second_looks import MAY_OBJECT
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.names import name_organization
+from taizhang.kernel.errors import Word
+from taizhang.kernel.trees import ROOT
+
+
+def notify_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
+    """Tell both of a verdict, or of its withdrawal."""
+    if look.withdrawn_at:
+        withdraw_notices(kind=Kind.VERDICT_GIVEN, about_ids=[look.pk])
+    people = _find_staff(Permission.RECORDS_WRITE, look.organization_id, by)
+    people += _find_staff(Permission.RECORDS_REVIEW, look.reviewer_id, by)
+    values = {"verdict": Word(look.label)} | ({"because": look.reason} if look.reason else {})
+    kind = Kind.VERDICT_WITHDRAWN if look.withdrawn_at else Kind.VERDICT_GIVEN
+    notify(people=people, kind=kind, about=_about(look), link=look.get_absolute_url(), values=values, by=by)
+
+
+def notify_answer(objection: VerdictObjection, by: Actor) -> None:
+    """Tell the organisation that objected of the answer."""
+    look = objection.look
+    notify(
+        people=_find_staff(MAY_OBJECT, objection.organization_id, by),
+        kind=Kind.VERDICT_OBJECTION_ANSWERED,
+        about=_about(look),
+        link=look.get_absolute_url(),
+        values={"verdict": Word(objection.label), "because": objection.answer},
+        by=by,
+    )
+
+
+def _find_staff(permission: Permission, organization_id: UUID, by: Actor) -> list[UUID]:
+    staff = holders_below(permission, path=ROOT, on=by.on, among=[organization_id], reaches=Reach)
+    return staff.get(organization_id, [])
+
+
+def _about(look: SecondLook | QuarterLook) -> About:
+    return About("second_look", look.pk, f"{name_organization(look.organization_id)} · {look.title}")

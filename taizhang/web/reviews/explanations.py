@@ -1,0 +1,61 @@
+"""The explanations of unmet duties that wait for an office. One that covers several duties is one decision."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.contrib.postgres.aggregates import ArrayAgg
+from django.db.models import Min, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.duties.givers import find_waiver_obstacles
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.waiting import find_explanations_to_answer
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.web.additions import Act
+from taizhang.web.duties.views.explanations import name_with_period
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.ui.pages import PageRequest
+
+
+def select_explanations(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the explanations that are addressed to an office."""
+    rows = find_explanations_to_answer(decider.on).filter(office=decider.office_id).order_by()
+    groups = rows.values("duty__organization", "at", "words", "by_name")
+    return groups.annotate(since=Min("at"), duty_ids=ArrayAgg("duty", order_by=("duty__due_on", "duty")))
+
+
+def describe_explanations(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with its duties. A waiver that only a higher office can give is offered as passing it on."""
+    duties = Duty.objects.select_related("standard").in_bulk([key for row in rows for key in row["duty_ids"]])
+    obstacles = find_waiver_obstacles(duties.values(), request.by)
+    places = find_last_places((row["duty__organization"] for row in rows), request.on)
+    rules = find_pack(request.on)
+    for row in rows:
+        keys = row["duty_ids"]
+        parts = [Act(name_with_period(duties[key], rules), reverse("duties:duty", args=[key])) for key in keys]
+        is_reserved = all(key in obstacles for key in keys)
+        answers = (
+            Answer(gettext("Record as not done"), "noted"),
+            Answer(
+                gettext("Pass it to the office above") if is_reserved else gettext("Waive"),
+                "waived",
+                needs_reason=not is_reserved,
+            ),
+            Answer(gettext("Still to be done"), "owed"),
+        )
+        yield Decision(
+            who=places[row["duty__organization"]].short_name,
+            what=parts[0].label if len(keys) == 1 else gettext("{count} unmet duties").format(count=len(keys)),
+            url=parts[0].url,
+            text=row["words"],
+            effect=gettext(
+                "Waived duties are not included in the total due. Duties recorded as not done still count as not "
+                "done, but no more reminders are sent."
+            ),
+            since=row["since"],
+            form=AnswerForm(reverse("duties:explanation_answer", args=[keys[0]]), answers, reason_name="words"),
+            author=row["by_name"],
+            parts=parts if len(parts) > 1 else (),
+        )

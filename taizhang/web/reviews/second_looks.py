@@ -1,0 +1,164 @@
+"""The approvals and quarters that wait for a second look, and the objections to its verdicts."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.db.models import F, Q, QuerySet, Value
+from django.db.models.functions import Coalesce
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.days import end_of_day
+from taizhang.core.language import in_words
+from taizhang.domain.cases.last_days import LAST_DAYS, find_waiting_quarters, list_recent_quarters
+from taizhang.domain.cases.models import Verdict, VerdictObjection
+from taizhang.domain.cases.second_looks import Cause, find_doubted, is_own, is_sealed
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.additions import Act
+from taizhang.web.cases.samples.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
+from taizhang.web.records.summaries import summarize_records
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+def select_doubted(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the records with doubted claims, except the user's own and those on which locked results rest."""
+    records = find_doubted(decider.on).within(decider.path, decider.on).filter(~is_sealed())
+    return _with_since(records.exclude(is_own(decider.person_id)).annotate(cause=Value(Cause.DOUBTED.value)))
+
+
+def browse_approvals(request: PageRequest) -> QuerySet[Any, Any]:
+    """Find all approvals that have a cause for a second look, the most pressing first."""
+    asked = WaitingFilter.from_query(request.GET)
+    records = asked.apply(find_waiting_approvals(request, asked.period))
+    return _with_since(records).order_by(*WAITING_LISTING.table.ordering(asked.sort))
+
+
+def _with_since(records: QuerySet[Any, Any]) -> QuerySet[Any, Any]:
+    rows = records.annotate(since=Coalesce("submission__decided_at", "recorded_at"))
+    return rows.order_by().values("pk", "since", "cause")
+
+
+def describe_approvals(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each record with its text, its doubts and its reviewer's answer."""
+    marked = Activity.objects.annotate(is_own=is_own(request.account.person_id), is_sealed=is_sealed())
+    records = marked.placed(F("held_on")).select_related("submission").in_bulk([row["pk"] for row in rows])
+    summaries = summarize_records(records.values())
+    for row in rows:
+        record = records[row["pk"]]
+        summary = summaries[record.pk]
+        form, effect = _offer_verdicts(record, needs_reason=bool(record.doubts) or row["cause"] == Cause.DOUBTED)
+        facts = (str(CAUSE_LABELS[row["cause"]]), format_day(record.held_on, "short"), summary.content)
+        yield Decision(
+            who=record.org_name,
+            what=record.title,
+            url=f"/records/{record.pk}/",
+            text="\n".join([*record.numbered_topics, record.minutes]).strip(),
+            effect=effect,
+            since=row["since"],
+            form=form,
+            author=record.recorded_by_name,
+            remarks=(" · ".join(filter(None, facts)), summary.doubt, summary.answer),
+        )
+
+
+def _offer_verdicts(record: Any, *, needs_reason: bool) -> tuple[AnswerForm | None, str]:
+    if record.is_own:
+        return None, gettext("You cannot take a second look at a record that you recorded, submitted or approved.")
+    if record.is_sealed:
+        return None, gettext(
+            "Locked results rest on this approval, so it can be overturned only after the period is unlocked. "
+            "Upholding it does not change those results."
+        )
+    answers = (
+        Answer(gettext("Uphold the approval"), Verdict.UPHELD, needs_reason=needs_reason),
+        Answer(gettext("Overturn the approval"), Verdict.OVERTURNED),
+    )
+    form = AnswerForm(reverse("second_look_verdict", args=[record.pk]), answers, {"round": record.submission.round})
+    return form, gettext(
+        "If upheld, its duties are met. If overturned, it goes back to its branch and counts against its approver."
+    )
+
+
+def select_quarters(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the recent quarters that were entered in their last days."""
+    below = Placement.objects.under(decider.path).values("organization")
+    rows = find_waiting_quarters(list_recent_quarters(decider.on), decider.on)
+    return rows if decider.is_district else rows.filter(organization__in=below)
+
+
+def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each quarter with the titles and first topics of its records."""
+    keys = {row["organization"] for row in rows}
+    places = find_last_places(keys, request.on)
+    codes = dict(Organization.objects.filter(pk__in=keys).values_list("pk", "code"))
+    earliest = min(row["quarter_on"] for row in rows)
+    records = list(Activity.objects.approved().filter(organization__in=keys, held_on__gte=earliest).reverse())
+    answers = (
+        Answer(gettext("Entries verified"), Verdict.UPHELD),
+        Answer(gettext("Entries not verified"), Verdict.OVERTURNED),
+    )
+    for row in rows:
+        key = row["organization"]
+        quarter = Period.containing(row["quarter_on"], Kind.QUARTER)
+        own = [record for record in records if record.organization_id == key and record.held_on in quarter]
+        remark = gettext("Records met {total} duties, of which {count} were entered after {day}.")
+        yield Decision(
+            who=places[key].short_name,
+            what=in_words(quarter),
+            url=reverse("ledger:ledger", query={"view": "records", "organization": codes[key], "period": str(quarter)}),
+            text="",
+            effect=gettext(
+                "Compare the records with the minutes book. The default schemes deduct points until the "
+                "quarter is verified. If records are false, raise a finding."
+            ),
+            since=row["since"],
+            form=AnswerForm(reverse("quarter_verdict", args=[codes[key]]), answers, {"period": str(quarter)}),
+            parts=[_link_record(record) for record in own],
+            remarks=[remark.format(**row, day=format_day(quarter.last - LAST_DAYS, "short"))],
+        )
+
+
+def _link_record(record: Activity) -> Act:
+    texts = dict.fromkeys([format_day(record.held_on, "short"), record.title, *record.topics[:1]])
+    return Act(" · ".join(texts), f"/records/{record.pk}/")
+
+
+def select_objections(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the objections to verdicts that wait for an answer."""
+    end = end_of_day(decider.on)
+    below = Placement.objects.under(decider.path).values("organization")
+    rows = VerdictObjection.objects.filter(Q(ended_at=None) | Q(ended_at__gte=end), at__lt=end, organization__in=below)
+    return (
+        rows.exclude(by_person_id=decider.person_id)
+        .select_related("second_look__activity", "quarter_look")
+        .annotate(since=F("at"))
+    )
+
+
+def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) -> Iterator[Decision]:
+    """Describe each objection with the verdict that it disputes."""
+    places = find_last_places(
+        (key for row in rows for key in (row.organization_id, row.look.organization_id)), request.on
+    )
+    answers = (Answer(gettext("Objection upheld"), "upheld"), Answer(gettext("Objection dismissed"), "dismissed"))
+    restores = gettext("The verdict was withdrawn. If the objection is upheld, it applies again.")
+    for row in rows:
+        look = row.look
+        verdict = (places[look.organization_id].short_name, gettext(look.label), look.by_name, look.reason)
+        yield Decision(
+            who=places[row.organization_id].short_name,
+            what=look.title,
+            url=look.get_absolute_url(),
+            text=row.words,
+            effect=restores if look.withdrawn_at else gettext("If the objection is upheld, the verdict is withdrawn."),
+            since=row.at,
+            form=AnswerForm(reverse("verdict_objection_answer", args=[row.pk]), answers),
+            author=row.by_name,
+            remarks=[" · ".join(filter(None, verdict))],
+        )

@@ -1,0 +1,150 @@
+"""The page of reviews holds all that awaits an office, with the text to be judged and the answers."""
+
+from datetime import date
+
+import pytest
+from lxml import html
+
+from taizhang.domain.cases.last_days import find_unchecked
+from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
+from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty, withdraw_waiver
+from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
+from taizhang.kernel.periods import Period
+from tests.factories import cases
+from tests.web.cases.samples.test_second_looks import approve, judge
+from tests.web.district import actor
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+NOTHING = "暂无待办事项"
+WORDS = "道路中断，<b>未能</b>集中"
+
+
+def read_rows(browser, query=""):
+    return html.fromstring(browser.get(f"/reviews/{query}").text).find_class("tz-waiting-decision")
+
+
+def press(browser, row, label):
+    form = row.find("form")
+    [verdict] = form.xpath(f".//button[normalize-space()='{label}']/@value")
+    values = {**dict(form.form_values()), form.find(".//textarea").name: "已核实", "verdict": verdict}
+    assert browser.post(form.action, values).url.startswith("/reviews/")
+
+
+def list_told(kind):
+    return set(Notice.objects.filter(kind=kind).values_list("person", flat=True))
+
+
+def is_unchecked():
+    return bool(find_unchecked(Duty.objects.all(), [Period.parse("2018-Q1")], date(2018, 6, 1)))
+
+
+@pytest.fixture
+def missed(cast):
+    duties = Duty.objects.filter(organization=cast.first, institution__in=("L05", "L14"), occurrence="2018-M05")
+    duties.update(due_on="2018-05-02", grace_until="2018-05-02")
+    return list(duties)
+
+
+def explain(cast, missed):
+    explain_duties(duty=missed[0], also=[missed[1].pk], words=WORDS, by=actor(cast.secretary))
+
+
+def test_one_explanation_of_two_duties_is_one_row_that_is_answered_in_place(signed_in, cast, missed):
+    explain(cast, missed)
+    street = signed_in("street_officer")
+    [row] = read_rows(street)
+    assert row.findtext(".//blockquote") == WORDS
+    assert len(row.findall(".//li")) == 2
+    assert NOTHING not in street.get("/reviews/?kind=records").text
+    assert 'href="/reviews/?kind=explanations"' in street.get("/inbox/").text
+    press(street, row, "仍需完成")
+    assert not Explanation.objects.waiting().exists()
+    assert NOTHING in street.get("/reviews/").text
+
+
+@pytest.mark.parametrize("is_reserved_first", [True, False])
+def test_an_explanation_reaches_the_office_that_can_waive(signed_in, cast, missed, is_reserved_first):
+    for duty in missed:
+        waive_duty(duty=duty, because="防汛", by=actor(cast.street_officer))
+        withdraw_waiver(duty=duty, because="理由不足", by=actor(cast.district_officer))
+    explain(cast, missed)
+    street = signed_in("street_officer")
+    if not is_reserved_first:
+        Explanation.objects.update(office=cast.street)
+        press(street, read_rows(street)[0], "转报上级决定")
+    assert not read_rows(street)
+    district = signed_in("district_officer")
+    press(district, read_rows(district)[0], "免办")
+    assert Waiver.objects.filter(duty__in=missed).count() == 2
+
+
+@pytest.mark.parametrize(
+    ("days", "issued", "is_listed"),
+    [
+        (("03-28", "03-28", "03-28"), "01-01", True),
+        (("04-20", "04-20", "04-20"), "01-01", True),
+        (("02-25", "03-25", "04-25"), "01-01", False),  # The paper comes once a month.
+        (("03-28", "03-28", "03-28"), "02-20", False),  # The district has just begun.
+    ],
+)
+def test_which_quarters_need_a_second_look(cast, days, issued, is_listed):
+    cases.enter_first_quarter(cast.first, days, issued)
+    assert is_unchecked() == is_listed
+
+
+def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed_in, cast):
+    cases.enter_first_quarter(cast.first)
+    district = signed_in("district_officer")
+    [row] = read_rows(district)
+    press(district, row, "核查未通过")
+    assert is_unchecked()
+    assert not read_rows(district, "?kind=quarters&period=2018")
+    look = QuarterLook.objects.get()
+    address = f"/samples/verdicts/{look.pk}/objection/"
+    secretary = signed_in("secretary")
+    assert address in secretary.get(look.get_absolute_url()).text
+    secretary.post(address, {"because": WORDS})
+    press(district, read_rows(district)[0], "异议成立")
+    press(district, read_rows(district, "?kind=quarters&all=1")[0], "核查属实")
+    assert not is_unchecked()
+
+
+def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_object(signed_in, cast):
+    record = approve(cast, cast.street_officer)
+    met = Fulfilment.objects.standing().filter(source_id=record.pk)
+    district = signed_in("district_officer")
+    both = {cast.secretary.person_id, cast.street_officer.person_id}
+    press(district, read_rows(district)[0], "维持审核")
+    assert both <= list_told("verdict-given")
+    address = f"/samples/verdicts/{SecondLook.objects.get().pk}"
+    district.post(f"{address}/withdrawal/")
+    assert both <= list_told("verdict-withdrawn")
+    assert not met.exists()
+
+    street = signed_in("street_officer")
+    secretary = signed_in("secretary")
+    street.post(f"{address}/objection/", {"because": "点错了"})
+    withdrawal = f"/samples/objections/{VerdictObjection.objects.get().pk}/withdrawal/"
+    secretary.post(withdrawal)
+    assert VerdictObjection.objects.get().ended_at is None
+    street.post(withdrawal)
+    secretary.post(f"{address}/objection/", {"because": WORDS})
+    [row] = read_rows(district, "?kind=verdict-objections")
+    press(district, row, "异议成立")
+    assert met.exists()
+    assert "已答复（异议成立）" in secretary.get("/inbox/").text
+
+
+def test_a_verdict_on_an_earlier_approval_is_marked_as_superseded(signed_in, cast):
+    record = approve(cast, cast.street_officer)
+    judge(signed_in("district_officer"), record, "upheld", "纸质记录齐全")
+    secretary = signed_in("secretary")
+    assert "针对此前的审核" not in secretary.get(f"/records/{record.pk}/").text
+    undo_approvals(submission_ids=[record.submission_id], because="日期有误", by=actor(cast.street_officer))
+    approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
+    page = secretary.get(f"/records/{record.pk}/").text
+    assert "针对此前的审核" in page
+    assert "/objection/" not in page
