@@ -51,7 +51,7 @@ def render_rows(
         "listed": listed,
         "first": part.first,
         **page_links(request.GET, part),
-        "lines": Layout(table, listed.name(part.rows), "", is_fixed=False),
+        "lines": Layout(table, listed.name(part.rows), "", is_whole=not (part.after or part.before)),
         "addresses": RowAddresses(calculation.place, ignores_locks=calculation.viewer.ignores_locks),
         "format_amount": format_amount,
     }

@@ -78,6 +78,7 @@ def test_a_column_stays_if_its_links_differ_or_the_reader_asked_for_it():
 
     assert keys(Layout(TABLE, projects()), link) == ["name", "place", "sum"]
     assert keys(Layout(TABLE, projects(), "-day")) == ["name", "sum", "day"]
+    assert len(keys(Layout(TABLE, projects(), is_whole=False))) == 6
     assert len(keys(Layout(TABLE, projects(), is_fixed=True))) == len(keys(Layout(TABLE, projects()[:2]))) == 6
 
 

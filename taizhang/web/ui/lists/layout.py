@@ -54,15 +54,19 @@ class Layout(list[Line]):
     """The lines of a page, which kit/list.html draws and kit/table.html folds.
 
     `is_fixed`: the reader has chosen the columns, so all are shown, on phones too.
+    `is_whole`: the list has no other page, so what these rows have in common is true of all.
     """
 
-    def __init__(self, table: Table, rows: Iterable[Any], sort: str = "", *, is_fixed: bool = False) -> None:
+    def __init__(
+        self, table: Table, rows: Iterable[Any], sort: str = "", *, is_fixed: bool = False, is_whole: bool = True
+    ) -> None:
         super().__init__(table.lines(rows))
         if not is_fixed:
             table = _choose_head(table, self)
         self._table = table
         self._sorted_by = sort.removeprefix("-")
         self._is_fixed = is_fixed
+        self._may_fold = is_whole and not is_fixed
         self._scales = {
             column.key: choose_scale(value for line in self if isinstance(value := line[column.key], NUMBERS))
             for column in table.columns
@@ -114,7 +118,7 @@ class Layout(list[Line]):
         return FoldedRows(kept, [Markup(text) for text in texts], common)  # noqa: S704  # they were markup
 
     def _is_uniform(self, column: Column) -> bool:
-        if self._is_fixed or len(self) < FEWEST_ALIKE or column.key in (self._table.naming, self._sorted_by):
+        if not self._may_fold or len(self) < FEWEST_ALIKE or column.key in (self._table.naming, self._sorted_by):
             return False
         return not column.is_kept and column.key in self._cells and len(self._cells[column.key].contents) == 1
 

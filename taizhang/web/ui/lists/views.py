@@ -235,7 +235,7 @@ def render_list(
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
     part = _find_page(request, listing, asked, found)
-    lines = Layout(table, part.rows, asked.sort, is_fixed=bool(asked.columns))
+    lines = Layout(table, part.rows, asked.sort, is_fixed=bool(asked.columns), is_whole=not (part.after or part.before))
     page_context = page_links(request.GET, part) | {
         "title": str(listing.name),
         "columns": lines.columns,
