@@ -32,7 +32,13 @@ def find_next_people(report: Report, state: str, on: date, path: str | None = No
     if state not in NEXT_PERMISSIONS:
         return []
     people = policy.holders(NEXT_PERMISSIONS[state], on=on, path=path, organization_id=report.organization_id)
-    return [key for key in people if state != ReportState.DRAFT or key != report.written_by_id]
+    if state != ReportState.DRAFT:
+        return people
+    # An office without a second clerk has its drafts checked by a leader of its own, who then signs them.
+    office_id = report.organization_id
+    staff = policy.holders_below(Permission.REPORTS_SIGN, path=ROOT, on=on, among=[office_id]).get(office_id, [])
+    has_colleague = any(key in people and key != report.written_by_id for key in staff)
+    return [key for key in dict.fromkeys(people if has_colleague else staff + people) if key != report.written_by_id]
 
 
 def hand_over(report: Report, person: Person, by: Actor) -> None:

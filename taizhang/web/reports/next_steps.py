@@ -15,7 +15,7 @@ from taizhang.domain.reports.handovers import find_next_people
 from taizhang.domain.reports.models import Report, ReportStep
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.web.reports.forms import IssueForm
-from taizhang.web.reports.lookups import WRITE
+from taizhang.web.reports.lookups import SIGN
 from taizhang.web.ui.pages import PageRequest
 
 MOVES = {ReportState.DRAFT: ReportMove.CHECK, ReportState.CHECKED: ReportMove.SIGN}
@@ -59,7 +59,7 @@ def list_next_people(
     nearest_first = [key for key in people if key != request.account.person_id]
     keys = sorted(nearest_first, key=lambda key: (key != precedent.people[MOVES[state]], key == report.written_by_id))
     if state is ReportState.DRAFT and keys != nearest_first:
-        staff = policy.holders_below(WRITE, path=report.org_path, on=request.today, among=[report.organization_id])
+        staff = policy.holders_below(SIGN, path=report.org_path, on=request.today, among=[report.organization_id])
         keys.sort(key=lambda key: key not in staff.get(report.organization_id, ()))
     names = distinct_names(Person.objects.filter(pk__in=keys))
     return [(key, names[key]) for key in keys]
@@ -71,7 +71,7 @@ def lacks_colleague(request: PageRequest, report: Any, people: list[tuple[UUID, 
         return False
     if not people:
         return True
-    staff = policy.holders_below(WRITE, path=report.org_path, on=request.today, among=[report.organization_id])
+    staff = policy.holders_below(SIGN, path=report.org_path, on=request.today, among=[report.organization_id])
     return people[0][0] not in staff.get(report.organization_id, ())
 
 

@@ -35,6 +35,7 @@ urlpatterns = [
     path(ONE + "handover/withdrawal/", moves.handover_withdrawal, name="handover_withdrawal"),
     path(ONE + "approval/", moves.report_approval, name="approval"),
     path(ONE + "return/", moves.report_return, name="return"),
+    path(ONE + "draft-return/", moves.draft_return, name="draft_return"),
     path(ONE + "signature/", moves.report_signature, name="signature"),
     path(ONE + "release/", moves.report_release, name="release"),
     path(ONE + "issue/", moves.report_issue, name="issue"),

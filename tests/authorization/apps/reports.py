@@ -128,6 +128,7 @@ rows("reports.write", *(f"reports:{name}" for name in MOVES), keys=draft, body=l
 rows("reports.write", "reports:handover", "reports:handover_withdrawal", "reports:release", keys=draft)
 rows("reports.write", "api:report_handover", keys=draft, json=True,
      body=lambda at: {**alone(at), "person": str(uuid7())})  # fmt: skip
+rows("reports.sign", "reports:draft_return", keys=draft)
 rows("reports.write", "reports:templates")
 rows("reports.write", "reports:template", "reports:template_file", keys=minutes, over="whole")
 rows("reports.write", "reports:template_version", "reports:template_publication", keys=template)

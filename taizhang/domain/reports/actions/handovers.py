@@ -4,6 +4,8 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.reports.actions.reports import (
@@ -58,6 +60,17 @@ def withdraw_handover(*, report: Report, by: Actor) -> Report:
 def approve_and_pass(*, report: Report, person_id: UUID, by: Actor) -> Report:
     """Confirm a draft and ask a person to sign it: both or neither."""
     return pass_report(report=approve_report(report=report, by=by), person_id=person_id, by=by)
+
+
+@action
+def sign_passed_report(*, report: Report, by: Actor) -> Report:
+    """Sign a report. A leader who was asked to check its draft does both at once, having no other way to approve."""
+    report = lock_report(report)
+    if report.state == ReportState.DRAFT and by.person_id and report.passed_to_id == by.person_id:
+        writers = policy.holders(Permission.REPORTS_WRITE, on=by.on, organization_id=report.organization_id)
+        if by.person_id not in writers:
+            report = approve_report(report=report, by=by)
+    return sign_report(report=report, by=by)
 
 
 @action

@@ -382,7 +382,7 @@ def returning(request: PageRequest, key: UUID, body: Because) -> Report | Create
 @post("reports/{uuid:key}/signature", "report_signature", SIGN, Report, matched=True)
 def signature(request: PageRequest, key: UUID, body: Sent) -> Report | Created:
     """Sign a checked report: it gets its number and becomes final."""
-    return change_report(request, find_own_report(request, key, SIGN), body, actions.sign_report)
+    return change_report(request, find_own_report(request, key, SIGN), body, handovers.sign_passed_report)
 
 
 @post("reports/{uuid:key}/issue", "report_issue", WRITE, Report, matched=True)

@@ -71,13 +71,26 @@ def report_return(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 @page(SIGN, methods=("POST",))
+def draft_return(request: PageRequest, key: UUID) -> HttpResponse:
+    """Give back a draft that the user was asked to check; a leader can do this too."""
+    with _as_read(request, find_own_report(request, key, SIGN)) as report:
+        if report.passed_to_id != request.account.person_id:
+            raise Refused(
+                N_("This report is not waiting for you."), N_("Open the page again."), code="reports.wrong-person"
+            )
+        actions.return_report(report=report, because=request.POST.get("because", ""), by=request.by)
+    show_message(request, gettext("The report has been returned to draft."))
+    return see_other(report.get_absolute_url())
+
+
+@page(SIGN, methods=("POST",))
 def report_signature(request: PageRequest, key: UUID) -> HttpResponse:
     """Sign a checked report."""
     report = find_own_report(request, key, SIGN)
     if _has_unseen_changes(request, report):
         return _show_changes(request, report)
     with _as_read(request, report) as report:
-        signed = actions.sign_report(report=report, by=request.by)
+        signed = handovers.sign_passed_report(report=report, by=request.by)
     show_message(request, gettext("Signed as number %(number)s of this year.") % {"number": signed.serial})
     return see_other(report.get_absolute_url())
 
