@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.utils.translation import pgettext
 
 from taizhang.core.cache import is_caching
+from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import FACTS, Section, ToDo, home_page, read_lines
 from taizhang.web.home.administrator import describe_tasks
 from taizhang.web.home.duty_lines import add_duties
@@ -29,16 +30,17 @@ class Inbox:
     news: list[ToDo]
     of_desks: dict[str, list[ToDo]]
     state: str = ""  # in which it was read, if the badge may remember its length
+    decisions: int = 0  # that the page of reviews holds
 
     @property
     def context(self) -> dict[str, object]:
-        """The three lists under the names that the templates use."""
-        return {"to_do": self.lines, "later": self.later, "news": self.news}
+        """The three lists and that count, under the names that the templates use."""
+        return {"to_do": self.lines, "later": self.later, "news": self.news, "decision_count": self.decisions}
 
     def update_badge(self, response: HttpResponse) -> HttpResponse:
         """Let the response tell the badge of later pages how long the list is."""
         if self.state:
-            remember_badge(response, len(self.lines), self.state)
+            remember_badge(response, len(self.lines), self.decisions, self.state)
         return response
 
     def select(self, desk: Desk, section: Section) -> list[ToDo]:
@@ -59,7 +61,9 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     current = [line for line in lines if line.is_current(request.on)]
     news = [line for line in lines if line.section is Section.NEWS]
     later = [line for line in lines if line.section is not Section.NEWS and not line.is_current(request.on)]
-    return Inbox(current, later, news, of_desks, state)
+    offices = (desk for desk in desks if desk.may(Permission.RECORDS_REVIEW))
+    decisions = sum(line.decisions for desk in offices for line in of_desks[desk.code])
+    return Inbox(current, later, news, of_desks, state, decisions)
 
 
 def drop_repeated(lines: Iterable[ToDo]) -> Iterator[ToDo]:

@@ -85,7 +85,8 @@ def inbox(request: PageRequest) -> HttpResponseBase:
     """Show the whole to-do list beside the latest messages, or give the badge only the list's length."""
     waiting = read_inbox(request, desk.desks(request))
     if "badge" in request.GET:
-        return waiting.update_badge(HttpResponse(str(len(waiting.lines)), content_type="text/plain"))
+        headers = {"X-Decisions": waiting.decisions}
+        return waiting.update_badge(HttpResponse(str(len(waiting.lines)), content_type="text/plain", headers=headers))
     listed = {line.url for line in (*waiting.lines, *waiting.later, *waiting.news)}
     context = {"latest": list_latest_messages(request, listed), "unread": count_unread(request.account.person_id)}
     return waiting.update_badge(render_page(request, "home/inbox.html", waiting.context | context))

@@ -60,6 +60,8 @@ def test_one_explanation_of_two_duties_is_one_row_that_is_answered_in_place(sign
     assert len(row.findall(".//li")) == 2
     assert NOTHING not in street.get("/reviews/?kind=records").text
     assert 'href="/reviews/?kind=explanations"' in street.get("/inbox/").text
+    for address in ("/inbox/", "/reviews/", "/samples/verdicts/"):
+        assert 'data-decisions="1"' in street.get(address).text
     press(street, row, "仍需完成")
     assert not Explanation.objects.waiting().exists()
     assert NOTHING in street.get("/reviews/").text

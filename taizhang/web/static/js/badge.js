@@ -4,4 +4,7 @@ export async function enhance(badge) {
   const response = await fetch(badge.dataset.badge, { redirect: "manual" }).catch(() => null);
   const count = Number(await response?.text().catch(() => ""));
   badge.textContent = count > 99 ? "99+" : count || "";
+  const decisions = response?.headers.get("X-Decisions");
+  if (!decisions) return;
+  for (const link of document.querySelectorAll("[data-decisions]")) link.dataset.decisions = decisions;
 }
