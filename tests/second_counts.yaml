@@ -47,7 +47,6 @@
   functions:
     - modules.appraisal.asking:count_talks
     - modules.birthdays.asking:count_birthdays
-    - web.home.sources.second_looks:_select_doubted
     - web.orgs.people.views.revelations:disclosure
     - web.records.calendar.entries:_count_by_day
     - web.records.calendar.entries:count_gatherings_below
@@ -66,6 +65,7 @@
 
 - reason: The count decides a rule or checks an input, and is not shown as a statistic.
   functions:
+    - domain.cases.last_days
     - domain.registers.meetings.choices:_doubt_voters
     - domain.oddities.detection:find_late_bunches
     - domain.orgs.committees:_find_with_people

@@ -93,10 +93,10 @@ def verdict_objection(to: SecondLook | QuarterLook | None = None) -> VerdictObje
     return to.objections.create(organization_id=to.organization_id, words="会议确已召开", by_name="王书记", at=to.at)
 
 
-def enter_first_quarter(of: Organization, days=("03-28",) * 3, issued="01-01") -> None:
-    """Meet one duty in each of the first three months of 2018 by records that were entered on some days."""
+def enter_quarter(of: Organization, days=("03-28",) * 3, issued="01-01", quarter="2018-Q1") -> None:
+    """Meet one duty in each month of a quarter of 2018 by records that were entered on some days."""
     standard = Standard.objects.filter(code="L05").first()
-    for month, day in zip(Period.parse("2018-Q1").split(Kind.MONTH), days, strict=True):
+    for month, day in zip(Period.parse(quarter).split(Kind.MONTH), days, strict=True):
         duty = Duty.objects.create(
             organization=of,
             standard=standard,

@@ -104,6 +104,9 @@ exempt:
   duties.unfulfil:
     writes: duties.Fulfilment
     because: It is refused for a duty that was met before the lock.
+  duties.readdress_explanations:
+    writes: duties.Explanation
+    because: It changes only the office, and a locked day reads the former one from the audit entry.
   duties.withdraw_explanation:
     writes: duties.Explanation
     because: The withdrawal is stored as an empty answer with its moment, as by answer_explanations.

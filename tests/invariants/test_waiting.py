@@ -216,5 +216,5 @@ def test_a_line_ends_when_its_subject_is_withdrawn(town):
 def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(town):
     matters = {matter.source: matter for matter in MATTERS}
     transfer_member(person=town.colleague.person, to=town.first, **dated())
-    assert not find_addresses(town, matters[Kind.OBJECTION_RAISED], build_request(town, "colleague"))
+    assert not find_addresses(town, matters["objections"], build_request(town, "colleague"))
     assert not find_addresses(town, matters["appraisal"], build_request(town, "recorder"))

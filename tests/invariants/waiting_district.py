@@ -134,6 +134,8 @@ def _add_records(town) -> None:
         town, "L05", of=town.second, by=town.other_secretary, held_on=date(2018, 11, 8), topics=(), at=BEGUN
     )
     approve_records(submission_ids=[town.doubted.submission_id], by=_by(town.street_officer))
+    cases.enter_quarter(town.second, ("09-28",) * 3, quarter="2018-Q3")
+    town.verdict_objection = cases.verdict_objection(cases.quarter_look(town.second))
     sample = cases.sample()
     town.reading = Reading.objects.create(
         draw=sample.draw, sample=sample, person=town.secretary.person, assigned_at=BEGUN

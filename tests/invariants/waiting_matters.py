@@ -10,7 +10,9 @@ from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.actions.assignments import withdraw_assignment
 from taizhang.domain.burden.actions import submit_answer, withdraw_form
 from taizhang.domain.cases.actions.cases import answer_case, close_case
+from taizhang.domain.cases.actions.objections import answer_verdict_objection, withdraw_look
 from taizhang.domain.cases.actions.peer_review import ReadingEntry, store_reading
+from taizhang.domain.cases.actions.quarter_looks import judge_quarter
 from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.actions.support import request_help
 from taizhang.domain.cases.models import Verdict
@@ -37,6 +39,7 @@ from taizhang.domain.registers.actions.letters import accept_member
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.reports.actions.handovers import withdraw_handover
 from taizhang.domain.reports.actions.reports import approve_report
+from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution
 from taizhang.modules.dues.actions import reliefs, remittances
@@ -59,7 +62,7 @@ DUTIES = "duties"  # the lines that the list adds to those of its sources
 # The matters of these sources name no ordinary member. After an event of one, it is enough that they are still listed.
 APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
-    *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, Kind.OBJECTION_RAISED, Kind.DEVIATION_PROPOSED),
+    *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, "objections", "overrides", "quarters", "verdict objections"),
     *("year end", "drafts", "help", "explanations", "second looks", "findings", "visits", "tours", "reports"),
     *("decisions", "assigned", "readings", "assignments", "committees", "experts", "matches", "waivers", "exemptions"),
 }
@@ -147,13 +150,13 @@ MATTERS = [
         after=EXPIRES,
     ),
     Matter(
-        Kind.OBJECTION_RAISED,
+        "objections",
         "colleague",
         lambda town, by: objections.answer_objection(objection=town.objection, upheld=False, answer=WHY, by=by),
         lambda town, by: objections.withdraw_objection(objection=town.objection, by=by),
     ),
     Matter(
-        Kind.DEVIATION_PROPOSED,
+        "overrides",
         "colleague",
         lambda town, by: overrides.confirm_override(override=town.override, by=by),
         lambda town, by: overrides.reject_override(override=town.override, by=by),
@@ -298,6 +301,20 @@ MATTERS = [
         lambda town, by: answer_explanations(duties=[town.missed.pk], words=WHY, by=by),
         lambda town, by: gathering(town, "L05", held_on=town.missed.starts_on, at=by.at),
         {**FOLLOWS_BRANCH, "locked": None},
+    ),
+    Matter(
+        "quarters",
+        "district_officer",
+        lambda town, by: judge_quarter(
+            organization_id=town.second.pk, quarter=Period.parse("2018-Q3"), verdict=Verdict.UPHELD, reason=WHY, by=by
+        ),
+        after={"locked": None},
+    ),
+    Matter(
+        "verdict objections",
+        "district_officer",
+        lambda town, by: answer_verdict_objection(objection=town.verdict_objection, upheld=False, words=WHY, by=by),
+        lambda town, by: withdraw_look(town.verdict_objection.look, by),
     ),
     Matter(
         "second looks",

@@ -91,6 +91,32 @@ def upheld(_at: Organization) -> dict[str, Any]:
     return {"id": str(uuid7()), "round": 1, "verdict": "upheld"}
 
 
+def quarter_verdict(world: World, at: Organization) -> dict[str, Any]:
+    """A verdict on an organisation's quarter."""
+    return {"key": world.once("quarter verdict", at, lambda: cases.quarter_look(at)).pk}
+
+
+def objection(world: World, at: Organization) -> dict[str, Any]:
+    """An objection to the verdict on an organisation's record."""
+    look = SecondLook.objects.get(pk=verdict(world, at)["key"])
+    return {"key": world.once("verdict objection", at, lambda: cases.verdict_objection(look)).pk}
+
+
+def send(**values: Any) -> dict[str, Any]:
+    """The options of a row whose endpoint takes these values."""
+    return {"body": lambda _at: {"id": str(uuid7()), **values}, "json": True}
+
+
+rows("samples.view", "api:verdict_objections")
+rows("samples.draw", "api:quarters_waiting")
+rows("samples.draw", "quarter_verdict", keys=nouns.code)
+rows("samples.draw", "api:quarter_verdict", keys=nouns.code, **send(period="2018-Q1", verdict="upheld", because="属实"))
+rows("samples.draw", "api:quarter_verdict_withdrawal", keys=quarter_verdict, **send())
+rows("samples.draw", "verdict_objection_answer", keys=objection)
+rows("samples.draw", "api:verdict_objection_answer", keys=objection, **send(upheld=False, because="已核实"))
+rows("findings.rectify", "verdict_objection", keys=verdict)
+rows("findings.rectify", "api:verdict_objection", keys=verdict, **send(because="会议确已召开"))
+rows("findings.rectify", "verdict_objection_withdrawal", keys=objection)
 rows("samples.view", "second_looks", "api:second_looks")
 rows("samples.draw", "second_looks_waiting", "api:second_looks_waiting")
 rows("samples.draw", "api:second_look_verdict", keys=nouns.activity, body=upheld, json=True)

@@ -26,7 +26,7 @@ from tests.domain.inspections.supervision import by
 from tests.domain.records.test_evidence import picture
 from tests.factories import appraisal, assignments, burden, committees, experts, inspections, registers
 from tests.factories.assessments import objection_to_result
-from tests.factories.cases import second_look
+from tests.factories.cases import enter_quarter, quarter_look, second_look, verdict_objection
 from tests.factories.filling import PUBLICATION, blank_form, upload
 from tests.factories.orgs import SEED, branch
 from tests.factories.orgs import person as member
@@ -255,7 +255,12 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     new_member = member(cast.first, standing=Standing.PROBATIONARY, joined_on=date(2017, 5, 1))
     counted = burden.collection_form(owner=cast.district, questions=(burden.QuestionEntry(label="党员总数"),))
     asked = burden.sending(counted)
+    backfiller = branch(cast.community)
+    enter_quarter(backfiller)
+    objection = verdict_objection(quarter_look(cast.first))
     keys = {
+        "quarter_verdict_withdrawal": objection.look.pk,
+        "verdict_objection_answer": objection.pk,
         "form-answers": asked.answers.get(organization=cast.first).pk,
         "objections": objection_to_result(cast.district, cast.first).pk,
         "form-sendings": asked.pk,
@@ -278,7 +283,10 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     packs = {"code": "erqi-2018", "version": 1, "institution": "L05"}
     kept = registers.entry(organization=cast.street)
     below = {"organizations": {"code": "HJ1"}, "organization_children": {"code": "410103010005"}}
-    below |= {"organization_closure": {"code": branch(cast.community).code}}
+    below |= {
+        "organization_closure": {"code": branch(cast.community).code},
+        "quarter_verdict": {"code": backfiller.code},
+    }
     return {**named, **below, "packs": packs, "registers": {"code": kept.register.code, "key": str(kept.pk)}}
 
 
@@ -297,6 +305,9 @@ def bodies(cast: Cast, waits: Activity) -> dict[str, Any]:
         "activity_revision": held,
         "submission_approval": {},
         "second_look_verdict": {"round": 1, "verdict": "upheld", "because": "已核实"},
+        "quarter_verdict": {"period": "2018-Q1", "verdict": "upheld", "because": "已核实"},
+        "quarter_verdict_withdrawal": {},
+        "verdict_objection_answer": {"upheld": True, "because": "已核实"},
         "second_look_withdrawal": {},
         "picture_withdrawal": {"person": person},
         "point_entering": {"organization": "HJ1", "rule": "commendation", "happened_on": f"{THEN}", "because": BECAUSE},

@@ -8,7 +8,7 @@ REASONS = {
         exams:new exams:sheets exams:from_word exams:file_preview
         elections:new elections:count
         access_account_new access_grant_new filling:publication form_revision form_sending
-        case_new support_asking duties:issuances
+        case_new verdict_objection support_asking duties:issuances
         duties:waivers duties:waiver duties:explanation feeds:feeds filters:filters findings:new findings:self_check
         findings:of_visit findings:progress findings:recheck findings:new_letter findings:help_offer
         findings:deduction settings?view=imports
@@ -85,6 +85,7 @@ REASONS = {
         reports:removal reports:approval reports:return reports:signature reports:issue reviewing:opening
         reviewing:closing reviewing:calling_off reviewing:codes reviewing:seat_removal reviewing:removal
         reviews:approvals reviews:approval reviews:return rounds:withdrawal rounds:removal rounds:casting
+        quarter_verdict verdict_objection_answer verdict_objection_withdrawal reports:draft_return
         samples_declining second_look_verdict schemes:removal schemes:withdrawal
         scores:closing scores:second_preview scores:publication scores:locking
         scores:excusing

@@ -40,6 +40,7 @@ TOLD_ELSEWHERE = {
     "an organisation or a person": ("instruction", "notice", "address", "addressee", "digest", "delivery", "attempt"),
     "a person": ("personmerge", "mergeundo", "pastabsence"),
     "an organisation": ("exemptiondecision",),
+    "a record or an organisation": ("quarterlook", "verdictobjection"),
     "an account": ("recovery",),
     "a record": ("step", "claim", "mention", "draft", "checkin", "leave", "secondlook"),
     "a duty": ("closing", "explanation", "dutysubmission", "judgement"),

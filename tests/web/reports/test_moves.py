@@ -64,6 +64,20 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     assert offered == [colleague.name, town.district_officer.person.name]
 
 
+def test_the_only_clerk_is_offered_the_secretary_who_returns_or_signs_the_draft(town, draft):
+    secretary = access.account(orgs.person(town.first, name="周书记"))
+    access.grant(secretary, Role.LEADER, town.street)
+    assert re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))[0] == "周书记"
+    move(town.street_officer, draft, "handover", to=secretary.person_id)
+    assert "核稿并签发" in read(secretary, f"/reports/{draft.pk}/")
+    move(secretary, draft, "draft-return", because="请补上存在问题")
+    move(secretary, draft, "signature")
+    assert draft.state == ReportState.DRAFT
+    move(town.street_officer, draft, "handover", to=secretary.person_id)
+    move(secretary, draft, "signature")
+    assert (draft.state, draft.passed_to_id) == (ReportState.SIGNED, town.street_officer.person_id)
+
+
 def test_the_page_of_hashes_comes_on_request_and_the_printed_code_finds_the_report(town, draft):
     office = browser_of(town.street_officer)
     proof = f"/reports/{draft.pk}/proof.pdf"

@@ -93,12 +93,12 @@ def test_an_explanation_reaches_the_office_that_can_waive(signed_in, cast, misse
     ],
 )
 def test_which_quarters_need_a_second_look(cast, days, issued, is_listed):
-    cases.enter_first_quarter(cast.first, days, issued)
+    cases.enter_quarter(cast.first, days, issued)
     assert is_unchecked() == is_listed
 
 
 def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed_in, cast):
-    cases.enter_first_quarter(cast.first)
+    cases.enter_quarter(cast.first)
     district = signed_in("district_officer")
     [row] = read_rows(district)
     press(district, row, "核查未通过")

@@ -11,7 +11,7 @@ from lxml import html
 
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
-from taizhang.domain.assessments.models import Assessment, Objection, Override, Stage
+from taizhang.domain.assessments.models import Assessment, Stage
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.waiting import find_notices_to_act_on
@@ -44,8 +44,6 @@ SUBJECTS: dict[Kind, Callable] = {
         course=notice.about_id, person=notice.person_id, answer=Answer.NONE, course__entry__removed_at=None
     ),
     Kind.SCORE_PREVIEW: lambda _notice: Assessment.objects.filter(stage=Stage.PREVIEW),
-    Kind.OBJECTION_RAISED: lambda notice: Objection.objects.waiting().filter(pk=notice.about_id),
-    Kind.DEVIATION_PROPOSED: lambda notice: Override.objects.waiting().filter(pk=notice.about_id),
     Kind.ADVICE_WANTED: lambda notice: Consultation.objects.filter(pk=notice.about_id, withdrawn_at=None),
     Kind.OWN_SCORE_SHOWN: lambda notice: ScoreRound.objects.filter(pk=notice.about_id, closed_at=None),
 }
