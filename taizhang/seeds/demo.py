@@ -338,7 +338,7 @@ def load_second_part(*, in_use: bool) -> Steps:
     # Reports come last, because they count what the others enter for earlier days.
     stages = [first, *reports.list_stages(beside_january=in_may)]
     yield from run_in_parallel(*(run_steps(steps, in_use=in_use) for steps in share_stages(stages)))
-    reports.end_met_requirements()
+    reports.end_met_demands()
     follow_all_turns(by=BEFORE.later(datetime.combine(TODAY, time(0, 10), ZONE)))
     read_notices()
 

@@ -14,7 +14,7 @@ from django.db.models import F, QuerySet
 from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
-from taizhang.domain.assignments.actions.requirements import follow_requirements
+from taizhang.domain.assignments.actions.demands import follow_demands
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models import Circular, Notice
@@ -78,7 +78,7 @@ def list_stages(beside_january: Sequence[Step]) -> Iterator[Stage]:
     """Yield the stages in which the documents are issued by their days, which gives the circulars their numbers.
 
     A bulletin repeats the deadlines of the month's reports, but sets none that the next month's would have to repeat.
-    So these are written beside the bulletins. `beside_january` precedes the first requirement, which it could end.
+    So these are written beside the bulletins. `beside_january` precedes the first demand, which it could end.
     """
     months = _list_months(Organization.objects.get(code="410103"))
     for documents, following in zip(months, [*months[1:], []], strict=True):
@@ -115,9 +115,9 @@ def _sign_ahead(documents: Sequence[Document]) -> list[list[Step]]:
     return list(by_kind.values())
 
 
-def end_met_requirements() -> None:
-    """Run the nightly job, since the documents were issued after the later records that meet their requirements."""
-    follow_requirements(by=system_actor(datetime.combine(TODAY, time(0, 30), ZONE), Channel.SEED))
+def end_met_demands() -> None:
+    """Run the nightly job, since the documents were issued after the later records that meet their demands."""
+    follow_demands(by=system_actor(datetime.combine(TODAY, time(0, 30), ZONE), Channel.SEED))
 
 
 def _letterhead_steps(district: Organization) -> Iterator[Step]:

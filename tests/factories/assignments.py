@@ -9,7 +9,7 @@ from django.db import connection
 
 from taizhang.core.actor import Actor
 from taizhang.domain.assignments.actions.assignments import give_assignment
-from taizhang.domain.assignments.actions.requirements import RequirementEntry, give_requirement
+from taizhang.domain.assignments.actions.demands import DemandEntry, give_demand
 from taizhang.domain.assignments.models import Assignment, Recipient, WatchedRow
 from taizhang.domain.assignments.rules import AssignmentEntry
 from taizhang.domain.duties.models import Duty
@@ -21,11 +21,11 @@ from tests.factories.orgs import SEED
 DUE = date(2018, 6, 10)
 
 
-def requirement(office: Organization, watch: str, rows: Any, **more: Any) -> Assignment | None:
+def demand(office: Organization, watch: str, rows: Any, **more: Any) -> Assignment | None:
     """What a bulletin asks about some rows."""
     values = {"id": uuid7(), "text": "各单位要于6月10日前办理完毕。", "due_on": DUE, "report_id": uuid7(), **more}
-    entry = RequirementEntry(office=office, watch=watch, rows=[row.pk for row in rows], **values)
-    return give_requirement(entry=entry, by=SEED)
+    entry = DemandEntry(office=office, watch=watch, rows=[row.pk for row in rows], **values)
+    return give_demand(entry=entry, by=SEED)
 
 
 def assignment(office: Organization | None = None, *to: Organization, by: Actor = SEED, **more: Any) -> Assignment:
@@ -48,9 +48,9 @@ def recipient() -> Recipient:
 
 
 def watched_row() -> WatchedRow:
-    """A record that a requirement is about."""
+    """A record that a demand is about."""
     record = records.activity()
-    return requirement(record.submission.reviewer, "reviews", [record]).recipients.get().rows.get()
+    return demand(record.submission.reviewer, "reviews", [record]).recipients.get().rows.get()
 
 
 def read_assignments() -> list[dict[str, Any]]:

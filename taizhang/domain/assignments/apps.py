@@ -4,7 +4,7 @@ from django.apps import AppConfig
 
 
 class AssignmentsConfig(AppConfig):
-    """Registers the app, and lets requirements follow the actions that deal with their rows."""
+    """Registers the app, and lets demands follow the actions that deal with their rows."""
 
     name = "taizhang.domain.assignments"
     label = "assignments"

@@ -1,4 +1,4 @@
-"""End a requirement when its last row is dealt with, and bring it back when that is undone.
+"""End a demand when its last row is dealt with, and bring it back when that is undone.
 
 All of this runs while the audit chain is locked. Of two actions that deal with the last two rows, the later one
 therefore sees both. Nothing here may wait for another lock, because its holder may be waiting for the chain.
@@ -41,7 +41,7 @@ def build_follower() -> Follower:
 
 
 def follow_rows(chosen: Statement, by: Actor) -> list[Note]:
-    """Check some watched rows again, and return the notes about the requirements that have ended or come back."""
+    """Check some watched rows again, and return the notes about the demands that have ended or come back."""
     by_watch = defaultdict(list)
     for row in chosen.then(_select_current, bind_moment(by.at), by.on).fetch():
         by_watch[row.watch].append(row)
@@ -66,7 +66,7 @@ def settle_duties(recipient_ids: Collection[UUID], by: Actor) -> list[Note]:
 
 
 def _select_current(rows: QuerySet[WatchedRow], at: Expression, on: date) -> QuerySet[WatchedRow]:
-    """Keep the rows of requirements that are in force, each with its watch and the place of its recipient."""
+    """Keep the rows of demands that are in force, each with its watch and the place of its recipient."""
     current = rows.filter(
         recipient__assignment__withdrawn_at=None, recipient__duty__issued_at__lte=at, recipient__duty__closes_on__gte=on
     )

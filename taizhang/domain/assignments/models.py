@@ -1,4 +1,4 @@
-"""Assignments, the organisations that owe them, and the rows that a requirement is about."""
+"""Assignments, the organisations that owe them, and the rows that a demand is about."""
 
 from datetime import date
 from typing import Self
@@ -20,7 +20,7 @@ class Origin(models.TextChoices):
     """How an assignment was given."""
 
     HAND = "hand", pgettext_lazy("origin", "Assignment")
-    REQUIREMENT = "requirement", _("Requirement of a document")
+    DEMAND = "requirement", _("Demand of a document")
     KEY_ITEM = "key-item", _("Key item")
     RESOLUTION = "resolution", _("Decision of a meeting")
 
@@ -50,7 +50,7 @@ class Assignment(BaseModel):
     owner = models.CharField(max_length=60, blank=True)  # who sees to it, as the minutes name them
     attachment = models.ForeignKey(Evidence, models.PROTECT, null=True, related_name="assignments")
     wants_file = models.BooleanField(default=False)
-    watch = models.CharField(max_length=20, blank=True)  # of a requirement: the code of its kind of rows
+    watch = models.CharField(max_length=20, blank=True)  # of a demand: the code of its kind of rows
     seconds_each = models.PositiveIntegerField(default=0)  # what the burden meter counts for each organisation
     given_on = models.DateField()
     given_by_name = models.CharField(max_length=120)
@@ -107,7 +107,7 @@ class Recipient(BaseModel):
 
 
 class WatchedRow(BaseModel):
-    """A row that a requirement asks a recipient to deal with. It changes only while the audit chain is locked."""
+    """A row that a demand asks a recipient to deal with. It changes only while the audit chain is locked."""
 
     recipient = models.ForeignKey(Recipient, models.PROTECT, related_name="rows")
     row_id = models.UUIDField()

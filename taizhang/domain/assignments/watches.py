@@ -1,4 +1,4 @@
-"""The kinds of row that a requirement can be about, and when each is dealt with."""
+"""The kinds of row that a demand can be about, and when each is dealt with."""
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass

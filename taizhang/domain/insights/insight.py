@@ -26,7 +26,7 @@ class Section(StrEnum):
     ACHIEVEMENTS = "achievements"
     PROBLEMS = "problems"
     COMMENTS = "comments"
-    REQUIREMENTS = "requirements"
+    REQUIREMENTS = "requirements"  # the demands; templates name the section so
     FOLLOW_UP = "follow_up"
 
 

@@ -55,10 +55,10 @@ class Thresholds:
 
 @dataclass(frozen=True, slots=True)
 class Watch:
-    """How the rows of a requirement are followed up: the indicators of their states, and a sentence for each result."""
+    """How the rows of a demand are followed up: the indicators of their states, and a sentence for each result."""
 
     open: Sequence[str]
-    workdays: int  # that a requirement allows
+    workdays: int  # that a demand allows
     all: str
     none: str
     some: str

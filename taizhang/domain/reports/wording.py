@@ -190,8 +190,8 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
     with override(DOCUMENT_LANGUAGE):
         check_wording(wording, fields.of, fields.catalogue)
         printed_points = wording.list_printed_points()
-        # The rows of a requirement are cited even if their number is not printed, since the next issue counts them.
-        required = [point.build_field(point.requirement.cell) for point in printed_points if point.requirement]
+        # The rows of a demand are cited even if their number is not printed, since the next issue counts them.
+        required = [point.build_field(point.demand.cell) for point in printed_points if point.demand]
         named = list_fields(wording)
         fields.load([*named, *list_rare_fields(named), *required], wording.points)
         writer = _Writer(fields, printed_points)

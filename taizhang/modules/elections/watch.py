@@ -1,4 +1,4 @@
-"""Let a document's requirement follow overdue elections."""
+"""Let a document's demand follow overdue elections."""
 
 from collections.abc import Collection, Iterable
 from datetime import date

@@ -47,8 +47,8 @@ from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 LINE_LENGTH = 60  # characters of an assignment on the to-do list
-OLD_AFTER = timedelta(days=14)  # from its last day, for a requirement
-MOST_ROWS = 300  # on the page of a requirement
+OLD_AFTER = timedelta(days=14)  # from its last day, for a demand
+MOST_ROWS = 300  # on the page of a demand
 # The fields of a `RowKind`, by the noun of a watch.
 ROW_KINDS: dict[str, tuple[Any, ...]] = {
     "duty": (
@@ -136,7 +136,7 @@ class GivenAssignment:
 
 @dataclass(frozen=True, slots=True)
 class ListedRow:
-    """An open row of a requirement."""
+    """An open row of a demand."""
 
     row_name: str
     row_day: date | None
@@ -177,7 +177,7 @@ def list_assignments(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 
 
 def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
-    """Yield the rows that a requirement still asks for, as far as the user may see them."""
+    """Yield the rows that a demand still asks for, as far as the user may see them."""
     if duty.is_reminder and request.on == request.today:
         kind = RowKind(*ROW_KINDS[WATCHES[duty.recipient.assignment.watch].noun])
         keys = WatchedRow.objects.filter(recipient__duty=duty, is_open=True).values("row_id")
@@ -188,7 +188,7 @@ def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
 
 def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Addition]:
     """Name the report that gave an assignment, and lead to it if the user may read it."""
-    if assignment.source_id and assignment.origin in (Origin.REQUIREMENT, Origin.KEY_ITEM):
+    if assignment.source_id and assignment.origin in (Origin.DEMAND, Origin.KEY_ITEM):
         is_readable = Exists(visible_reports(request).filter(pk=assignment.source_id))
         reports = Report.objects.filter(pk=assignment.source_id).annotate(is_readable=is_readable)
         yield Lookup(reports, SourceReport, _describe_reports)
@@ -216,15 +216,15 @@ def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
 
 
 def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
-    """Offer to answer in the list only where the line says everything. Old requirements share one line."""
-    old = [duty for duty in duties if duty.origin is Origin.REQUIREMENT and duty.due_on < today - OLD_AFTER]
+    """Offer to answer in the list only where the line says everything. Old demands share one line."""
+    old = [duty for duty in duties if duty.origin is Origin.DEMAND and duty.due_on < today - OLD_AFTER]
     if len(old) > 1:
         yield _describe_old(old)
         duties = [duty for duty in duties if duty not in old]
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
         line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
-        if duty.origin is Origin.REQUIREMENT or duty.attachment_id or duty.returned_because or what != duty.text:
+        if duty.origin is Origin.DEMAND or duty.attachment_id or duty.returned_because or what != duty.text:
             yield replace(line, action=gettext("View details"))
         elif duty.wants_file:
             yield replace(line, action=gettext("Send the file"))
@@ -235,9 +235,9 @@ def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
 
 def _describe_old(duties: list[OwedAssignment]) -> ToDo:
     """Sum them up, since a meeting that was never held would otherwise add a line every month."""
-    what = gettext("Requirements of earlier bulletins that are still open: {count}").format(count=len(duties))
+    what = gettext("Demands of earlier bulletins that are still open: {count}").format(count=len(duties))
     note = gettext("Matters still open: {count}").format(count=sum(duty.open_rows for duty in duties))
-    address = reverse("assignments:list", query={"side": "received", "state": "open", "origin": Origin.REQUIREMENT})
+    address = reverse("assignments:list", query={"side": "received", "state": "open", "origin": Origin.DEMAND})
     return ToDo(what, note, address, "flag", due_on=max(duty.due_on for duty in duties), action=gettext("View details"))
 
 

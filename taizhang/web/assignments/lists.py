@@ -35,7 +35,7 @@ DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived
 SIDES = {
     "": _("Given by us or to us"),
     "given": _("Given by us"),
-    "awaited": _("Awaited from others, without requirements of documents"),
+    "awaited": _("Awaited from others, without demands of documents"),
     "received": _("Given to us"),
 }
 ORIGIN = pgettext_lazy("assignment", "Origin")
@@ -105,7 +105,7 @@ def select_assignments(request: PageRequest, rows: QuerySet[Any], asked: Assignm
 def is_awaited(on: date) -> Q:
     """Return the condition that another organisation has yet to do an assignment.
 
-    Requirements are left out, because the next issue of their document follows them up.
+    Demands are left out, because the next issue of their document follows them up.
     """
     others = Recipient.objects.owing(on).exclude(duty__organization=F("assignment__organization"))
     return Q(watch="", pk__in=others.values("assignment"))

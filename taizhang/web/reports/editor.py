@@ -168,7 +168,7 @@ class EditorBuilder:
     def _build_slot(self, section: Section, texts: Mapping[str, str]) -> Slot:
         points = [point for point in self.points if point.section is section]
         shown = [(point, Line(self._split(texts[point.id]))) for point in points if point.id in texts]
-        # A requirement comes back with its problem, and a point that is gone cannot come back.
+        # A demand comes back with its problem, and a point that is gone cannot come back.
         hidden = {point.key for point in self.points if point.section is Section.PROBLEMS and not point.is_shown}
         spare = [
             point

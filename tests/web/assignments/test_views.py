@@ -18,7 +18,7 @@ from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.factories import burden, inspections
-from tests.factories.assignments import assignment, duty_of, requirement
+from tests.factories.assignments import assignment, demand, duty_of
 from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.web.api.programs import program_of
 from tests.web.district import actor, browser_of, gathering
@@ -132,7 +132,7 @@ def test_the_list_shows_ones_own_until_those_below_are_asked_for(town):
 def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
     assignment(town.street, town.first, text="支部的事")
     unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
-    required = requirement(town.street, "duties", [unrecorded])
+    required = demand(town.street, "duties", [unrecorded])
     office = browser_of(town.street_officer)
     address = re.findall(r'href="([^"]+)"[^>]*>本单位交办的事项中，1项尚未办结', office.get("/inbox/").text)[0]
     page = office.get(address).text
@@ -141,7 +141,7 @@ def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
     assert str(required.pk) in office.get("/assignments/?side=given").text
 
 
-def test_a_requirement_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
+def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
     record = gathering(town)
     unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
     finding = inspections.finding(inspections.visited(town.first))
@@ -157,7 +157,7 @@ def test_a_requirement_lists_its_open_rows_of_every_kind_and_offers_no_answer(to
     }
     office = browser_of(town.street_officer)
     for (watch, row), link in links.items():
-        duty = duty_of(requirement(town.district, watch, [row]), town.street)
+        duty = duty_of(demand(town.district, watch, [row]), town.street)
         page = office.get(f"/duties/{duty.pk}/").text
         assert f'href="{link}"' in page and "/answer/" not in page
     assert office.get("/inbox/").text.count("还有1项未办") == len(links)
@@ -176,10 +176,10 @@ def test_a_program_gives_an_assignment_and_follows_it(town):
     assert (line["state"], line["owed"], line["done"]) == ("open", 2, 1)
 
 
-def test_requirements_that_are_long_overdue_share_one_line(town):
+def test_demands_that_are_long_overdue_share_one_line(town):
     missing = Duty.objects.filter(organization=town.first, due_on__month=4)
     for row, day in zip(missing, (10, 12, 28), strict=False):
-        given = requirement(town.district, "duties", [row], text=f"请于5月{day}日前补录。")
+        given = demand(town.district, "duties", [row], text=f"请于5月{day}日前补录。")
         Duty.objects.filter(recipient__assignment=given).update(due_on=date(2018, 5, day))
     assignment(town.district, town.street, due_on=date(2018, 6, 1))  # The office now has unfinished duties of its own.
     office = browser_of(town.street_officer)
@@ -190,11 +190,11 @@ def test_requirements_that_are_long_overdue_share_one_line(town):
     assert "5月10日前补录" in office.get("/assignments/?side=received&state=open&origin=requirement").text
 
 
-def test_a_requirement_names_its_document_also_to_a_unit_that_may_not_read_it(town, settings, tmp_path):
+def test_a_demand_names_its_document_also_to_a_unit_that_may_not_read_it(town, settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     april = Period.parse("2018-M04")
     report = draft_report(kind="monthly-report", office=town.district, period=april, by=actor(town.district_officer))
-    given = requirement(town.district, "reviews", [gathering(town)], report_id=report.pk)
+    given = demand(town.district, "reviews", [gathering(town)], report_id=report.pk)
     address = f"/duties/{duty_of(given, town.street).pk}/"
     pages = [browser_of(account).get(address).text for account in (town.district_officer, town.street_officer)]
     assert all(report.title in page for page in pages)

@@ -1,4 +1,4 @@
-"""The author of a draft decides about its points, and the next issue says what became of its requirements."""
+"""The author of a draft decides about its points, and the next issue says what became of its demands."""
 
 import html
 import json
@@ -17,7 +17,7 @@ from taizhang.domain.reports.actions.templates import publish_template, upload_t
 from taizhang.domain.reports.documents import find_kind, report_wording
 from taizhang.domain.reports.files import build_signed_document, find_differences
 from taizhang.domain.reports.points.edits import PointEdits, PointMove, apply_edits
-from taizhang.domain.reports.points.point import Point, Requirement
+from taizhang.domain.reports.points.point import Demand, Point
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
@@ -91,7 +91,7 @@ def test_a_draft_judges_names_its_problems_and_asks_for_each(town, may):
     assert not any(point.is_reworded for point in report_wording(may).points)
 
 
-def test_a_dropped_problem_leaves_the_judgement_and_the_requirements_and_can_come_back(town, may):
+def test_a_dropped_problem_leaves_the_judgement_and_the_demands_and_can_come_back(town, may):
     before = list_printed(may)
     point = find(may, Section.PROBLEMS, "slow_review")
     save(town, may, f"drop:{point.id}")
@@ -155,15 +155,15 @@ def test_a_reworded_point_keeps_its_numbers_alive_and_says_when_it_no_longer_hol
         ("6月5日前审核一半，6月9日前审核完。", None),
     ],
 )
-def test_the_last_day_of_a_reworded_requirement_is_the_one_in_its_text(typed, day):
-    asked = Requirement("reviews", "waiting", date(2018, 6, 7), "", is_assigned=True)
-    point = Point(Section.REQUIREMENTS, "slow_review", "原文", "", requirement=asked)
+def test_the_last_day_of_a_reworded_demand_is_the_one_in_its_text(typed, day):
+    asked = Demand("reviews", "waiting", date(2018, 6, 7), "", is_assigned=True)
+    point = Point(Section.REQUIREMENTS, "slow_review", "原文", "", demand=asked)
     edits = PointEdits({point.id: typed})
     if day is None:
         with pytest.raises(Refused, match="one last day"):
             apply_edits([point], edits, date(2018, 5, 31))
     else:
-        assert apply_edits([point], edits, date(2018, 5, 31))[0].requirement.due_on == day
+        assert apply_edits([point], edits, date(2018, 5, 31))[0].demand.due_on == day
 
 
 def test_signed_points_are_frozen_and_the_next_issue_counts_their_rows_again(town, may, records):
@@ -217,7 +217,7 @@ def test_a_draft_warns_of_a_last_day_that_has_passed_until_it_is_counted_again(t
     assert "已过，" not in browser.get(april.get_absolute_url()).text
 
 
-def test_an_issued_requirement_is_on_the_list_once_and_ends_with_its_rows(town, may, records):
+def test_an_issued_demand_is_on_the_list_once_and_ends_with_its_rows(town, may, records):
     def count_lines():
         return len(re.findall(r">[^<]*完成积压记录的审核", browser_of(town.street_officer).get("/").text))
 
@@ -237,7 +237,7 @@ def test_an_issued_requirement_is_on_the_list_once_and_ends_with_its_rows(town, 
     assert not count_lines()
 
 
-def test_a_dropped_requirement_is_not_given_and_a_recall_withdraws_the_others(town, may):
+def test_a_dropped_demand_is_not_given_and_a_recall_withdraws_the_others(town, may):
     save(town, may, f"drop:{find(may, Section.REQUIREMENTS, 'slow_review').id}")
     by = actor(town.district_officer, MAY_31)
     issued = actions.issue_report(report=sign(town, may), audience=Audience(), by=by)

@@ -1,4 +1,4 @@
-"""Let a document's requirement follow findings."""
+"""Let a document's demand follow findings."""
 
 from collections.abc import Collection, Iterable
 from datetime import date

@@ -14,7 +14,7 @@ from taizhang.core.cache import request_cache
 from taizhang.core.reasons import require_reason
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assignments.actions.requirements import withdraw_requirements
+from taizhang.domain.assignments.actions.demands import withdraw_demands
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models.notice import Weight
@@ -41,9 +41,9 @@ from taizhang.domain.reports.key_items import copy_open_items, create_item_dutie
 from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.models import Citation, Report, ReportStep
 from taizhang.domain.reports.moves import LIFE
+from taizhang.domain.reports.points.demands import assign_demands
 from taizhang.domain.reports.points.drafting import draft_points
 from taizhang.domain.reports.points.edits import PointEdits, apply_edits
-from taizhang.domain.reports.points.requirements import assign_requirements
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import (
     Document,
@@ -313,7 +313,7 @@ def issue_report(*, report: Report, audience: Audience, by: Actor) -> Report:
     LIFE.after(ReportState(report.state), ReportMove.ISSUE)
     report.circular = issue_circular(entry=_build_covering_circular(report, audience), by=by)
     create_item_duties(report, by)
-    assign_requirements(report, by)
+    assign_demands(report, by)
     return _move(report, ReportMove.ISSUE, by)
 
 
@@ -324,7 +324,7 @@ def recall_report(*, report: Report, because: str, by: Actor) -> Report:
     because = require_reason(because)
     if report.state == ReportState.ISSUED:
         drop_item_duties(report, because, by)
-        withdraw_requirements(report_id=report.pk, because=because, by=by)
+        withdraw_demands(report_id=report.pk, because=because, by=by)
     if report.circular is not None:
         recall_circular(circular=report.circular, because=because, by=by)
     return _move(report, ReportMove.RECALL, by, because)

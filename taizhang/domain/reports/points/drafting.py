@@ -52,7 +52,7 @@ class Drafter:
         self._writer = PointWriter(scope)
 
     def draft(self) -> Iterator[Point]:
-        """Yield all points. The judgement and the requirements follow from the problems that are kept."""
+        """Yield all points. The judgement and the demands follow from the problems that are kept."""
         needs_problems = not self._sections.isdisjoint((Section.JUDGEMENT, Section.PROBLEMS, Section.REQUIREMENTS))
         problems = self._find(Section.PROBLEMS) if needs_problems else []
         stated = self._state(Section.PROBLEMS, problems)

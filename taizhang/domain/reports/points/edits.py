@@ -50,7 +50,7 @@ def apply_edits(points: Sequence[Point], edits: PointEdits, today: date) -> tupl
         )
     reworded = (_reword(point, edits.texts.get(point.id, point.text), today) for point in points)
     moved = [_move(point, edits.moves.get(point.id)) for point in reworded]
-    # A problem and its requirement name their units alike.
+    # A problem and its demand name their units alike.
     renamed = {point_id for point_id, move in edits.moves.items() if move.is_about_names}
     hidden = {point.key: point.is_anonymous for point in moved if point.id in renamed}
     return tuple(replace(point, is_anonymous=hidden.get(point.key, point.is_anonymous)) for point in moved)
@@ -66,16 +66,16 @@ def _move(point: Point, move: PointMove | None) -> Point:
 
 
 def _reword(point: Point, text: str, today: date) -> Point:
-    """Give a point the author's text; deleting all of it drops the point. A requirement gets the day that it names."""
+    """Give a point the author's text; deleting all of it drops the point. A demand gets the day that it names."""
     text = " ".join(text.split())
     if text == " ".join(point.text.split()):
         return point
     if not text:
         return replace(point, choice=Choice.DROPPED)
-    requirement = point.requirement
-    if requirement:
-        requirement = replace(requirement, due_on=_read_last_day(text, requirement.due_on, today))
-    return replace(point, text=text, requirement=requirement, is_reworded=True)
+    demand = point.demand
+    if demand:
+        demand = replace(demand, due_on=_read_last_day(text, demand.due_on, today))
+    return replace(point, text=text, demand=demand, is_reworded=True)
 
 
 def _read_last_day(text: str, before: date, today: date) -> date:
@@ -83,7 +83,7 @@ def _read_last_day(text: str, before: date, today: date) -> date:
     if len(days) == 1 and (day := days.pop()):
         return day
     raise Refused(
-        N_("The requirement “{text}” must name one last day that has not passed."),
+        N_("The demand “{text}” must name one last day that has not passed."),
         N_("Write it as in the drafted text. The organisations find this day on their to-do lists."),
         code="reports.requirement-day",
         text=text.partition("。")[0][:60],
@@ -91,7 +91,7 @@ def _read_last_day(text: str, before: date, today: date) -> date:
 
 
 def _read_day(match: re.Match[str], before: date, today: date) -> date | None:
-    """Return the day that lies ahead, or that the requirement had already; None for any other."""
+    """Return the day that lies ahead, or that the demand had already; None for any other."""
     for year in [int(match[1])] if match[1] else [before.year, today.year, today.year + 1]:
         with suppress(ValueError, Refused):
             first = date(year, int(match[2]), 1)

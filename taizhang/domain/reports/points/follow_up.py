@@ -1,4 +1,4 @@
-"""Say what became of the requirements of the previous issue. Nobody replies: their rows are counted again."""
+"""Say what became of the demands of the previous issue. Nobody replies: their rows are counted again."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -11,8 +11,8 @@ from taizhang.domain.insights.patterns import get_watches, say
 from taizhang.domain.insights.words import name_day, name_days
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.models import Report
-from taizhang.domain.reports.points.point import Point, Remembered, Requirement
-from taizhang.domain.reports.points.requirements import list_requirements
+from taizhang.domain.reports.points.demands import list_demands
+from taizhang.domain.reports.points.point import Demand, Point, Remembered
 from taizhang.domain.reports.points.sentences import fill_sentence
 from taizhang.domain.reports.points.values import PointValues
 from taizhang.kernel.period_kind import Kind
@@ -26,9 +26,9 @@ def draft_follow_ups(kind: str, scope: Scope) -> Iterator[Point]:
     if previous is None:
         return
     citations = dict(previous.citations.values_list("key", "pk"))
-    matters = defaultdict[tuple[str, str], list[tuple[Point, Requirement, UUID]]](list)
-    for point, requirement, key in list_requirements(previous):
-        matters[requirement.watch, requirement.matter].append((point, requirement, citations[key]))
+    matters = defaultdict[tuple[str, str], list[tuple[Point, Demand, UUID]]](list)
+    for point, demand, key in list_demands(previous):
+        matters[demand.watch, demand.matter].append((point, demand, citations[key]))
     # Two problems can have one name for their rows, but units that are named in it must not be merged.
     groups = [
         group
@@ -37,15 +37,15 @@ def draft_follow_ups(kind: str, scope: Scope) -> Iterator[Point]:
     ]
     values = PointValues(scope)
     for group in groups:
-        point, requirement, _citation = group[0]
-        draft = _begin_point(point, requirement, [citation for *_asked, citation in group], scope)
-        yield _describe_result(draft, requirement, values, _name_issue(Period.parse(previous.period), scope))
+        point, demand, _citation = group[0]
+        draft = _begin_point(point, demand, [citation for *_asked, citation in group], scope)
+        yield _describe_result(draft, demand, values, _name_issue(Period.parse(previous.period), scope))
 
 
-def _begin_point(asked: Point, requirement: Requirement, citations: Sequence[UUID], scope: Scope) -> Point:
+def _begin_point(asked: Point, demand: Demand, citations: Sequence[UUID], scope: Scope) -> Point:
     """Begin a point with the rows in each state, as they are on the day of writing, whatever has been locked."""
-    watch = get_watches()[requirement.watch]
-    days = asked.cells[requirement.cell].days
+    watch = get_watches()[demand.watch]
+    days = asked.cells[demand.cell].days
 
     def remember(name: str, codes: Sequence[str], *, is_among: bool = True) -> Remembered:
         cells = tuple(Cell(code, days, known_on=scope.viewer.today) for code in codes)
@@ -58,7 +58,7 @@ def _begin_point(asked: Point, requirement: Requirement, citations: Sequence[UUI
         "excused": remember("excused", watch.excused),
         "submitted": remember("submitted", watch.submitted),
     }
-    names = asked.names if f"{{{WHO}}}" in requirement.matter else ""
+    names = asked.names if f"{{{WHO}}}" in demand.matter else ""
     return Point(
         Section.FOLLOW_UP,
         asked.key,
@@ -71,8 +71,8 @@ def _begin_point(asked: Point, requirement: Requirement, citations: Sequence[UUI
     )
 
 
-def _describe_result(point: Point, requirement: Requirement, values: PointValues, issue: str) -> Point:
-    watch = get_watches()[requirement.watch]
+def _describe_result(point: Point, demand: Demand, values: PointValues, issue: str) -> Point:
+    watch = get_watches()[demand.watch]
     counts = {name: len(values.select(rows).rows) for name, rows in point.remembered.items()}
     sentence = (
         watch.all
@@ -83,7 +83,7 @@ def _describe_result(point: Point, requirement: Requirement, values: PointValues
     )
     counted = {name: rows for name, rows in point.remembered.items() if counts[name] or name == "total"}
     words = {"issue": issue, WHO: point.who}
-    return fill_sentence(replace(point, remembered=counted), sentence.replace("{matter}", requirement.matter), words)
+    return fill_sentence(replace(point, remembered=counted), sentence.replace("{matter}", demand.matter), words)
 
 
 def _name_issue(period: Period, scope: Scope) -> str:

@@ -13,6 +13,7 @@ from taizhang.domain.insights.insight import WHO, Section
 
 FIELD_PREFIX = "point-"
 ID_LENGTH = 10
+STORED_DEMAND = "requirement"  # its key in stored wordings
 
 
 class Choice(StrEnum):
@@ -46,7 +47,7 @@ class Remembered:
 
 
 @dataclass(frozen=True, slots=True)
-class Requirement:
+class Demand:
     """What a point asks for: that the rows of one of its cells be dealt with by a day."""
 
     watch: str
@@ -58,7 +59,7 @@ class Requirement:
 
 @dataclass(frozen=True, slots=True)
 class Point:
-    """One paragraph. A problem and its requirement have the same `key`, which is that of their insight."""
+    """One paragraph. A problem and its demand have the same `key`, which is that of their insight."""
 
     section: Section
     key: str
@@ -68,7 +69,7 @@ class Point:
     remembered: Mapping[str, Remembered] = field(default_factory=dict)
     names: str = ""  # of its units
     no_names: str = ""  # the phrase that stands for them if it is anonymous
-    requirement: Requirement | None = None
+    demand: Demand | None = None
     choice: Choice = Choice.NONE
     is_anonymous: bool = False
     is_reworded: bool = False
@@ -79,16 +80,16 @@ class Point:
     @classmethod
     def unpack(cls, stored: Mapping[str, Any]) -> Self:
         """Restore what `pack` returned."""
-        requirement = stored["requirement"]
+        values = dict(stored)
+        demand = values.pop(STORED_DEMAND)
         restored = {
             "section": Section(stored["section"]),
             "choice": Choice(stored["choice"]),
             "cells": {name: Cell.unpack(cell) for name, cell in stored["cells"].items()},
             "remembered": {name: Remembered.unpack(rows) for name, rows in stored["remembered"].items()},
-            "requirement": requirement
-            and Requirement(**requirement | {"due_on": date.fromisoformat(requirement["due_on"])}),
+            "demand": demand and Demand(**demand | {"due_on": date.fromisoformat(demand["due_on"])}),
         }
-        return cls(**{**stored, **restored})
+        return cls(**{**values, **restored})
 
     @property
     def id(self) -> str:
@@ -102,11 +103,12 @@ class Point:
 
     def pack(self) -> dict[str, Any]:
         """Convert it to JSON."""
-        requirement = self.requirement
-        return asdict(self) | {
+        values = asdict(self)
+        demand = values.pop("demand")
+        return values | {
             "cells": {name: cell.pack() for name, cell in self.cells.items()},
             "remembered": {name: rows.pack() for name, rows in self.remembered.items()},
-            "requirement": requirement and asdict(requirement) | {"due_on": requirement.due_on.isoformat()},
+            STORED_DEMAND: demand and demand | {"due_on": demand["due_on"].isoformat()},
         }
 
     def build_field(self, name: str) -> str:

@@ -1,4 +1,4 @@
-"""Turn an insight into points: its statement, and the requirement that follows from it."""
+"""Turn an insight into points: its statement, and the demand that follows from it."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -15,10 +15,10 @@ from taizhang.domain.insights.words import name_day
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.reports.fields.examples import AS_TEXT
 from taizhang.domain.reports.fields.scope import Scope
-from taizhang.domain.reports.points.point import Point, Requirement
+from taizhang.domain.reports.points.point import Demand, Point
 from taizhang.domain.reports.points.values import PointValues
 
-LONGEST_TERM = timedelta(days=120)  # in which the working days of any requirement have passed
+LONGEST_TERM = timedelta(days=120)  # in which the working days of any demand have passed
 
 
 class PointWriter:
@@ -38,7 +38,7 @@ class PointWriter:
         return self._write(insight, section, heading + pattern.text["zh"], insight.request if asks else None)
 
     def require(self, insight: Insight) -> Point | None:
-        """Write the requirement that follows from a problem, if anything can be done about it."""
+        """Write the demand that follows from a problem, if anything can be done about it."""
         request = insight.request
         if request is None or not insight.pattern.request:
             return None
@@ -48,9 +48,9 @@ class PointWriter:
 
     def _write(self, insight: Insight, section: Section, sentence: str, request: Request | None) -> Point:
         words = dict(insight.words)
-        requirement = self._build_requirement(insight, request) if request else None
-        if requirement:
-            words[DUE] = name_day(requirement.due_on)
+        demand = self._build_demand(insight, request) if request else None
+        if demand:
+            words[DUE] = name_day(demand.due_on)
         point = Point(
             section,
             insight.key,
@@ -59,18 +59,18 @@ class PointWriter:
             cells=insight.cells,
             names=words.get(WHO, ""),
             no_names=words.get("some", ""),
-            requirement=requirement,
+            demand=demand,
         )
         return fill_sentence(point, sentence, words)
 
-    def _build_requirement(self, insight: Insight, request: Request) -> Requirement:
+    def _build_demand(self, insight: Insight, request: Request) -> Demand:
         usual = self._calendar.add_workdays(self._today, get_watches()[request.watch].workdays)
         due_on = max(request.due_on or usual, usual) if request.is_later else request.due_on or usual
         if request.is_assigned:
             due_on = self._find_given_day(insight.cells[request.cell]) or due_on
         matter = insight.pattern.later_matter if request.is_later else insight.pattern.matter
         matter = matter.format_map({**insight.words, WHO: f"{{{WHO}}}"})
-        return Requirement(request.watch, request.cell, due_on, matter, request.is_assigned)
+        return Demand(request.watch, request.cell, due_on, matter, request.is_assigned)
 
     def _find_given_day(self, cell: Cell) -> date | None:
         """Find the day that the office has set for all rows of a cell, so that a second document does not extend it."""
@@ -80,7 +80,7 @@ class PointWriter:
 
     @cached_property
     def _given_days(self) -> Mapping[UUID, date]:
-        """The last days that lie ahead, by the rows that the office's requirements still wait for."""
+        """The last days that lie ahead, by the rows that the office's demands still wait for."""
         owing = Recipient.objects.owing(self._today).filter(assignment__organization=self._office_id)
         rows = WatchedRow.objects.filter(recipient__in=owing.filter(duty__due_on__gt=self._today), is_open=True)
         return dict(rows.values_list("row_id", "recipient__duty__due_on"))

@@ -15,7 +15,7 @@ SLOT_FIELDS = {
             Section.ACHIEVEMENTS: ("主要成效", "achievements"),
             Section.PROBLEMS: ("存在问题", "problems"),
             Section.COMMENTS: ("逐个点评", "comments on each unit"),
-            Section.FOLLOW_UP: ("上期要求落实情况", "what became of the last requirements"),
+            Section.FOLLOW_UP: ("上期要求落实情况", "what became of the last demands"),
             Section.REQUIREMENTS: ("工作要求", "requirements"),
         },
         of=Subject.OFFICE,

@@ -1,11 +1,11 @@
-"""A document's requirement goes once to each unit that has rows, and ends by itself with the last of them."""
+"""A document's demand goes once to each unit that has rows, and ends by itself with the last of them."""
 
 from datetime import date, timedelta
 
 import pytest
 
 from taizhang.core.row_comparison import compare_rows
-from taizhang.domain.assignments.actions.requirements import follow_requirements, withdraw_requirements
+from taizhang.domain.assignments.actions.demands import follow_demands, withdraw_demands
 from taizhang.domain.assignments.models import Assignment, WatchedRow
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
@@ -22,7 +22,7 @@ from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from tests.factories import inspections, orgs
-from tests.factories.assignments import requirement
+from tests.factories.assignments import demand
 from tests.factories.orgs import DAY, FOUNDED, NOW, SEED
 from tests.modules.attempts import ACCEPTED, attempt
 from tests.web.district import actor, browser_of, district, gathering
@@ -45,26 +45,26 @@ def list_owing(assignment: Assignment) -> set:
 
 def test_each_unit_directly_below_gets_one_duty_for_its_rows(cast):
     rows = [theme_day(branch) for branch in (cast.first, cast.second, cast.unit_branch)]
-    given = requirement(cast.district, "duties", rows, text="要" * 400)
+    given = demand(cast.district, "duties", rows, text="要" * 400)
     counts = {recipient.duty.organization: recipient.rows.count() for recipient in given.recipients.all()}
     assert counts == {cast.street: 2, cast.unit: 1}
     assert {len(recipient.duty.title) for recipient in given.recipients.all()} == {300}
-    assert requirement(cast.district, "duties", rows, id=given.pk, text="要" * 400) == given
+    assert demand(cast.district, "duties", rows, id=given.pk, text="要" * 400) == given
     assert given.recipients.count() == 2
 
 
 def test_rows_that_are_dealt_with_covered_or_elsewhere_are_left_out(cast):
     gathering(cast)
-    assert requirement(cast.district, "duties", [theme_day(cast.first)]) is None
-    assert requirement(cast.street, "duties", [theme_day(cast.unit_branch)]) is None
-    requirement(cast.district, "duties", [theme_day(cast.second)])
-    monthly = requirement(cast.district, "duties", [theme_day(cast.second), theme_day(cast.unit_branch)])
+    assert demand(cast.district, "duties", [theme_day(cast.first)]) is None
+    assert demand(cast.street, "duties", [theme_day(cast.unit_branch)]) is None
+    demand(cast.district, "duties", [theme_day(cast.second)])
+    monthly = demand(cast.district, "duties", [theme_day(cast.second), theme_day(cast.unit_branch)])
     assert list_owing(monthly) == {cast.unit}
-    assert list_owing(requirement(cast.street, "duties", [theme_day(cast.second)])) == {cast.community}
+    assert list_owing(demand(cast.street, "duties", [theme_day(cast.second)])) == {cast.community}
 
 
 def test_it_ends_with_its_last_row_and_comes_back_when_that_is_undone(cast):
-    given = requirement(cast.district, "duties", [theme_day(cast.first), theme_day(cast.second)])
+    given = demand(cast.district, "duties", [theme_day(cast.first), theme_day(cast.second)])
     waive_duty(duty=theme_day(cast.second), because="整体外出", by=SEED)
     assert list_owing(given) == {cast.street}
     record = gathering(cast, at=NOW)
@@ -81,8 +81,8 @@ def test_it_ends_with_its_last_row_and_comes_back_when_that_is_undone(cast):
 def test_a_row_that_was_dealt_with_before_the_issue_is_asked_for_once_if_that_is_undone(cast):
     record = gathering(cast)
     rows = [theme_day(cast.first), theme_day(cast.second)]
-    given = requirement(cast.district, "duties", rows)
-    requirement(cast.district, "duties", [theme_day(cast.first), theme_day(cast.joint)])
+    given = demand(cast.district, "duties", rows)
+    demand(cast.district, "duties", [theme_day(cast.first), theme_day(cast.joint)])
     asked = WatchedRow.objects.filter(is_open=True).values_list("recipient__assignment", "row_id")
     assert not asked.filter(organization=cast.first)
     withdraw_record(activity=record, by=actor(cast.secretary, NOW))
@@ -94,14 +94,14 @@ def test_a_review_that_was_done_before_the_issue_comes_back_to_its_reviewer(cast
     records = [gathering(cast), gathering(cast, of=cast.second)]
     reviewer = actor(cast.street_officer, NOW)
     approve_records(submission_ids=[records[0].submission_id], by=reviewer)
-    recipient = requirement(cast.street, "reviews", records).recipients.get()
+    recipient = demand(cast.street, "reviews", records).recipients.get()
     undo_approvals(submission_ids=[records[0].submission_id], because="点错了", by=reviewer)
     assert recipient.rows.filter(is_open=True).count() == 2
 
 
 def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(cast):
     record = gathering(cast)
-    given = [requirement(office, "reviews", [record]) for office in (cast.district, cast.street)]
+    given = [demand(office, "reviews", [record]) for office in (cast.district, cast.street)]
     assert [list_owing(assignment) for assignment in given] == [{cast.street}, {cast.street}]
     reviewer = actor(cast.street_officer, NOW)
     approve_records(submission_ids=[record.submission_id], by=reviewer)
@@ -110,12 +110,12 @@ def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(cast):
     assert list_owing(given[0]) == {cast.street}
 
 
-def test_a_street_cannot_end_the_districts_requirement_by_dropping_its_rows(cast, settings):
+def test_a_street_cannot_end_the_districts_demand_by_dropping_its_rows(cast, settings):
     settings.TODAY = DAY
     finding = inspections.finding(inspections.visited(cast.first))
-    requirement(cast.district, "findings", [finding])
-    requirement(cast.district, "duties", [theme_day(cast.first)])
-    requirement(cast.street, "duties", [theme_day(cast.second)])
+    demand(cast.district, "findings", [finding])
+    demand(cast.district, "duties", [theme_day(cast.first)])
+    demand(cast.street, "duties", [theme_day(cast.second)])
     page = browser_of(cast.street_officer).get(f"/duties/{theme_day(cast.first).pk}/").text
     assert "已列入上级文件的工作要求" in page and "/waiver/" not in page
     for account, outcome in ((cast.street_officer, "duties.assigned-by-others"), (cast.district_officer, ACCEPTED)):
@@ -128,7 +128,7 @@ def test_a_street_cannot_end_the_districts_requirement_by_dropping_its_rows(cast
 
 def test_a_finding_is_dealt_with_while_its_correction_is_submitted_or_once_it_is_withdrawn(db):
     finding = inspections.undertaken()
-    given = requirement(orgs.district(), "findings", [finding])
+    given = demand(orgs.district(), "findings", [finding])
     submit_rectification(finding=finding, words="已全部补记", by=SEED)
     assert not list_owing(given)
     return_rectification(finding=finding, because="仍有缺漏", due_on=inspections.JULY, by=SEED)
@@ -140,7 +140,7 @@ def test_a_finding_is_dealt_with_while_its_correction_is_submitted_or_once_it_is
 def test_a_probation_is_dealt_with_by_the_confirmation(cast):
     person = register_person(entry=PersonEntry("何小燕", None, starts_on=FOUNDED), by=SEED)
     membership = admit_person(person=person, organization=cast.first, on=date(2017, 4, 1), by=SEED)
-    given = requirement(cast.district, "probations", [membership])
+    given = demand(cast.district, "probations", [membership])
     assert list_owing(given) == {cast.street}
     confirm_member(person=person, on=DAY, by=SEED)
     assert not list_owing(given)
@@ -152,41 +152,41 @@ def test_an_election_is_dealt_with_once_the_term_is_no_longer_overdue(db):
     for branch, year in ((late, 2014), (timely, 2017)):
         update_description(organization=branch, facts={"elected_on": date(year, 1, 10)}, by=SEED)
     places = Placement.objects.filter(organization__in=[late, timely])
-    given = requirement(orgs.district(), "elections", places)
+    given = demand(orgs.district(), "elections", places)
     assert [row.organization for row in given.recipients.get().rows.filter(is_open=True)] == [late]
     update_description(organization=late, facts={"elected_on": date(2018, 5, 20)}, by=SEED)
     assert not list_owing(given)
 
 
 def test_a_row_that_moves_to_another_unit_is_no_longer_asked_of_the_first(cast):
-    given = requirement(cast.district, "duties", [theme_day(cast.joint)])
+    given = demand(cast.district, "duties", [theme_day(cast.joint)])
     move_organization(organization=cast.joint, under=cast.unit, on=DAY, because="调整隶属关系", by=SEED)
     assert not list_owing(given)
-    assert list_owing(requirement(cast.district, "duties", [theme_day(cast.joint)])) == {cast.unit}
+    assert list_owing(demand(cast.district, "duties", [theme_day(cast.joint)])) == {cast.unit}
 
 
-def test_the_nightly_job_ends_a_requirement_whose_rows_are_out_of_reach(cast):
+def test_the_nightly_job_ends_a_demand_whose_rows_are_out_of_reach(cast):
     duty = theme_day(cast.first)
-    requirement(cast.district, "duties", [duty], due_on=date(2019, 1, 10))
+    demand(cast.district, "duties", [duty], due_on=date(2019, 1, 10))
     last_day = NOW + (duty.closes_on - DAY)
-    assert [follow_requirements(by=SEED.later(at)) for at in (last_day, last_day + timedelta(days=1))] == [0, 1]
+    assert [follow_demands(by=SEED.later(at)) for at in (last_day, last_day + timedelta(days=1))] == [0, 1]
 
 
 def test_a_recall_leaves_what_is_done_and_frees_the_other_rows(cast):
     rows = [theme_day(cast.first), theme_day(cast.unit_branch)]
-    given = requirement(cast.district, "duties", rows)
+    given = demand(cast.district, "duties", rows)
     record = gathering(cast, at=NOW)
     for _time in range(2):
-        withdraw_requirements(report_id=given.source_id, because="数据有误", by=SEED)
+        withdraw_demands(report_id=given.source_id, because="数据有误", by=SEED)
     withdraw_record(activity=record, by=actor(cast.secretary, NOW))
     outcomes = Duty.objects.filter(source_id=given.pk).with_progress(DAY).values_list("organization", "stood")
     assert dict(outcomes) == {cast.street.pk: "done", cast.unit.pk: "waived"}
-    assert list_owing(requirement(cast.district, "duties", rows)) == {cast.street, cast.unit}
+    assert list_owing(demand(cast.district, "duties", rows)) == {cast.street, cast.unit}
 
 
 def test_it_is_closed_neither_by_a_click_nor_by_a_record_and_leaves_the_light_alone(cast):
     before = calculate_lights_of([cast.joint.pk], DAY)[cast.joint.pk]
-    duty = requirement(cast.street, "duties", [theme_day(cast.joint)], due_on=DAY).recipients.get().duty
+    duty = demand(cast.street, "duties", [theme_day(cast.joint)], due_on=DAY).recipients.get().duty
     assert attempt(close_decision, duty=duty, done_on=DAY, words="已办", by=SEED) == "duties.reminder"
     assert duty not in find_open_duties(DAY)
     assert attempt(gathering, cast, of=cast.joint, decision_duty_ids=(duty.pk,)) == "records.unknown-duty"

@@ -1,4 +1,4 @@
-"""Give the requirements of an issued document to the units that have to act, and withdraw them when it is recalled."""
+"""Give the demands of an issued document to the units that have to act, and withdraw them when it is recalled."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,7 @@ from taizhang.kernel import trees
 
 
 @dataclass(frozen=True)
-class RequirementEntry:
+class DemandEntry:
     """A sentence of a document, and the rows that it asks to be dealt with; `watch` names their kind."""
 
     id: UUID
@@ -33,10 +33,10 @@ class RequirementEntry:
 
 
 @action
-def give_requirement(*, entry: RequirementEntry, by: Actor) -> Assignment | None:
+def give_demand(*, entry: DemandEntry, by: Actor) -> Assignment | None:
     """Give one duty to each unit directly below the office that has rows left; None if no unit has.
 
-    Rows are left out if another requirement of the office covers them. Twice is harmless.
+    Rows are left out if another demand of the office covers them. Twice is harmless.
     """
     Organization.objects.select_for_update(no_key=True).get(pk=entry.office.pk)  # one document at a time
     if existing := Assignment.objects.filter(pk=entry.id).first():
@@ -52,7 +52,7 @@ def give_requirement(*, entry: RequirementEntry, by: Actor) -> Assignment | None
     assignment = Assignment(
         id=entry.id,
         organization=entry.office,
-        origin=Origin.REQUIREMENT,
+        origin=Origin.DEMAND,
         source_id=entry.report_id,
         text=entry.text.strip(),
         watch=entry.watch,
@@ -67,17 +67,17 @@ def give_requirement(*, entry: RequirementEntry, by: Actor) -> Assignment | None
 
 
 @action
-def withdraw_requirements(*, report_id: UUID, because: str, by: Actor) -> None:
-    """Withdraw the requirements of a recalled report; what is done stays done."""
-    withdraw(Assignment.objects.filter(origin=Origin.REQUIREMENT, source_id=report_id), because, by)
+def withdraw_demands(*, report_id: UUID, because: str, by: Actor) -> None:
+    """Withdraw the demands of a recalled report; what is done stays done."""
+    withdraw(Assignment.objects.filter(origin=Origin.DEMAND, source_id=report_id), because, by)
 
 
 @action
-def follow_requirements(*, by: Actor) -> int:
+def follow_demands(*, by: Actor) -> int:
     """Check all watched rows, since time alone changes some; return how many duties have ended or come back."""
     lock_audit_trail()
     # A duty that was waived meanwhile has not followed its rows.
-    current = Recipient.objects.filter(assignment__origin=Origin.REQUIREMENT, assignment__withdrawn_at=None)
+    current = Recipient.objects.filter(assignment__origin=Origin.DEMAND, assignment__withdrawn_at=None)
     keys = list(current.filter(duty__closes_on__gte=by.on, duty__issued_at__lte=by.at).values_list("pk", flat=True))
     notes = [*follow_rows(prepare_all(WatchedRow), by), *settle_duties(keys, by)]
     for change in notes:
@@ -85,14 +85,14 @@ def follow_requirements(*, by: Actor) -> int:
     return len(notes)
 
 
-def _find_covered(entry: RequirementEntry, on: date) -> set[UUID]:
+def _find_covered(entry: DemandEntry, on: date) -> set[UUID]:
     recipients = Recipient.objects.owing(on).filter(assignment__organization=entry.office)
     rows = WatchedRow.objects.filter(recipient__in=recipients, row_id__in=entry.rows, is_open=True)
     return set(rows.values_list("row_id", flat=True))
 
 
-def _find_watched(entry: RequirementEntry, on: date) -> set[UUID]:
-    """Find the rows that a requirement of the office asks for, or would ask for again."""
+def _find_watched(entry: DemandEntry, on: date) -> set[UUID]:
+    """Find the rows that a demand of the office asks for, or would ask for again."""
     recipients = Recipient.objects.filter(
         assignment__organization=entry.office, assignment__withdrawn_at=None, duty__closes_on__gte=on
     )
