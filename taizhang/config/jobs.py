@@ -23,7 +23,7 @@ from taizhang.core.actor import Channel, system_actor
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.retention import clear_expired
-from taizhang.domain.assignments.actions.demands import follow_demands
+from taizhang.domain.assignments.actions.demands import follow_demands, merge_demands
 from taizhang.domain.cases.actions.support import update_offers
 from taizhang.domain.notices.actions.digests import make_digests
 from taizhang.domain.notices.actions.lapses import end_lapsed_grants
@@ -84,6 +84,7 @@ def meet_duties_by_facts(timestamp: int) -> None:
 def settle_requirements(timestamp: int) -> None:
     """End or bring back, every night, the demands of documents whose rows have changed with the day."""
     log.info("requirements ended or reopened: %s", follow_demands(by=system_actor(now(), Channel.JOB)))
+    merge_demands(by=system_actor(now(), Channel.JOB))
 
 
 @scheduled("20 16 * * *", queueing_lock="end_lapsed_roles")

@@ -43,6 +43,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     """
     from taizhang.core.digests import track_migration
     from taizhang.domain.assessments.actions.assessments import add_missing_seals
+    from taizhang.domain.assignments.actions.demands import merge_demands
     from taizhang.domain.records.actions.points import reverse_doubted_points
     from taizhang.domain.registers.actions.linking import link_stored_applicants
     from taizhang.domain.registers.actions.naming import rename_entries
@@ -62,6 +63,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     rename_entries(by=system_actor(now()))
     link_stored_applicants(by=system_actor(now()))
     follow_all_turns(by=system_actor(now()))
+    merge_demands(by=system_actor(now()))
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")
         owner = cursor.fetchone()[0]

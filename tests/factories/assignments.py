@@ -10,7 +10,7 @@ from django.db import connection
 from taizhang.core.actor import Actor
 from taizhang.domain.assignments.actions.assignments import give_assignment
 from taizhang.domain.assignments.actions.demands import DemandEntry, give_demand
-from taizhang.domain.assignments.models import Assignment, Recipient, WatchedRow
+from taizhang.domain.assignments.models import Assignment, Recipient, Repetition, WatchedRow
 from taizhang.domain.assignments.rules import AssignmentEntry
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization
@@ -51,6 +51,14 @@ def watched_row() -> WatchedRow:
     """A record that a demand is about."""
     record = records.activity()
     return demand(record.submission.reviewer, "reviews", [record]).recipients.get().rows.get()
+
+
+def repetition() -> Repetition:
+    """A demand that a second bulletin makes again."""
+    record = records.activity()
+    given = demand(record.submission.reviewer, "reviews", [record])
+    demand(record.submission.reviewer, "reviews", [record])
+    return given.recipients.get().repetitions.get()
 
 
 def read_assignments() -> list[dict[str, Any]]:

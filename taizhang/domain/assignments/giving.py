@@ -8,6 +8,7 @@ from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import ASSIGNMENT_REASON
 from taizhang.domain.assignments.models import Assignment, AssignmentQuerySet, Recipient
+from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.actions.decisions import Decided, create_duties, drop_duties
 from taizhang.domain.duties.actions.waivers import lock_duties
 
@@ -28,8 +29,9 @@ def create_recipients(
     assignment: Assignment, organization_ids: Collection[UUID], first_on: date, by: Actor
 ) -> list[Recipient]:
     """Give an assignment to organisations that do not have it yet."""
+    is_reminder = bool(assignment.watch) and not WATCHES[assignment.watch].needs_answer
     decisions = [
-        Decided(assignment.pk, key, str(assignment), None, first_on, assignment.due_on, bool(assignment.watch))
+        Decided(assignment.pk, key, str(assignment), None, first_on, assignment.due_on, is_reminder)
         for key in organization_ids
     ]
     duties = create_duties(decisions=decisions, by=by)

@@ -3,6 +3,7 @@
 from datetime import date
 from typing import Self
 
+from django.contrib.postgres.fields import ArrayField
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
@@ -99,6 +100,7 @@ class Recipient(BaseModel):
     assignment = models.ForeignKey(Assignment, models.PROTECT, related_name="recipients")
     duty = models.OneToOneField(Duty, models.PROTECT, related_name="recipient")
     returned_because = models.CharField(max_length=400, blank=True)  # why its last answer was sent back
+    is_merged = models.BooleanField(default=False, db_default=False)  # into an earlier demand; its duty has lapsed
 
     objects = RecipientQuerySet.as_manager()
 
@@ -113,9 +115,28 @@ class WatchedRow(BaseModel):
     row_id = models.UUIDField()
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="+")  # whose row it is
     is_open = models.BooleanField(default=True)
+    is_added = models.BooleanField(default=False, db_default=False)  # by a repetition, and not by the first document
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["row_id", "recipient"], name="a_recipient_watches_a_row_once")]
 
     def __str__(self) -> str:
         return str(self.row_id)
+
+
+class Repetition(BaseModel):
+    """A document makes a demand that a unit still owes. It keeps all that it needs to stand alone after a recall."""
+
+    recipient = models.ForeignKey(Recipient, models.PROTECT, related_name="repetitions")
+    entry_id = models.UUIDField()  # the same for all units of one sentence
+    report_id = models.UUIDField(db_index=True)
+    text = models.TextField()
+    made_on = models.DateField()
+    due_on = models.DateField()
+    row_ids = ArrayField(models.UUIDField())
+
+    class Meta:
+        ordering = ("made_on", "entry_id")
+
+    def __str__(self) -> str:
+        return self.text

@@ -25,7 +25,7 @@ def follow_tree(by: Actor, **_signal: Any) -> None:
     office = Placement.objects.on(by.on).filter(organization=OuterRef("recipient__assignment__organization"))
     duties = Duty.objects.filter(
         Q(waiver=None) | Q(waiver__lapsed=True),
-        recipient__isnull=False,
+        recipient__is_merged=False,
         recipient__assignment__withdrawn_at=None,
         fulfilment=None,
         closes_on__gte=by.on,

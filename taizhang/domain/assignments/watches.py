@@ -16,6 +16,7 @@ from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_
 
 WATCHES: dict[str, "Watch"] = {}
 
@@ -37,6 +38,8 @@ class Watch:
     select_open: Callable[[Collection[UUID], date], Iterable[tuple[UUID, UUID, UUID]]]
     changes_with: tuple[type[Model], ...] = ()
     holder: str = "organization_id"
+    title: str = N_("Demand of a document")  # the action, by which lists name the demand
+    needs_answer: bool = False  # whether its unit ends it by hand, like an assignment
 
 
 class PlacedRow(NamedTuple):
@@ -98,8 +101,26 @@ def _select_probationary(keys: Collection[UUID], on: date) -> Iterable[tuple[UUI
     return memberships.values_list("pk", "organization_id", "organization_id")
 
 
-register_watch(Watch("duties", "duty", Duty, _find_to_do, (Seal,)))
-register_watch(Watch("doubts", "duty", Duty, _find_to_do, (Seal,)))
-register_watch(Watch("false_records", "duty", Duty, _find_to_do, (Seal,)))
-register_watch(Watch("reviews", "activity", Activity, _select_unreviewed, holder="submission__reviewer_id"))
-register_watch(Watch("probations", "membership", Membership, _select_probationary, (Membership,)))
+register_watch(Watch("duties", "duty", Duty, _find_to_do, (Seal,), title=N_("Record the missing duties")))
+register_watch(Watch("doubts", "duty", Duty, _find_to_do, (Seal,), title=N_("Complete the doubted records")))
+register_watch(Watch("false_records", "duty", Duty, _find_to_do, (Seal,), title=N_("Make good the false records")))
+register_watch(
+    Watch(
+        "reviews",
+        "activity",
+        Activity,
+        _select_unreviewed,
+        holder="submission__reviewer_id",
+        title=N_("Clear the backlog of reviews"),
+    )
+)
+register_watch(
+    Watch(
+        "probations",
+        "membership",
+        Membership,
+        _select_probationary,
+        (Membership,),
+        title=N_("Decide on the ended probations"),
+    )
+)

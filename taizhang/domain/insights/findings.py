@@ -90,7 +90,7 @@ class Findings:
         today = replace(self, known_on=survey.viewer.today if survey.period_known_on != survey.on else None)
         request = Request("findings", "count", is_assigned=False)
         if with_overdue and (cells := today.keep_counted({"count": STATE + OVERDUE})):
-            yield Insight("correct_overdue", "", 3, cells, survey.words, request=request)
+            yield Insight("correct_overdue", "", 3, cells, survey.words, request=replace(request, is_assigned=True))
         if today.count(IN_TIME):
             cells = today.keep_counted({"count": IN_TIME, "unplanned": STATE + FindingState.TOLD})
             last = today.select(IN_TIME).aggregate(last=Max("rectification__due_on"))["last"]

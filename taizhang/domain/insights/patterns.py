@@ -57,13 +57,15 @@ class Thresholds:
 class Watch:
     """How the rows of a demand are followed up: the indicators of their states, and a sentence for each result."""
 
-    open: Sequence[str]
     workdays: int  # that a demand allows
-    all: str
-    none: str
-    some: str
+    open: Sequence[str] = ()
+    all: str = ""
+    none: str = ""
+    some: str = ""
+    older: str = ""  # about the open rows of documents before the previous issue
+    fault: str = ""  # what a repeated demand calls its subject
     done: Sequence[str] = ()
-    excused: Sequence[str] = ()
+    others: Mapping[str, Sequence[str]] = field(default_factory=dict)  # further states, by their names in `some`
     submitted: Sequence[str] = ()  # the open rows that only await acceptance
 
 

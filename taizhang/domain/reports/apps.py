@@ -11,10 +11,13 @@ class ReportsConfig(AppConfig):
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Name the editions that the annual return and the code lists that it counts by follow."""
+        """Name the editions that the annual return and the code lists that it counts by follow; watch grades."""
         from taizhang.core.editions import register_supplied_rules
+        from taizhang.domain.assignments.watches import register_watch
         from taizhang.domain.orgs import code_lists
+        from taizhang.domain.reports.grade_watch import build_watch
         from taizhang.domain.reports.statistics import counts
 
         register_supplied_rules("code lists", code_lists.list_supplied_rules)
         register_supplied_rules("statistics", counts.list_supplied_rules)
+        register_watch(build_watch())

@@ -27,56 +27,78 @@ thresholds:
   most_names: 4
   most_comments: 30
 
-# The rows that a requirement remembers. `open` and `done` are indicators; without `done`, all that is not open is done.
+# The rows that a demand remembers. `open` and `done` are indicators; without `done`, all that is not open is done.
 watches:
   duties:
     open: [duties.unrecorded, duties.later]
     done: [duties.recorded]
-    excused: [duties.waived]
+    others: {excused: [duties.waived], pending: [duties.waiver_pending], doubted: [duties.doubted], untrue: [duties.false_record]}
+    fault: 任务未登记问题
+    older: "{when}通报的未登记任务还有{open}项没有补齐，{day}。"
     workdays: 7
     all: "{issue}{matter}共{total}项，已全部登记。"
     none: "{issue}{matter}共{total}项，目前仍未登记。"
-    some: "{issue}{matter}共{total}项[，已登记{done}项][，免办{excused}项][，仍有{open}项未登记]。"
+    some: "{issue}{matter}共{total}项[，已登记{done}项][，免办{excused}项][，免办待确认{pending}项][，存疑{doubted}项][，记录失实{untrue}项][，仍有{open}项未登记][，另有{gone}项因党组织撤并或调整不再统计]。"
   reviews:
     open: [reviews.waiting]
+    fault: 审核滞后问题
+    older: "{when}通报的积压记录还有{open}条未审核，{day}。"
     workdays: 5
     all: "{issue}{matter}共{total}条，已全部处理。"
     none: "{issue}{matter}共{total}条，目前仍未审核。"
     some: "{issue}{matter}共{total}条[，已处理{done}条][，仍有{open}条未审核]。"
   findings:
     open: [findings.open]
+    fault: 超期问题
+    older: "{when}通报的超期问题还有{open}个未提交整改，{day}。"
     done: [findings.closed]
     submitted: [findings.waiting]
     workdays: 10
     all: "{issue}{matter}共{total}个，已全部整改销号。"
     none: "{issue}{matter}共{total}个，目前仍未销号[，其中{submitted}个已提交整改、正待验收]。"
-    some: "{issue}{matter}共{total}个[，已整改销号{done}个][，仍有{open}个未销号][，其中{submitted}个已提交整改、正待验收]。"
+    some: "{issue}{matter}共{total}个[，已整改销号{done}个][，撤销{gone}个][，仍有{open}个未销号][，其中{submitted}个已提交整改、正待验收]。"
   key_items:
     open: [key_items.open]
     done: [key_items.met]
     workdays: 10
     all: "{issue}{matter}共{total}项，已全部办结。"
     none: "{issue}{matter}共{total}项，目前仍未办结。"
-    some: "{issue}{matter}共{total}项[，已办结{done}项][，仍有{open}项未办结]。"
+    some: "{issue}{matter}共{total}项[，已办结{done}项][，不再办理{gone}项][，仍有{open}项未办结]。"
   elections:
     open: [elections.overdue]
+    fault: 未登记换届问题
+    older: "{when}通报的任期已满党组织还有{open}个未登记换届，{day}。"
     workdays: 40
     all: "{issue}{matter}共{total}个，已全部办理。"
     none: "{issue}{matter}共{total}个，目前仍未登记换届。"
     some: "{issue}{matter}共{total}个[，已办理{done}个][，仍有{open}个未登记换届]。"
   probations:
     open: [members+probationary]
+    fault: 未登记转正问题
+    older: "{when}通报的预备期已满党员还有{open}名未登记转正，{day}。"
     workdays: 20
     all: "{issue}{matter}共{total}名，已全部办理。"
     none: "{issue}{matter}共{total}名，目前仍未登记转正。"
     some: "{issue}{matter}共{total}名[，已办理{done}名][，仍有{open}名未登记转正]。"
   doubts: &doubts
-    open: [duties.doubted]
+    open: [duties.doubted, duties.false_record, duties.unrecorded]
+    done: [duties.recorded]
+    others: {excused: [duties.waived], pending: [duties.waiver_pending]}
     workdays: 7
-    all: ""
-    none: ""
-    some: ""
-  false_records: *doubts
+    fault: 记录存疑问题
+    older: "{when}通报的存疑任务还有{open}项未整改，{day}。"
+    all: "{issue}{matter}共{total}项，已全部处理。"
+    none: "{issue}{matter}共{total}项，目前仍未整改。"
+    some: "{issue}{matter}共{total}项[，已处理{done}项][，免办{excused}项][，免办待确认{pending}项][，仍有{open}项未整改][，另有{gone}项因党组织撤并或调整不再统计]。"
+  false_records:
+    <<: *doubts
+    workdays: 20
+    fault: 记录失实问题
+    older: "{when}通报的记录失实任务还有{open}项没有补开，{day}。"
+  grades:
+    workdays: 10
+    fault: 帮扶事项
+    older: "{when}要求帮助整改的靠后党组织中，还有{open}个的上级党组织未登记办结，{day}。"
 
 phrases:
   unit: {zh: 单位, en: units}
@@ -115,6 +137,25 @@ phrases:
   rows_done: {zh: 上期要求中已经落实的事项, en: Of which done}
   rows_submitted: {zh: 上期要求中正待验收的事项, en: Of which awaiting acceptance}
   rows_excused: {zh: 上期要求中免办的事项, en: Of which waived}
+  rows_pending: {zh: 上期要求中免办待确认的事项, en: Of which with a waiver that awaits confirmation}
+  rows_doubted: {zh: 上期要求中存疑的事项, en: Of which in doubt}
+  rows_untrue: {zh: 上期要求中记录失实的事项, en: Of which with false records}
+  rows_gone: {zh: 上期要求中不再统计的事项, en: Of which no longer counted}
+  rows_older: {zh: 此前要求中尚未落实的事项, en: Still open from earlier documents}
+  before: {zh: 此前, en: Before}
+  earlier: {zh: 此外，以往, en: "Besides, before"}
+  by_day: {zh: "于{due}前", en: "by {due}"}
+  at_once: {zh: 立即, en: at once}
+  repeated: {zh: "{who}{fault}{times}，{state}（{day}）。", en: "{who}{fault} was {times}, and is {state} ({day})."}
+  briefly_repeated: {zh: "此事{times}。", en: "This was {times}."}
+  some_repeated: {zh: "其中{count}个{unit}的", en: "In {count} {unit}, "}
+  in_a_row: {zh: "已连续{count}期通报", en: "reported in {count} issues in a row"}
+  in_all: {zh: "已先后{count}次通报", en: "reported {count} times"}
+  at_most: {zh: "此前已经通报，有的{times}", en: "reported before, and partly {times}"}
+  not_corrected: {zh: 仍未整改, en: not corrected}
+  partly_corrected: {zh: 仍未整改到位, en: not fully corrected}
+  first_day: {zh: "原定期限为{day}", en: "the last day was {day}"}
+  first_days: {zh: "原定期限最早为{day}", en: "the earliest last day was {day}"}
   one_concern: {zh: "{names}的问题较为突出", en: "one problem stands out: {names}"}
   concerns: {zh: "{names}{count}个问题较为突出", en: "{count} problems stand out: {names}"}
   minor_concern: {zh: 仍有个别事项超期未办, en: a few matters are overdue}
@@ -255,9 +296,9 @@ kinds:
     heading: {zh: "{some}任务均未登记", en: Nothing is recorded}
     brief: "{some}任务均未登记"
     text: {zh: "{who}[{when}]应完成的{missing}项任务均未登记。", en: "{who}: none of the {missing} duties[ of {when}] has a record."}
-    request: &to_units "补齐任务记录。{who}要于{due}前逐项核实[{when}]未登记的任务，已经开展的及时补录，尚未开展的抓紧补上。"
+    request: "尽快登记任务。{who}要于{due}前逐项核实[{when}]未登记的任务，已经开展的及时补录，尚未开展的抓紧补上。"
     matter: &of_units "通报的{who}未登记任务"
-    later_request: &later_to_units "按期完成任务。{who}{since}以来应完成的任务尚有{current}项未登记，要于{due}前完成并登记。"
+    later_request: "尽快登记任务。{who}{since}以来应完成的任务尚有{current}项未登记，要于{due}前完成并登记。"
     later_matter: &later_of_units "要求{who}完成的任务"
   behind:
     heading: {zh: "{some}登记滞后", en: Records lag behind}
@@ -265,9 +306,9 @@ kinds:
     text:
       zh: "{who}[{when}]应完成任务{owed}项，有{missing}项未登记[，其中{name}{part}项]；登记率{rate}，其他{unit}为{others}。"
       en: "{who}: {missing} of the {owed} duties[ of {when}] have no record[, {part} of them for {name}]; {rate} are recorded, against {others} elsewhere."
-    request: *to_units
+    request: "补齐任务记录。{who}要于{due}前逐项核实[{when}]未登记的任务，已经开展的及时补录，尚未开展的抓紧补上。"
     matter: *of_units
-    later_request: *later_to_units
+    later_request: "加快登记进度。{who}{since}以来应完成的任务尚有{current}项未登记，要于{due}前完成并登记。"
     later_matter: *later_of_units
   widespread:
     heading: {zh: 未登记的任务较多, en: Many duties have no record}
@@ -327,7 +368,7 @@ kinds:
     text:
       zh: "[{who}]有{count}项重点事项已过完成时限，尚未登记办结。"
       en: "Key items past their deadline[ in {who}]: {count}."
-    request: "办结重点事项。[{who}][{anybody}]要于{due}前办结超期的重点事项。"
+    request: "办结重点事项。[{who}][{anybody}]要立即办结超期的重点事项。"
     matter: 通报的超期重点事项
   overdue_elections:
     worth: 5

@@ -27,7 +27,7 @@ kinds:
     text:
       zh: "{who}{since}以来应完成的{missing}项任务均未登记。"
       en: "{who}: none of the {missing} duties since {since} has a record."
-    request: &end_silence "解决连续未登记问题。{who}要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
+    request: &end_silence "解决连续未登记问题。连续未登记的党组织要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
     matter: &of_silence 通报的连续未登记任务
   uneven_silence:
     heading: {zh: *silence, en: No record for months}
@@ -43,7 +43,7 @@ kinds:
     text:
       zh: "{who}[{when}]有{count}项任务的记录不足以证明已经开展，暂不计为完成。"
       en: "{who}: the records of {count} duties[ of {when}] do not show them, so they are not met."
-    request: "补充完善存疑记录。{who}要于{due}前逐项核实存疑的任务，已经开展的补全记录，尚未开展的抓紧补上。"
+    request: "补充完善存疑记录。有关党组织要于{due}前逐项核实存疑的任务，已经开展的补全记录，尚未开展的抓紧补上。"
     advice: 规范填写记录。各党组织要完整记载活动内容；负责审核的党组织要严格把关。
     matter: 通报的存疑任务
   entered_at_once:

@@ -11,7 +11,7 @@ watches:
     workdays: 60
     all: "{issue}{matter}共{total}个，已全部观摩。"
     none: "{issue}{matter}共{total}个，此后没有观摩记录。"
-    some: "{issue}{matter}共{total}个[，此后已观摩{done}个][，仍有{open}个未观摩]。"
+    some: "{issue}{matter}共{total}个[，此后已观摩{done}个][，仍有{open}个未观摩][，另有{gone}个已撤并或划出]。"
 
 phrases:
   quotation: {zh: "“{text}”", en: "“{text}”"}

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef, QuerySet, Subquery, TextField
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery, TextField
 from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -19,7 +19,8 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
-from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
+from taizhang.domain.assessments.models import Result
+from taizhang.domain.assignments.models import Assignment, Origin, Recipient, Repetition, WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
@@ -40,14 +41,13 @@ from taizhang.web.additions import (
     offer_once_used,
 )
 from taizhang.web.assignments.lists import is_awaited
-from taizhang.web.assignments.lookups import ANSWER, GIVE
+from taizhang.web.assignments.lookups import ANSWER, GIVE, find_visible_duties
 from taizhang.web.reports.lookups import visible_reports
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 LINE_LENGTH = 60  # characters of an assignment on the to-do list
-OLD_AFTER = timedelta(days=14)  # from its last day, for a demand
 MOST_ROWS = 300  # on the page of a demand
 # The fields of a `RowKind`, by the noun of a watch.
 ROW_KINDS: dict[str, tuple[Any, ...]] = {
@@ -87,6 +87,15 @@ ROW_KINDS: dict[str, tuple[Any, ...]] = {
         "person_id",
         "/people/{}/",
     ),
+    "result": (
+        Result.objects.all,
+        Permission.SCORES_VIEW,
+        F("assessment__scheme__title_zh"),
+        "assessment__published_at__date",
+        _("Published on {day}"),
+        "organization__code",
+        "/organizations/{}/",
+    ),
     "placement": (
         partial(PlacedQuerySet, Placement),
         Permission.ORGS_VIEW,
@@ -125,6 +134,7 @@ class OwedAssignment:
     wants_file: bool
     returned_because: str
     open_rows: int
+    repeated: int | None  # by so many further documents
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,9 +176,7 @@ def list_assignments(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         return
     own_id = desk.place.organization_id
     if policy.scope(request.account, ANSWER, on=request.today).covers(desk.place.path):
-        yield Lookup(
-            prepare(_select_owed, own_id, request.today), OwedAssignment, partial(_describe_owed, request.today)
-        )
+        yield Lookup(prepare(_select_owed, own_id, request.today), OwedAssignment, _describe_owed)
     if desk.view is not View.OWN and desk.may(GIVE):
         yield Lookup(prepare(_select_given, own_id, request.today), GivenAssignment, _describe_given)
         address = reverse("assignments:new", query={"organization": desk.code})
@@ -178,7 +186,8 @@ def list_assignments(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 
 def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
     """Yield the rows that a demand still asks for, as far as the user may see them."""
-    if duty.is_reminder and request.on == request.today:
+    is_demand = duty.source_id and hasattr(duty, "recipient") and duty.recipient.assignment.watch
+    if is_demand and request.on == request.today:
         kind = RowKind(*ROW_KINDS[WATCHES[duty.recipient.assignment.watch].noun])
         keys = WatchedRow.objects.filter(recipient__duty=duty, is_open=True).values("row_id")
         rows = policy.within(kind.select().filter(pk__in=keys), request.account, kind.permission, on=request.today)
@@ -187,21 +196,28 @@ def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
 
 
 def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Addition]:
-    """Name the report that gave an assignment, and lead to it if the user may read it."""
+    """Name the reports that gave or repeated an assignment, and lead to those that the user may read."""
     if assignment.source_id and assignment.origin in (Origin.DEMAND, Origin.KEY_ITEM):
-        is_readable = Exists(visible_reports(request).filter(pk=assignment.source_id))
-        reports = Report.objects.filter(pk=assignment.source_id).annotate(is_readable=is_readable)
+        repetitions = Repetition.objects.filter(
+            recipient__assignment=assignment, recipient__duty__in=find_visible_duties(request), made_on__lte=request.on
+        )
+        reports = Report.objects.filter(Q(pk=assignment.source_id) | Q(pk__in=repetitions.values("report_id")))
+        is_readable = Exists(visible_reports(request).filter(pk=OuterRef("pk")))
+        reports = reports.annotate(is_readable=is_readable).order_by("as_of", "pk")
         yield Lookup(reports, SourceReport, _describe_reports)
 
 
 def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
     duties = Duty.objects.filter(organization=organization_id, recipient__isnull=False, closes_on__gte=today)
     names = ("text", "origin", "owner", "attachment_id", "wants_file")
+    repetitions = Repetition.objects.filter(recipient=OuterRef("recipient")).order_by().values("recipient")
+    is_later = ~Q(report_id=F("recipient__assignment__source_id"))
     return (
         duties.filter(~accounted_for(today), fulfilment=None, waiver=None)
         .order_by()
         .annotate(
             office=office_name("recipient__assignment__organization", today),
+            repeated=Subquery(repetitions.values(count=Count("report_id", distinct=True, filter=is_later))),
             returned_because=F("recipient__returned_because"),
             **{name: F(f"recipient__assignment__{name}") for name in names},
             **count_columns({"open_rows": WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True)}),
@@ -215,12 +231,8 @@ def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
     return assignments.annotate(next_day=Subquery(owing.values("duty__due_on")[:1]))
 
 
-def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
-    """Offer to answer in the list only where the line says everything. Old demands share one line."""
-    old = [duty for duty in duties if duty.origin is Origin.DEMAND and duty.due_on < today - OLD_AFTER]
-    if len(old) > 1:
-        yield _describe_old(old)
-        duties = [duty for duty in duties if duty not in old]
+def _describe_owed(duties: list[OwedAssignment]) -> Iterator[ToDo]:
+    """Offer to answer in the list only where the line says everything."""
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
         line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
@@ -233,16 +245,10 @@ def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
             yield replace(line, action=gettext("Mark as done"), action_url=address, post={})
 
 
-def _describe_old(duties: list[OwedAssignment]) -> ToDo:
-    """Sum them up, since a meeting that was never held would otherwise add a line every month."""
-    what = gettext("Demands of earlier bulletins that are still open: {count}").format(count=len(duties))
-    note = gettext("Matters still open: {count}").format(count=sum(duty.open_rows for duty in duties))
-    address = reverse("assignments:list", query={"side": "received", "state": "open", "origin": Origin.DEMAND})
-    return ToDo(what, note, address, "flag", due_on=max(duty.due_on for duty in duties), action=gettext("View details"))
-
-
 def _write_note(duty: OwedAssignment) -> str:
     parts = [duty.office, str(duty.origin.label), duty.owner]
+    if duty.repeated:
+        parts.append(gettext("Made in {count} documents").format(count=duty.repeated + 1))
     if duty.open_rows:
         parts.append(gettext("Matters still open: {count}").format(count=duty.open_rows))
     if duty.returned_because:

@@ -31,6 +31,7 @@ STATES = {
     "waived": _("waived"),
     "missed": pgettext_lazy("assignment", "not done"),
 }
+MERGED = _("merged into an earlier demand")
 DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived")}
 SIDES = {
     "": _("Given by us or to us"),
@@ -80,16 +81,18 @@ class RecipientFilter(Filter):
 
 
 def build_assignment_listing(request: PageRequest) -> Listing:
-    """Build the list of assignments: first the overdue ones, then those due soon, then the other open ones."""
+    """Build the list of assignments: first the open ones by their urgency, with demands after all others."""
     on = request.on
     table = Table(ASSIGNMENT_COLUMNS, ("-given_on", "-id"), phone=("recipients", "due_on"))
     states = _build_state_filters()
+    urgent = (states["overdue"], states["open"] & Q(due_on__lte=on + HORIZON), states["open"])
+    origins = (Q(origin=Origin.HAND), Q(watch=""), Q())
     return Listing(
         _("Assignments"),
         replace(table, load=describe_assignments),
         "assignments/list.html",
         chips=("state",),
-        urgent=(states["overdue"], states["open"] & Q(due_on__lte=on + HORIZON), states["open"]),
+        urgent=(*(origin & state for origin in origins for state in urgent), *origins[:-1]),
         select=partial(select_assignments, request),
     )
 
@@ -117,7 +120,7 @@ def describe_assignments(assignments: Sequence[Any]) -> None:
         row.state = _find_state(row)
         many = gettext("Organisations: {done} of {all} done").format(done=row.done, all=row.owed)
         row.recipients_label = row.recipient_name if row.owed == 1 else many if row.owed else ""
-        row.state_label = str(STATES[row.state])
+        row.state_label = str(MERGED if row.state == "waived" and row.is_merged else STATES[row.state])
         row.badge = BADGES.get(row.state, "plain")
 
 
@@ -163,6 +166,8 @@ def describe_recipients(on: date, duties: Sequence[Any]) -> None:
         if place := last_places.get(duty.organization_id):
             duty.org_short = duty.org_name = place.short_name
         duty.state, duty.state_label = describe_state(duty, on)
+        if duty.stood and duty.recipient.is_merged:
+            duty.state_label = str(MERGED)
         duty.badge = BADGES.get(duty.state, "plain")
         fulfilment = met.get(duty.pk)
         duty.done_on = fulfilment.held_on if fulfilment else None

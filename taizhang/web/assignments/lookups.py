@@ -43,6 +43,7 @@ def find_visible_assignments(request: PageRequest) -> QuerySet[Any]:
         office=office_name("organization", request.on),
         own_duty=Subquery(duties.filter(organization__in=list_own_ids(request)).values("pk")[:1]),
         recipient_name=Subquery(counts["owed"].placed(request.on).order_by().values("org_short")[:1]),
+        is_merged=Exists(duties.filter(recipient__is_merged=True)),
         **count_columns(counts),
     )
     return rows

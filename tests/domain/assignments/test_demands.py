@@ -5,7 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.core.row_comparison import compare_rows
-from taizhang.domain.assignments.actions.demands import follow_demands, withdraw_demands
+from taizhang.domain.assignments.actions.demands import follow_demands, merge_demands, withdraw_demands
+from taizhang.domain.assignments.demands import find_owed_demands
 from taizhang.domain.assignments.models import Assignment, WatchedRow
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
@@ -21,6 +22,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
+from taizhang.kernel.ids import uuid7
 from tests.factories import inspections, orgs
 from tests.factories.assignments import demand
 from tests.factories.orgs import DAY, FOUNDED, NOW, SEED
@@ -48,7 +50,7 @@ def test_each_unit_directly_below_gets_one_duty_for_its_rows(cast):
     given = demand(cast.district, "duties", rows, text="要" * 400)
     counts = {recipient.duty.organization: recipient.rows.count() for recipient in given.recipients.all()}
     assert counts == {cast.street: 2, cast.unit: 1}
-    assert {len(recipient.duty.title) for recipient in given.recipients.all()} == {300}
+    assert {recipient.duty.title for recipient in given.recipients.all()} == {"补齐未登记的任务记录"}
     assert demand(cast.district, "duties", rows, id=given.pk, text="要" * 400) == given
     assert given.recipients.count() == 2
 
@@ -192,3 +194,37 @@ def test_it_is_closed_neither_by_a_click_nor_by_a_record_and_leaves_the_light_al
     assert attempt(gathering, cast, of=cast.joint, decision_duty_ids=(duty.pk,)) == "records.unknown-duty"
     assert calculate_lights_of([cast.joint.pk], DAY)[cast.joint.pk].own_duties == before.own_duties
     assert not duty.presses(DAY)
+
+
+def read_owed(unit) -> list:
+    """Read the last day, the number of repetitions and the organisations with open rows of each demand."""
+    return [
+        (owed.duty.due_on.day, owed.repetitions.count(), {row.organization for row in owed.rows.filter(is_open=True)})
+        for owed in find_owed_demands(DAY).filter(duty__organization=unit)
+    ]
+
+
+def test_a_repetition_keeps_the_first_day_and_each_recall_takes_only_its_own_part(cast):
+    branches = {uuid7(): branch for branch in (cast.first, cast.second, cast.joint)}
+    for day, (key, branch) in enumerate(branches.items(), 10):
+        demand(cast.district, "duties", [theme_day(branch)], report_id=key, due_on=date(2018, 6, day))
+    assert read_owed(cast.street) == [(10, 2, set(branches.values()))]
+    first, _second, third = branches
+    withdraw_demands(report_id=first, because="数据有误", by=SEED)
+    assert read_owed(cast.street) == [(11, 1, {cast.second, cast.joint})]
+    withdraw_demands(report_id=third, because="数据有误", by=SEED)
+    assert read_owed(cast.street) == [(11, 0, {cast.second})]
+    assert list(compare_rows()) == []
+
+
+def test_a_demand_that_is_owed_twice_is_merged_into_the_older_one_for_good(cast, settings):
+    settings.TODAY = DAY
+    demand(cast.district, "duties", [theme_day(cast.first)])
+    record = gathering(cast, at=NOW)
+    later = demand(cast.district, "duties", [theme_day(cast.second)], due_on=date(2018, 6, 20))
+    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
+    merge_demands(by=SEED)
+    move_organization(organization=cast.joint, under=cast.unit, on=DAY, because="调整隶属关系", by=SEED)
+    assert read_owed(cast.street) == [(10, 1, {cast.first, cast.second})]
+    assert "已并入此前要求" in browser_of(cast.district_officer).get(f"/assignments/{later.pk}/").text
+    assert list(compare_rows()) == []

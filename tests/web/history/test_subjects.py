@@ -49,7 +49,7 @@ TOLD_ELSEWHERE = {
     "a scheme": ("schemewithdrawal",),
     "a form": ("question", "blankfile"),
     "a circular": ("recall",),
-    "an assignment": ("recipient", "watchedrow"),
+    "an assignment": ("recipient", "repetition", "watchedrow"),
     "a plan, a draw, a visit": (
         "widening",
         "drawresult",

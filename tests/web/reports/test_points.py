@@ -157,7 +157,7 @@ def test_a_reworded_point_keeps_its_numbers_alive_and_says_when_it_no_longer_hol
 )
 def test_the_last_day_of_a_reworded_demand_is_the_one_in_its_text(typed, day):
     asked = Demand("reviews", "waiting", date(2018, 6, 7), "", is_assigned=True)
-    point = Point(Section.REQUIREMENTS, "slow_review", "原文", "", demand=asked)
+    point = Point(Section.REQUIREMENTS, "slow_review", "要于6月7日前审核。", "", demand=asked)
     edits = PointEdits({point.id: typed})
     if day is None:
         with pytest.raises(Refused, match="one last day"):
@@ -219,7 +219,7 @@ def test_a_draft_warns_of_a_last_day_that_has_passed_until_it_is_counted_again(t
 
 def test_an_issued_demand_is_on_the_list_once_and_ends_with_its_rows(town, may, records):
     def count_lines():
-        return len(re.findall(r">[^<]*完成积压记录的审核", browser_of(town.street_officer).get("/").text))
+        return len(re.findall(r">[^<]*审核积压记录", browser_of(town.street_officer).get("/").text))
 
     point = find(may, Section.REQUIREMENTS, "slow_review")
     save(town, may, **{point.id: lambda text: text.replace("6月7日", "6月5日")})
@@ -228,7 +228,7 @@ def test_an_issued_demand_is_on_the_list_once_and_ends_with_its_rows(town, may, 
     actions.issue_report(report=signed, audience=Audience(), by=actor(town.district_officer, MAY_31))
     duty = Duty.objects.get(title__contains="积压记录")
     assert (duty.organization, duty.due_on) == (town.street, date(2018, 6, 5))
-    assert duty.title == f"及时审核记录。{STREET}要于6月5日前完成积压记录的审核。"
+    assert duty.title == "审核积压记录"
     assert count_lines() == 1
     reviewer = actor(town.street_officer, MAY_31)
     approve_records(submission_ids=[record.submission_id for record in records[:2]], by=reviewer)
@@ -242,7 +242,7 @@ def test_a_dropped_demand_is_not_given_and_a_recall_withdraws_the_others(town, m
     by = actor(town.district_officer, MAY_31)
     issued = actions.issue_report(report=sign(town, may), audience=Audience(), by=by)
     given = Duty.objects.filter(standard=None)
-    assert {duty.title.partition("。")[0] for duty in given.unfinished()} == {"全面核实任务落实情况"}
+    assert {duty.title for duty in given.unfinished()} == {"补齐未登记的任务记录"}
     actions.recall_report(report=issued, because="数字有误", by=actor(town.leader, MAY_31))
     assert not given.unfinished()
 

@@ -1,22 +1,32 @@
 """Give the demands of an issued document to the units that have to act, and withdraw them when it is recalled."""
 
-from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from itertools import groupby
+from typing import cast
 from uuid import UUID
 
-from taizhang.core.actions import action, lock_audit_trail, note
+from django.db.models import QuerySet
+
+from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.core.repetition import require_same
-from taizhang.core.statements import prepare_all
+from taizhang.core.statements import prepare, prepare_all
+from taizhang.domain.assignments.demands import find_owed_demands, split_among_units
 from taizhang.domain.assignments.following import follow_rows, settle_duties
 from taizhang.domain.assignments.giving import give, withdraw
-from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
-from taizhang.domain.assignments.watches import PlacedRow, find_open_rows, find_rows
+from taizhang.domain.assignments.models import Assignment, Origin, Recipient, Repetition, WatchedRow
+from taizhang.domain.assignments.watches import WATCHES, find_open_rows, find_rows
+from taizhang.domain.duties.actions.decisions import drop_duties
+from taizhang.domain.duties.actions.waivers import lock_duties
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.orgs.names import placement, right_under
-from taizhang.kernel import trees
+from taizhang.kernel.errors import N_
+from taizhang.kernel.ids import uuid7
+
+MERGED = N_("Merged into the same demand of {day}, which is still open.")
 
 
 @dataclass(frozen=True)
@@ -30,23 +40,30 @@ class DemandEntry:
     watch: str
     rows: Sequence[UUID]
     report_id: UUID
+    made_on: date | None = None  # if it was not today
 
 
 @action
 def give_demand(*, entry: DemandEntry, by: Actor) -> Assignment | None:
-    """Give one duty to each unit directly below the office that has rows left; None if no unit has.
+    """Ask each unit directly below the office that has rows left. Twice is harmless.
 
-    Rows are left out if another demand of the office covers them. Twice is harmless.
+    A unit that still owes such a demand gets the rows added to that. Return the assignment of the others, if any.
     """
-    Organization.objects.select_for_update(no_key=True).get(pk=entry.office.pk)  # one document at a time
+    lock_audit_trail()  # Else a demand could end while rows are added to it.
+    text = _add_title(entry.watch, entry.text)
     if existing := Assignment.objects.filter(pk=entry.id).first():
-        return require_same(existing, {"text": entry.text, "first_due_on": entry.due_on})
-    open_rows = find_open_rows(entry.watch, set(entry.rows) - _find_covered(entry, by.on), by.on)
-    # A row that has been dealt with since the document was counted is watched too, because that may be undone.
-    others = set(entry.rows) - open_rows.keys() - _find_watched(entry, by.on)
-    rows = find_rows(entry.watch, others, by.on) | open_rows
-    all_units = _split_among_units(entry.office, rows, by.on)
-    units = {unit: keys for unit, keys in all_units.items() if not open_rows.keys().isdisjoint(keys)}
+        return require_same(existing, {"text": text, "first_due_on": entry.due_on})
+    if Repetition.objects.filter(report_id=entry.report_id, entry_id=entry.id).exists():
+        return None
+    for change in follow_rows(prepare(_select_rows, entry.office.pk, entry.watch), by):
+        note(change)
+    units = _build_rows(entry, by.on)
+    made_on = entry.made_on or by.on
+    values = {"entry_id": entry.id, "report_id": entry.report_id, "text": entry.text, "due_on": entry.due_on}
+    owed = find_owed_demands(by.on).filter(assignment__organization=entry.office, assignment__watch=entry.watch)
+    for recipient in owed:
+        if rows := units.pop(recipient.duty.organization_id, None):
+            _repeat(Repetition(recipient=recipient, made_on=made_on, **values), rows, by)
     if not units:
         return None
     assignment = Assignment(
@@ -54,22 +71,53 @@ def give_demand(*, entry: DemandEntry, by: Actor) -> Assignment | None:
         organization=entry.office,
         origin=Origin.DEMAND,
         source_id=entry.report_id,
-        text=entry.text.strip(),
+        text=text,
         watch=entry.watch,
+        given_on=made_on,
         due_on=entry.due_on,
     )
-    WatchedRow.objects.bulk_create(
-        WatchedRow(recipient=recipient, row_id=key, organization_id=rows[key].organization_id, is_open=key in open_rows)
-        for recipient in give(assignment, units, by)
-        for key in units[recipient.duty.organization_id]
-    )
+    for recipient in give(assignment, units, by):
+        _copy_rows(units[recipient.duty.organization_id], recipient, is_added=False)
     return assignment
 
 
 @action
 def withdraw_demands(*, report_id: UUID, because: str, by: Actor) -> None:
-    """Withdraw the demands of a recalled report; what is done stays done."""
+    """Leave the demands as they would be without a recalled report; what is done stays done."""
+    first_made = list(find_owed_demands(by.on).filter(assignment__source_id=report_id))
     withdraw(Assignment.objects.filter(origin=Origin.DEMAND, source_id=report_id), because, by)
+    lock_audit_trail()
+    repeated = list(Recipient.objects.filter(repetitions__report_id=report_id).select_related("duty").distinct())
+    Repetition.objects.filter(report_id=report_id).delete()
+    for recipient in repeated:
+        kept = {key for repetition in recipient.repetitions.all() for key in repetition.row_ids}
+        recipient.rows.filter(is_added=True).exclude(row_id__in=kept).delete()
+        note(Note("assignments.unrepeat", recipient.duty, by))
+    for change in settle_duties([recipient.pk for recipient in repeated], by):
+        note(change)
+    later = Repetition.objects.filter(recipient__in=first_made).select_related("recipient__assignment__organization")
+    entries = [_restore_entry(list(alike)) for _key, alike in groupby(later, lambda repetition: repetition.entry_id)]
+    Repetition.objects.filter(recipient__in=first_made).delete()
+    for entry in entries:
+        give_demand(entry=entry, by=by)
+
+
+@action
+def merge_demands(*, by: Actor) -> None:
+    """Merge what a unit owes twice into the older demand, and give a title to each demand that has none.
+
+    Stored formats up to 18 have both, and a demand that comes back may meet a newer one.
+    """
+    for assignment in Assignment.objects.filter(watch__in=list(WATCHES)).exclude(text__contains="\n"):
+        assignment.text = _add_title(assignment.watch, assignment.text)
+        assignment.save(update_fields=["text"])
+        Duty.objects.filter(source_id=assignment.pk).update(title=str(assignment))
+        note(Note("assignments.entitle", assignment, by))
+    if locked := lock_duties([later.duty_id for later, _first in _pair_duplicates(by.on)]):
+        lock_audit_trail()
+        for later, first in _pair_duplicates(by.on):
+            if later.duty in locked:
+                _merge(later, first, by)
 
 
 @action
@@ -85,10 +133,88 @@ def follow_demands(*, by: Actor) -> int:
     return len(notes)
 
 
-def _find_covered(entry: DemandEntry, on: date) -> set[UUID]:
-    recipients = Recipient.objects.owing(on).filter(assignment__organization=entry.office)
-    rows = WatchedRow.objects.filter(recipient__in=recipients, row_id__in=entry.rows, is_open=True)
-    return set(rows.values_list("row_id", flat=True))
+def _add_title(watch: str, text: str) -> str:
+    return f"{in_site_language(WATCHES[watch].title)}\n{text.strip()}"
+
+
+def _select_rows(office_id: UUID, watch: str) -> QuerySet[WatchedRow]:
+    rows = WatchedRow.objects.filter(recipient__assignment__organization=office_id, is_open=True)
+    return rows.filter(recipient__assignment__watch=watch)
+
+
+def _build_rows(entry: DemandEntry, on: date) -> dict[UUID, list[WatchedRow]]:
+    """Build the unsaved rows of each unit that has an open one."""
+    open_rows = find_open_rows(entry.watch, entry.rows, on)
+    # A row that has been dealt with since the document was counted is watched too, because that may be undone.
+    others = set(entry.rows) - open_rows.keys() - _find_watched(entry, on)
+    rows = find_rows(entry.watch, others, on) | open_rows
+    return {
+        unit: [
+            WatchedRow(row_id=key, organization_id=rows[key].organization_id, is_open=key in open_rows) for key in keys
+        ]
+        for unit, keys in split_among_units(entry.office, rows, on).items()
+        if not open_rows.keys().isdisjoint(keys)
+    }
+
+
+def _copy_rows(rows: Sequence[WatchedRow], recipient: Recipient, *, is_added: bool) -> None:
+    values = {"recipient": recipient, "is_added": is_added}
+    WatchedRow.objects.bulk_create(
+        WatchedRow(row_id=row.row_id, organization_id=row.organization_id, is_open=row.is_open, **values)
+        for row in rows
+    )
+
+
+def _repeat(repetition: Repetition, rows: Sequence[WatchedRow], by: Actor) -> None:
+    recipient = repetition.recipient
+    repetition.row_ids = [row.row_id for row in rows]
+    repetition.save(force_insert=True)
+    watched = set(recipient.rows.values_list("row_id", flat=True))
+    _copy_rows([row for row in rows if row.row_id not in watched], recipient, is_added=True)
+    note(Note("assignments.repeat", recipient.duty, by))
+
+
+def _restore_entry(repetitions: Sequence[Repetition]) -> DemandEntry:
+    """Restore the sentence of a later document for the units to which it was only a repetition."""
+    first = repetitions[0]
+    assignment = first.recipient.assignment
+    rows = [key for repetition in repetitions for key in repetition.row_ids]
+    return DemandEntry(
+        uuid7(),
+        assignment.organization,
+        first.text,
+        first.due_on,
+        assignment.watch,
+        rows,
+        first.report_id,
+        first.made_on,
+    )
+
+
+def _pair_duplicates(on: date) -> Iterator[tuple[Recipient, Recipient]]:
+    """Yield each demand that its unit owes already, with the oldest such one."""
+    oldest: dict[tuple[UUID, str, UUID], Recipient] = {}
+    for recipient in find_owed_demands(on):
+        key = (recipient.assignment.organization_id, recipient.assignment.watch, recipient.duty.organization_id)
+        if oldest.setdefault(key, recipient) is not recipient:
+            yield recipient, oldest[key]
+
+
+def _merge(later: Recipient, first: Recipient, by: Actor) -> None:
+    assignment = later.assignment
+    repetition = Repetition(
+        recipient=first,
+        entry_id=assignment.pk,
+        report_id=cast(UUID, assignment.source_id),
+        text=assignment.text.partition("\n")[2],
+        made_on=assignment.given_on,
+        due_on=later.duty.due_on,
+    )
+    _repeat(repetition, list(later.rows.all()), by)
+    later.repetitions.update(recipient=first)
+    later.is_merged = True
+    later.save(update_fields=["is_merged"])
+    drop_duties(duties=[later.duty], because=in_site_language(MERGED).format(day=first.assignment.given_on), by=by)
 
 
 def _find_watched(entry: DemandEntry, on: date) -> set[UUID]:
@@ -98,16 +224,3 @@ def _find_watched(entry: DemandEntry, on: date) -> set[UUID]:
     )
     rows = WatchedRow.objects.filter(recipient__in=recipients, row_id__in=entry.rows)
     return set(rows.values_list("row_id", flat=True))
-
-
-def _split_among_units(office: Organization, rows: Mapping[UUID, PlacedRow], on: date) -> dict[UUID, list[UUID]]:
-    """Give each row to the unit at or above it, or to the office if it is its own; leave out rows from elsewhere."""
-    place = placement(office, on)
-    below = dict(right_under(place, on).values_list("path", "organization_id"))
-    units = defaultdict(list)
-    for key, row in rows.items():
-        if row.path == place.path:
-            units[office.pk].append(key)
-        for path in below.keys() & {*trees.above(row.path), row.path}:
-            units[below[path]].append(key)
-    return units

@@ -27,7 +27,7 @@ def find_comments(survey: Survey) -> Iterator[Insight]:
     barred = find_barred_units(survey)
     chosen = _choose_units(survey, {*slow, *barred, *weigh_units(survey.parts)})
     alike = defaultdict[str, list[str]](list)
-    for path in (path for path in chosen if path not in {*slow, *barred} and not _find_unmet(survey, path)):
+    for path in (path for path in chosen if path not in {*slow, *barred} and not by_child[path].judged):
         lacking = [code for code, progress in _split(survey, path).items() if progress.unrecorded]
         if by_child[path].is_complete or (
             len(lacking) == 1 and by_child[path].unrecorded < get_thresholds().least_rows
@@ -51,7 +51,6 @@ def find_comments(survey: Survey) -> Iterator[Insight]:
 def _find_unmet(survey: Survey, *paths: str) -> dict[str, Cell]:
     """Find the cells of the duties of some units that a judgement leaves unmet, as far as there are any."""
     cells = {name.value: survey.find_cell(f"duties.{name}", Area.of(*paths)) for name in UNMET_JUDGEMENTS.values()}
-    survey.counter.load(cells.values())
     return {name: cell for name, cell in cells.items() if survey.counter.count(cell)}
 
 

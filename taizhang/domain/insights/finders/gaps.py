@@ -28,7 +28,7 @@ def find_gaps(survey: Survey) -> Iterator[Insight]:
     parts = survey.parts
     named = survey.units.keys() - list_moved_units(survey)
     weights = {path: weight for path, weight in weigh_units(parts).items() if path in named}
-    silent = {path: weight for path, weight in weights.items() if not parts.by_child[path].recorded}
+    silent = {path: weight for path, weight in weights.items() if parts.by_child[path].missing_share == 1}
     behind = {path: weight for path, weight in weights.items() if path not in silent}
     found = []
     if silent:

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import timedelta
 from math import sqrt
 from typing import Self
 
@@ -19,11 +18,10 @@ from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.finders import gaps
 from taizhang.domain.insights.finders.grave import find_barred_units, find_grave_problems, omit_told_gaps
-from taizhang.domain.insights.insight import DUE, WHO, Insight
-from taizhang.domain.insights.patterns import get_patterns, get_thresholds, get_watches, say
+from taizhang.domain.insights.insight import WHO, Insight, Request
+from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
-from taizhang.domain.insights.words import join_first_names, join_names, name_day, name_days
-from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.domain.insights.words import join_first_names, join_names, name_days
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel import trees
@@ -33,7 +31,6 @@ LEVELS = {"committees": COMMITTEES.code, "branches": "branches"}  # the conditio
 WEAK_BRANCHES = "register.weak-branches"
 PRAISED_PART = 3  # At most one unit in so many is praised.
 GRADE_WEIGHT = 1_000_000  # The grades come before any problem of the duties.
-LONGEST_TERM = timedelta(days=120)
 
 
 class Results:
@@ -285,10 +282,9 @@ def require_help(survey: Survey) -> Iterator[Insight]:
     """Yield what follows from the lowest grade that was given, if it is a low one. It enters nobody in a register."""
     for results in Results.find(survey):
         for band in [band for band in results.low_bands if results.count(results.match(band))][-1:]:
-            today = survey.viewer.today
-            due_on = load_calendar(today, today + LONGEST_TERM).add_workdays(today, get_watches()["findings"].workdays)
-            words = results.words | {"grade": name_grades([band]), DUE: name_day(due_on)}
-            insight = Insight("help_lowest", "", 0, {"count": results.find_cell(results.match(band))}, words)
+            words = results.words | {"grade": name_grades([band])}
+            cells = {"count": results.find_cell(results.match(band))}
+            insight = Insight("help_lowest", "", 0, cells, words, request=Request("grades", "count"))
             if band is results.bands[-1] and (register := survey.catalogue.find(WEAK_BRANCHES)):
                 insight = replace(insight, words=words | {"register": str(register.subject.label)})
             yield insight

@@ -109,8 +109,7 @@ def find_overdue(survey: Survey) -> Iterator[Insight]:
             words["all_earlier"] = get_patterns()["still_overdue"].say("all_earlier")
         elif survey.counter.count(earlier):
             cells["earlier"] = earlier
-        request = insight.request and replace(insight.request, is_assigned=False)
-        yield replace(insight, kind="still_overdue", weight=1, cells=cells, words=words, request=request)
+        yield replace(insight, kind="still_overdue", weight=1, cells=cells, words=words)
 
 
 def require_corrections(survey: Survey) -> Iterator[Insight]:

@@ -6,11 +6,12 @@ from uuid import UUID
 
 from taizhang.domain.assignments.watches import Watch
 from taizhang.domain.inspections.findings.models import OPEN_STATES, Finding
+from taizhang.kernel.errors import N_
 
 
 def build_watch() -> Watch:
     """Build the watch of findings, which are dealt with once their correction is submitted or they are withdrawn."""
-    return Watch("findings", "finding", Finding, _select_open, (Finding,))
+    return Watch("findings", "finding", Finding, _select_open, (Finding,), title=N_("Correct the overdue findings"))
 
 
 def _select_open(keys: Collection[UUID], _on: date) -> Iterable[tuple[UUID, UUID, UUID]]:

@@ -1,10 +1,11 @@
 """Draft the points of a wording from today's insights, and keep what its author has decided about them."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from django.utils.translation import override
 
+from taizhang.domain.insights.finders.grave import omit_told_gaps
 from taizhang.domain.insights.finders.judgements import conclude
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.selection import GENERAL, list_insights
@@ -13,6 +14,7 @@ from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Scope
 from taizhang.domain.reports.points.follow_up import draft_follow_ups
 from taizhang.domain.reports.points.point import Choice, Point
 from taizhang.domain.reports.points.sentences import PointWriter
+from taizhang.domain.reports.points.values import PointValues
 from taizhang.domain.reports.wording import Wording, list_fields
 
 MOST_POINTS = {Section.EVENTS: 3, Section.ACHIEVEMENTS: 3, Section.PROBLEMS: 3}  # Other sections print all.
@@ -49,12 +51,13 @@ class Drafter:
         self._outline = outline
         self._scope = scope
         self._survey = Survey(scope.calculation.viewer, scope.place, scope.period)
-        self._writer = PointWriter(scope)
+        self._values = PointValues(scope)
+        self._writer = PointWriter(outline.kind, scope, self._values)
 
     def draft(self) -> Iterator[Point]:
         """Yield all points. The judgement and the demands follow from the problems that are kept."""
         needs_problems = not self._sections.isdisjoint((Section.JUDGEMENT, Section.PROBLEMS, Section.REQUIREMENTS))
-        problems = self._find(Section.PROBLEMS) if needs_problems else []
+        problems = omit_told_gaps(self._survey, self._find(Section.PROBLEMS)) if needs_problems else []
         stated = self._state(Section.PROBLEMS, problems)
         yield from stated
         shown = {point.key for point in stated if point.is_shown}
@@ -63,17 +66,20 @@ class Drafter:
                 kept = [problem for problem in problems if problem.key in shown]
                 yield from self._judge([conclude(judgement, problems, kept) for judgement in self._find(section)])
             elif section is Section.REQUIREMENTS:
-                yield from self._require(problems, stated)
+                yield from self._hide_contained(list(self._require(problems, stated)))
             elif section is Section.FOLLOW_UP:
-                yield from self._choose(section, draft_follow_ups(self._outline.kind, self._scope))
+                yield from self._choose(
+                    section, draft_follow_ups(self._outline.kind, self._outline.topic, self._scope, self._values)
+                )
             else:
                 yield from self._state(section, self._find(section))
 
     def _find(self, section: Section) -> list[Insight]:
         return list_insights(self._survey, section, self._outline.topic)
 
-    def _state(self, section: Section, insights: Iterable[Insight]) -> list[Point]:
-        return self._choose(section, [self._writer.state(insight, section) for insight in insights])
+    def _state(self, section: Section, insights: Sequence[Insight]) -> list[Point]:
+        grave = {insight.key for insight in insights if insight.is_grave}
+        return self._choose(section, [self._writer.state(insight, section) for insight in insights], grave)
 
     def _judge(self, judgements: Sequence[Insight]) -> list[Point]:
         """Draft the judgement under one key, so that the author's own stays when the verdict changes."""
@@ -91,14 +97,35 @@ class Drafter:
             else:
                 yield replace(point, is_shown=point.is_shown and problem.is_shown, is_anonymous=problem.is_anonymous)
 
-    def _choose(self, section: Section, drafts: Iterable[Point]) -> list[Point]:
-        """Show the first few of a section, as far as its author has not decided otherwise."""
+    def _hide_contained(self, points: Sequence[Point]) -> Iterator[Point]:
+        """Hide a demand whose rows all belong to another, unless its author has chosen or reworded it."""
+        assigned = [
+            (point, point.demand) for point in points if point.is_shown and point.demand and point.demand.is_assigned
+        ]
+        watches = [demand.watch for _point, demand in assigned]
+        rows = {
+            point.id: set(self._values.list_rows(point.cells[demand.cell]))
+            for point, demand in assigned
+            if watches.count(demand.watch) > 1
+        }
+        for point in points:
+            others = (keys for point_id, keys in rows.items() if point_id != point.id)
+            is_contained = point.id in rows and any(rows[point.id] <= keys for keys in others)
+            if is_contained and not _is_shown(point, is_first=False):
+                del rows[point.id]
+                yield replace(point, is_shown=False)
+            else:
+                yield point
+
+    def _choose(self, section: Section, drafts: Iterable[Point], grave: Collection[str] = ()) -> list[Point]:
+        """Show the grave points and the first few others, as far as its author has not decided otherwise."""
         points = [self._merge(draft) for draft in drafts]
         drafted = {point.id for point in points}
         gone = (point for point in self._earlier.values() if point.section is section and point.id not in drafted)
         own = [replace(point, is_outdated=True) for point in gone if point.is_reworded]
-        in_line = [point.id for point in points if point.choice is not Choice.SWAPPED]
+        in_line = [point.id for point in points if point.choice is not Choice.SWAPPED and point.key not in grave]
         first = {*in_line[: {**MOST_POINTS, **self._outline.most}.get(section)]}
+        first.update(point.id for point in points if point.key in grave)
         return [replace(point, is_shown=_is_shown(point, is_first=point.id in first)) for point in (*points, *own)]
 
     def _merge(self, draft: Point) -> Point:

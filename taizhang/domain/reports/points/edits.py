@@ -73,7 +73,7 @@ def _reword(point: Point, text: str, today: date) -> Point:
     if not text:
         return replace(point, choice=Choice.DROPPED)
     demand = point.demand
-    if demand:
+    if demand and LAST_DAY.search(point.text + text):  # One that is overdue already needs no new day.
         demand = replace(demand, due_on=_read_last_day(text, demand.due_on, today))
     return replace(point, text=text, demand=demand, is_reworded=True)
 

@@ -1,16 +1,18 @@
-"""Say what became of the demands of the previous issue. Nobody replies: their rows are counted again."""
+"""Say what became of the demands of earlier documents. Nobody replies: their rows are counted again."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from uuid import UUID
 
+from taizhang.domain.assignments.demands import find_owed_demands
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import WHO, Section
 from taizhang.domain.insights.patterns import get_watches, say
+from taizhang.domain.insights.selection import GENERAL
 from taizhang.domain.insights.words import name_day, name_days
 from taizhang.domain.reports.fields.scope import Scope
-from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.models import Report, ReportQuerySet
 from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.points.point import Demand, Point, Remembered
 from taizhang.domain.reports.points.sentences import fill_sentence
@@ -19,23 +21,54 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 
 
-def draft_follow_ups(kind: str, scope: Scope) -> Iterator[Point]:
-    """Yield a point for each matter that the office's last signed document of a kind asked for."""
-    signed = Report.objects.standing().exclude(code="").filter(organization=scope.place.organization_id, kind=kind)
-    previous = signed.filter(period__lt=str(scope.period)).order_by("-period").first()
-    if previous is None:
-        return
+def draft_follow_ups(kind: str, topic: str, scope: Scope, values: PointValues) -> Iterator[Point]:
+    """Yield what became of the office's last signed document of a kind, and then the older demands that are overdue."""
+    signed = Report.objects.standing().exclude(code="").filter(organization=scope.place.organization_id)
+    previous = signed.filter(kind=kind, period__lt=str(scope.period)).order_by("-period").first()
+    points = list(_follow_issue(previous, scope, values)) if previous else []
+    yield from points
+    told = [key for point in points for key in point.remembered["total"].citations]
+    reports = signed if topic == GENERAL else signed.filter(kind=kind)
+    owed = find_owed_demands(scope.viewer.today).filter(assignment__organization=scope.place.organization_id)
+    for watch in dict.fromkeys(owed.values_list("assignment__watch", flat=True)):
+        yield from _follow_older(watch, reports, told, scope, values)
+
+
+def _follow_older(
+    watch: str, reports: ReportQuerySet, told: Sequence[UUID], scope: Scope, values: PointValues
+) -> Iterator[Point]:
+    """Yield one sentence about the open rows of some reports, except for those that were `told` already."""
+    today = scope.viewer.today
+    demands = [demand for demand in values.list_demands(watch).values() if demand.due_on < today]
+    citations = [
+        report.citations.values_list("pk", flat=True).get(key=key)
+        for report in reports.filter(pk__in={key for demand in demands for key in demand.report_ids}).defer("content")
+        for _point, demand, key in list_demands(report)
+        if demand.watch == watch and demand.is_assigned and demand.due_on < today
+    ]
+    remembered = Remembered(tuple(citations), say("rows_older"), is_among=True, watch=watch, without=tuple(told))
+    rows = values.select(remembered).rows if citations else ()
+    if days := [demand.due_on for demand in demands if not demand.open_rows.isdisjoint(rows)]:
+        point = Point(Section.FOLLOW_UP, f"older:{watch}", text="", label="", remembered={"open": remembered})
+        day = say("first_days", day=name_day(min(days)))
+        yield fill_sentence(
+            point, get_watches()[watch].older, {"day": day, "when": say("earlier" if told else "before")}
+        )
+
+
+def _follow_issue(previous: Report, scope: Scope, values: PointValues) -> Iterator[Point]:
+    """Yield a point for each matter that a document asked for."""
     citations = dict(previous.citations.values_list("key", "pk"))
     matters = defaultdict[tuple[str, str], list[tuple[Point, Demand, UUID]]](list)
     for point, demand, key in list_demands(previous):
-        matters[demand.watch, demand.matter].append((point, demand, citations[key]))
+        if get_watches()[demand.watch].open:
+            matters[demand.watch, demand.matter].append((point, demand, citations[key]))
     # Two problems can have one name for their rows, but units that are named in it must not be merged.
     groups = [
         group
         for (_watch, matter), alike in matters.items()
         for group in ([[asked] for asked in alike] if f"{{{WHO}}}" in matter else [alike])
     ]
-    values = PointValues(scope)
     for group in groups:
         point, demand, _citation = group[0]
         draft = _begin_point(point, demand, [citation for *_asked, citation in group], scope)
@@ -51,13 +84,11 @@ def _begin_point(asked: Point, demand: Demand, citations: Sequence[UUID], scope:
         cells = tuple(Cell(code, days, known_on=scope.viewer.today) for code in codes)
         return Remembered(tuple(citations), say(f"rows_{name}"), cells, is_among)
 
-    remembered = {
-        "total": remember("total", (), is_among=False),
-        "open": remember("open", watch.open),
-        "done": remember("done", watch.done or watch.open, is_among=bool(watch.done)),
-        "excused": remember("excused", watch.excused),
-        "submitted": remember("submitted", watch.submitted),
-    }
+    parts = {"open": watch.open, "done": watch.done, **watch.others}
+    rest = "gone" if watch.done else "done"  # With the rows that are in no state, the parts add up.
+    remembered = {rest: remember(rest, [code for codes in parts.values() for code in codes], is_among=False)}
+    remembered |= {name: remember(name, codes) for name, codes in parts.items() if codes}
+    remembered |= {"total": remember("total", (), is_among=False), "submitted": remember("submitted", watch.submitted)}
     names = asked.names if f"{{{WHO}}}" in demand.matter else ""
     return Point(
         Section.FOLLOW_UP,

@@ -27,23 +27,29 @@ class Choice(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Remembered:
-    """The rows that an earlier issue cited: those that are among the rows of some cells, or else those that are not."""
+    """The rows that an earlier issue cited: those that are among the rows of some cells, or else those that are not.
+
+    With a `watch`, they are among the rows that the office's demands still wait for.
+    """
 
     citations: Sequence[UUID]
     label: str
     cells: Sequence[Cell] = ()
     is_among: bool = False
+    watch: str = ""
+    without: Sequence[UUID] = ()  # the citations whose rows another sentence counts
 
     @classmethod
     def unpack(cls, stored: Mapping[str, Any]) -> Self:
         """Restore what `pack` returned."""
-        citations = tuple(map(UUID, stored["citations"]))
-        return cls(citations, stored["label"], tuple(map(Cell.unpack, stored["cells"])), stored["is_among"])
+        keys = {name: tuple(map(UUID, stored.get(name, ()))) for name in ("citations", "without")}
+        return cls(**{**stored, **keys, "cells": tuple(map(Cell.unpack, stored["cells"]))})
 
     def pack(self) -> dict[str, Any]:
         """Convert it to JSON."""
         cells = [cell.pack() for cell in self.cells]
-        return asdict(self) | {"citations": list(map(str, self.citations)), "cells": cells}
+        keys = {"citations": list(map(str, self.citations)), "without": list(map(str, self.without))}
+        return asdict(self) | keys | {"cells": cells}
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,14 +1,11 @@
 """Turn an insight into points: its statement, and the demand that follows from it."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
-from uuid import UUID
+from datetime import timedelta
 
-from django.utils.functional import cached_property
-
-from taizhang.domain.assignments.models import Recipient, WatchedRow
-from taizhang.domain.insights.cells import Cell
+from taizhang.domain.assignments.demands import OpenDemand, split_among_units
+from taizhang.domain.assignments.watches import find_open_rows
 from taizhang.domain.insights.insight import DUE, NAME, WHO, Insight, Request, Section, drop_clauses
 from taizhang.domain.insights.patterns import get_watches, say
 from taizhang.domain.insights.words import name_day
@@ -16,6 +13,7 @@ from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.reports.fields.examples import AS_TEXT
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.points.point import Demand, Point
+from taizhang.domain.reports.points.repetitions import RepetitionWriter
 from taizhang.domain.reports.points.values import PointValues
 
 LONGEST_TERM = timedelta(days=120)  # in which the working days of any demand have passed
@@ -24,11 +22,12 @@ LONGEST_TERM = timedelta(days=120)  # in which the working days of any demand ha
 class PointWriter:
     """Writes the points of a document, in the language of documents."""
 
-    def __init__(self, scope: Scope) -> None:
+    def __init__(self, kind: str, scope: Scope, values: PointValues) -> None:
         self._today = scope.viewer.today
         self._calendar = load_calendar(self._today, self._today + LONGEST_TERM)
-        self._office_id = scope.place.organization_id
-        self._values = PointValues(scope)
+        self._office = scope.place.organization
+        self._values = values
+        self._repetitions = RepetitionWriter(kind, scope)
 
     def state(self, insight: Insight, section: Section) -> Point:
         """Write its statement. One whose kind has no sentence for the request makes the request itself."""
@@ -40,6 +39,9 @@ class PointWriter:
     def require(self, insight: Insight) -> Point | None:
         """Write the demand that follows from a problem, if anything can be done about it."""
         request = insight.request
+        if request is None and insight.pattern.advice:
+            advice = Point(Section.REQUIREMENTS, insight.key, text="", label="")
+            return fill_sentence(advice, insight.pattern.advice, insight.words)
         if request is None or not insight.pattern.request:
             return None
         sentence = insight.pattern.later_request if request.is_later else insight.pattern.request
@@ -48,9 +50,12 @@ class PointWriter:
 
     def _write(self, insight: Insight, section: Section, sentence: str, request: Request | None) -> Point:
         words = dict(insight.words)
-        demand = self._build_demand(insight, request) if request else None
-        if demand:
+        demand = None
+        if request:
+            earlier = self._find_earlier(insight, request)
+            demand = self._build_demand(insight, request, earlier)
             words[DUE] = name_day(demand.due_on)
+            sentence = self._add_repetition(sentence, insight, request, earlier, section)
         point = Point(
             section,
             insight.key,
@@ -63,27 +68,36 @@ class PointWriter:
         )
         return fill_sentence(point, sentence, words)
 
-    def _build_demand(self, insight: Insight, request: Request) -> Demand:
+    def _build_demand(self, insight: Insight, request: Request, earlier: Sequence[OpenDemand | None]) -> Demand:
         usual = self._calendar.add_workdays(self._today, get_watches()[request.watch].workdays)
         due_on = max(request.due_on or usual, usual) if request.is_later else request.due_on or usual
-        if request.is_assigned:
-            due_on = self._find_given_day(insight.cells[request.cell]) or due_on
+        days = [demand.due_on for demand in earlier if demand and demand.due_on >= self._today]
+        if days and all(earlier) and not request.is_later:  # A second document does not extend a running term.
+            due_on = max(days)
         matter = insight.pattern.later_matter if request.is_later else insight.pattern.matter
         matter = matter.format_map({**insight.words, WHO: f"{{{WHO}}}"})
         return Demand(request.watch, request.cell, due_on, matter, request.is_assigned)
 
-    def _find_given_day(self, cell: Cell) -> date | None:
-        """Find the day that the office has set for all rows of a cell, so that a second document does not extend it."""
-        rows = self._values.list_rows(cell) if self._given_days else ()
-        days = [self._given_days[row] for row in rows if row in self._given_days]
-        return max(days) if days and len(days) == len(rows) else None
+    def _find_earlier(self, insight: Insight, request: Request) -> list[OpenDemand | None]:
+        """Find for each unit that a request will reach the demand that it owes already, if any."""
+        if not request.is_assigned or not (demands := self._values.list_demands(request.watch)):
+            return []
+        rows = find_open_rows(request.watch, self._values.list_rows(insight.cells[request.cell]), self._today)
+        return [demands.get(unit) for unit in split_among_units(self._office, rows, self._today)]
 
-    @cached_property
-    def _given_days(self) -> Mapping[UUID, date]:
-        """The last days that lie ahead, by the rows that the office's demands still wait for."""
-        owing = Recipient.objects.owing(self._today).filter(assignment__organization=self._office_id)
-        rows = WatchedRow.objects.filter(recipient__in=owing.filter(duty__due_on__gt=self._today), is_open=True)
-        return dict(rows.values_list("row_id", "recipient__duty__due_on"))
+    def _add_repetition(
+        self, sentence: str, insight: Insight, request: Request, earlier: Sequence[OpenDemand | None], section: Section
+    ) -> str:
+        """Say that units have let the day pass. If all have, the sentence gets no new day."""
+        overdue = [demand for demand in earlier if demand and demand.due_on < self._today]
+        is_all = len(overdue) == len(earlier)
+        if not overdue:
+            return sentence
+        if is_all and not request.is_later:
+            sentence = sentence.replace(say("by_day", due=f"{{{DUE}}}"), say("at_once"))
+        if is_all and section is Section.COMMENTS:
+            return sentence + say("briefly_repeated", times=self._repetitions.name_times(overdue))
+        return sentence + self._repetitions.write(request.watch, overdue, "" if is_all else insight.words["unit"])
 
 
 def fill_sentence(point: Point, sentence: str, words: Mapping[str, str]) -> Point:

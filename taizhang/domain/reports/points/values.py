@@ -6,6 +6,7 @@ from uuid import UUID
 
 from django.utils.functional import cached_property
 
+from taizhang.domain.assignments.demands import OpenDemand, list_open_demands
 from taizhang.domain.indicators.extents import describe_days
 from taizhang.domain.indicators.listings import ListingCalculation
 from taizhang.domain.indicators.numbers import Number
@@ -25,6 +26,7 @@ class PointValues:
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
         self._citations: dict[UUID, Citation] = {}
+        self._demands: dict[str, Mapping[UUID, OpenDemand]] = {}
 
     @cached_property
     def _counter(self) -> CellCounter:
@@ -48,13 +50,23 @@ class PointValues:
         """List the keys of the rows of a cell."""
         return cite(self._counter.read(cell)).rows
 
+    def list_demands(self, watch: str) -> Mapping[UUID, OpenDemand]:
+        """List by unit the office's open demands about one kind of rows."""
+        if watch not in self._demands:
+            self._demands[watch] = list_open_demands(self._scope.place.organization_id, watch, self._scope.viewer.today)
+        return self._demands[watch]
+
     def select(self, remembered: Remembered) -> CountedNumber:
         """Count some of the rows that an earlier issue cited."""
-        missing = [key for key in remembered.citations if key not in self._citations]
+        missing = [key for key in (*remembered.citations, *remembered.without) if key not in self._citations]
         self._citations |= Citation.objects.in_bulk(missing)
         citations = [self._citations[key] for key in remembered.citations]
         cited = {row for citation in citations for row in citation.keys}
+        cited -= {row for key in remembered.without for row in self._citations[key].keys}
+        self._counter.load(remembered.cells)
         counted = {row for cell in remembered.cells for row in self.list_rows(cell)}
+        if remembered.watch:
+            counted = {row for demand in self.list_demands(remembered.watch).values() for row in demand.open_rows}
         rows = tuple(cited & counted if remembered.is_among else cited - counted)
         return CountedNumber(f"{len(rows):,}", remembered.label, citations[0].noun, rows)
 

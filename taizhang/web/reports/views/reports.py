@@ -27,6 +27,7 @@ from taizhang.domain.reports.handovers import NEXT_PERMISSIONS
 from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.models import BYTES, Report
 from taizhang.domain.reports.points.demands import list_demands
+from taizhang.domain.reports.points.edits import LAST_DAY
 from taizhang.domain.reports.schedule import list_due_kinds
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import Document, number_headings, unpack_document
@@ -172,7 +173,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
     }
     if not report.signed:
         context |= _compare_numbers(request, report, context["numbers"])
-        days = (demand.due_on for _point, demand, _key in list_demands(report))
+        days = (demand.due_on for point, demand, _key in list_demands(report) if LAST_DAY.search(point.text))
         context["passed_day"] = min((day for day in days if day < request.today), default=None)
         context["backlog"] = _find_backlog(request, report, kind, context["numbers"])
     if context["may_write"] and report.state in NEXT_PERMISSIONS:

@@ -1,0 +1,24 @@
+"""Let a circular ask the office above each organisation with a low grade to help it."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+from uuid import UUID
+
+from django.db.models import OuterRef
+
+from taizhang.domain.assessments.models import Result
+from taizhang.domain.assignments.watches import Watch
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.errors import N_
+
+
+def build_watch() -> Watch:
+    """Build the watch of results. No record shows that help was given, so the office says so itself."""
+    title = N_("Help the organisations with the lowest grade")
+    return Watch("grades", "result", Result, _select_existing, title=title, needs_answer=True)
+
+
+def _select_existing(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
+    parents = Placement.objects.on(on).filter(organization=OuterRef("organization")).values("parent")
+    results = Result.objects.filter(pk__in=keys).annotate(above=parents[:1]).filter(above__isnull=False)
+    return results.order_by().values_list("pk", "organization_id", "above")

@@ -1,0 +1,51 @@
+"""Say how often an office has made a demand that is still open."""
+
+from collections.abc import Sequence
+from itertools import takewhile
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.assignments.demands import OpenDemand
+from taizhang.domain.insights.patterns import get_watches, say
+from taizhang.domain.insights.words import name_day, spell_count
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.states import ReportState
+
+
+class RepetitionWriter:
+    """Writes about the overdue demands that a draft of one kind makes again. It names no unit."""
+
+    def __init__(self, kind: str, scope: Scope) -> None:
+        self._kind = kind
+        self._scope = scope
+
+    def write(self, watch: str, overdue: Sequence[OpenDemand], unit: str = "") -> str:
+        """Write a sentence about all units of a demand or, with the word for a `unit`, about some of them."""
+        days = {demand.due_on for demand in overdue}
+        return say(
+            "repeated",
+            who=say("some_repeated", count=len(overdue), unit=unit) if unit else "",
+            fault=get_watches()[watch].fault,
+            times=self.name_times(overdue),
+            state=say("partly_corrected" if any(demand.has_progress for demand in overdue) else "not_corrected"),
+            day=say("first_days" if len(days) > 1 else "first_day", day=name_day(min(days))),
+        )
+
+    def name_times(self, overdue: Sequence[OpenDemand]) -> str:
+        """Count the issues in a row, including this one, or else all documents that have made the demands."""
+        counts = {len(list(takewhile(demand.report_ids.__contains__, self._issues))) for demand in overdue}
+        phrase = "in_a_row"
+        if not any(counts):
+            counts = {len(demand.report_ids) for demand in overdue}
+            phrase = "in_all"
+        times = say(phrase, count=spell_count(max(counts) + 1))
+        return say("at_most", times=times) if len(counts) > 1 else times
+
+    @cached_property
+    def _issues(self) -> list[UUID]:
+        """The earlier issues, the latest first."""
+        issued = Report.objects.filter(organization=self._scope.place.organization_id, state=ReportState.ISSUED)
+        earlier = issued.filter(kind=self._kind, period__lt=str(self._scope.period))
+        return list(earlier.order_by("-period").values_list("pk", flat=True))
