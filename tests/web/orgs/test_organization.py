@@ -41,7 +41,7 @@ def test_a_light_with_unfinished_items_does_not_say_that_the_month_has_no_duties
     Duty.objects.filter(organization=cast.street).delete()
     duties.decision_duty(cast.street.placements.get(), decided_on=date(2018, 5, 2), due_on=date(2018, 5, 10))
     page = signed_in("district_officer").get(f"/organizations/{cast.street.code}/").text
-    assert "未完成共1项：决议事项1项。" in page
+    assert "未完成共1项：其他限期事项1项。" in page
     assert "本月没有任务" not in page
 
 
