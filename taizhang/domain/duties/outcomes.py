@@ -12,9 +12,9 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.duties.explanations import handed_in
+from taizhang.domain.duties.fulfilments import met, waived
 from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
-from taizhang.domain.duties.models import DutyQuerySet, met, waived
-from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, recorded_in_time
+from taizhang.domain.duties.timeliness import Duties, Timeliness, build_timeliness_filters, recorded_in_time
 
 
 class Outcome(StrEnum):
@@ -123,7 +123,7 @@ def find_judgement(duty_id: UUID, outcome: str, on: date) -> Judgement | None:
     return Judgement.objects.standing(on).filter(duty=duty_id, kind=JUDGED_KINDS[outcome]).last()
 
 
-def with_outcome(duties: DutyQuerySet, on: date) -> DutyQuerySet:
+def with_outcome(duties: Duties, on: date) -> Duties:
     """Annotate duties with that code, as `outcome`."""
     return duties.annotate(outcome=select_outcome(on))
 

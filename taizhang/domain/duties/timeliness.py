@@ -5,19 +5,37 @@ on which the gathering was first submitted is the system's own.
 """
 
 from collections.abc import Mapping
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from functools import lru_cache
+from typing import Any, Protocol, TypeVar
 
-from django.db.models import Case, DateField, F, Func, Q, Value, When
+from django.db.models import Case, DateField, F, Func, Q, QuerySet, Value, When
 from django.db.models.functions import Greatest, TruncDate
 from django.db.models.lookups import GreaterThanOrEqual
 from django.utils import timezone
 
-from taizhang.domain.duties.models import Duty, DutyQuerySet, met, met_by
+from taizhang.domain.duties.fulfilments import met, met_by
 
 DAYS_AFTER_DUE = 35  # A village may bring its paper records to the township once a month.
 DAYS_AFTER_ISSUE = 60  # A district that has just begun needs time to enter its earlier months.
+Duties = TypeVar("Duties", bound=QuerySet[Any])
+
+
+class DutyDays(Protocol):
+    """What this module reads of a duty. It cannot import the model, whose querysets use it."""
+
+    @property
+    def due_on(self) -> date:
+        """Its due day."""
+
+    @property
+    def grace_until(self) -> date:
+        """Its last day of grace."""
+
+    @property
+    def issued_at(self) -> datetime:
+        """When it was issued."""
 
 
 class Timeliness(StrEnum):
@@ -28,7 +46,7 @@ class Timeliness(StrEnum):
     ENTERED_LATE = "entered_late"  # 逾期补录: recorded after the deadline, whenever it was held
 
 
-def find_recording_deadline(duty: Duty) -> date:
+def find_recording_deadline(duty: DutyDays) -> date:
     """Return the last day on which what meets a duty can be submitted without being a late entry."""
     after_due = duty.due_on + timedelta(days=DAYS_AFTER_DUE)
     after_issue = timezone.localdate(duty.issued_at) + timedelta(days=DAYS_AFTER_ISSUE)
@@ -53,7 +71,7 @@ def recorded_in_time(on: date) -> Q:
     return met_by(on, lambda duty: {"held_on__lte": F(f"{duty}grace_until"), **_by_deadline(duty)})
 
 
-def is_too_late(duty: Duty, held_on: date, recorded_on: date) -> bool:
+def is_too_late(duty: DutyDays, held_on: date, recorded_on: date) -> bool:
     """Check whether a gathering of these days would meet a duty without being `recorded_in_time`."""
     return held_on > duty.grace_until or recorded_on > find_recording_deadline(duty)
 
@@ -81,7 +99,7 @@ def select_timeliness(on: date) -> Case:
     )
 
 
-def with_timeliness(duties: DutyQuerySet, on: date) -> DutyQuerySet:
+def with_timeliness(duties: Duties, on: date) -> Duties:
     """Annotate duties with that code, as `timeliness`."""
     return duties.annotate(timeliness=select_timeliness(on))
 
