@@ -45,6 +45,9 @@ def list_effects(objection: Objection, on: date) -> list[Effect]:
     if not objection.upheld:
         return []
     days = set(Judgement.objects.filter(source_id=objection.pk).values_list("duty__due_on", flat=True))
+    published_at = objection.assessment.published_at
+    if not days and published_at and objection.at < published_at:  # The publication has taken it in.
+        return []
     others = find_containing(days).filter(results__organization=objection.organization_id, results__revision=1)
     effects = []
     for assessment in dict.fromkeys([objection.assessment, *others]):

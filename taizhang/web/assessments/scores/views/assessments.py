@@ -15,7 +15,15 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import lock_results, publish_results, publish_second_preview
-from taizhang.domain.assessments.models import Assessment, FrozenFacts, Override, Result, SchemeVersion, Stage
+from taizhang.domain.assessments.models import (
+    Assessment,
+    Deviation,
+    FrozenFacts,
+    Override,
+    Result,
+    SchemeVersion,
+    Stage,
+)
 from taizhang.domain.assessments.remedies import Effect, list_outdated_parts
 from taizhang.domain.assessments.scores import (
     compare_revisions,
@@ -93,6 +101,10 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
     is_own = assessment.organization_id == choice.place.organization_id
     may_close = is_own and choice.may(CLOSE)
     may_decide = is_own and choice.may(Permission.SCORES_DECIDE)
+    overrides = _override_rows(request, assessment)
+    # Comparing calculates all results again, so it waits for a click or for a proposal that needs it.
+    is_proposed = any(line["open"] and line["row"].kind == Deviation.DECISIONS for line in overrides)
+    compares = may_decide and (is_proposed or "changes" in request.GET)
     is_unpublished = may_close and not assessment.published_at
     pending = find_pending(request, choice.place, choice.period, assessment.scheme) if is_unpublished else Pending()
     scheme = load_scheme(assessment.scheme)
@@ -105,9 +117,9 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
         "spread": grade_distribution(scheme, dict(counts)) if choice.is_office else [],
         "objections": Counter(map(labels.answered, objections)),
         "changed": describe_changes(request, assessment, changes),
-        "effects": describe_effects(request, _list_own_effect(request, assessment)) if may_decide else [],
+        "effects": describe_effects(request, _list_own_effect(request, assessment)) if compares else None,
         "checksum": sealed.values_list("sha256", flat=True).first(),
-        "overrides": _override_rows(request, assessment),
+        "overrides": overrides,
         "grades": [(band.code, in_words(band.name)) for band in scheme.bands],
         "checks": _list_checks_of(request, assessment, choice.place) if may_close else [],
         "pending": pending,
@@ -217,8 +229,7 @@ def render_confirmation(request: PageRequest, assessment: Assessment, status: in
 
 
 def _list_own_effect(request: PageRequest, assessment: Assessment) -> list[Effect]:
-    is_correctable = assessment.stage == Stage.PUBLISHED
-    return [Effect(assessment, list_coming_changes(assessment.pk, request.today))] if is_correctable else []
+    return [Effect(assessment, list_coming_changes(assessment.pk, request.today))]
 
 
 def _list_checks_of(request: PageRequest, assessment: Assessment, place: Placement) -> list[ToDo]:
