@@ -38,6 +38,11 @@ declare_events(
     lambda: models.ObservationTour.objects.filter(stops__recorded_at__isnull=False),
     "held_on",
 )
+declare_events(
+    N_("a finding about false records"),
+    lambda: models.Finding.objects.standing().filter(shortfall=models.Shortfall.NOT_TRUE),
+    "seen_on",
+)
 declare(
     DatedReference(
         N_("Inspectors"),
