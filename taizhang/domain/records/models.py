@@ -62,18 +62,21 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
         """Add the values that spare a page needless queries.
 
         They are `ballot_questions`, `decision_texts`, `has_files`, `has_void_ballot`, `may_be_locked`, and `shares_day`
-        if the organisation has another record of the day. `backdated_kinds` are those for which it replaces a false
+        if the organisation has another record of the day.
+        `false_finding_id` is a finding that names it as false. `backdated_kinds` are those for which it replaces a false
         record, and names a day before that was found.
         """
         seals = Seal.objects.standing()
         claims = Claim.objects.filter(
             Exists(seals.filter(last_on__gte=OuterRef("duty__due_on"))), activity=OuterRef("pk")
         )
+        named = FalseRecord.objects.standing().filter(activity=OuterRef("pk"))
         same_day = Activity.objects.filter(organization=OuterRef("organization"), held_on=OuterRef("held_on"))
         false = Judgement.objects.standing().filter(kind=JudgementKind.FALSE).exclude(source_id=OuterRef("pk"))
         later = false.filter(duty__claims__activity=OuterRef("pk"), at__date__gt=OuterRef("held_on"))
         return self.annotate(
             backdated_kinds=ArraySubquery(later.order_by().values("duty__institution")),
+            false_finding_id=Subquery(named.values("finding_id")[:1]),
             has_void_ballot=Exists(Ballot.objects.filter(activity=OuterRef("pk"), valid=False)),
             shares_day=Exists(same_day.exclude(pk=OuterRef("pk"))),
             may_be_locked=Exists(seals.filter(last_on__gte=OuterRef("held_on"))) | Exists(claims),

@@ -6,23 +6,23 @@ from typing import Any
 from django.db.models import F, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import GENERAL_REASON
-from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import FindingObjection
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.web.additions import Act
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
 from taizhang.web.ui.pages import PageRequest
 
 
-def _select(decider: Decider) -> QuerySet[Any, Any]:
+def select_objections(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the objections that wait below an office."""
     objections = FindingObjection.objects.waiting().placed(F("finding__seen_on")).under(decider.path)
     return objections.select_related("finding").annotate(since=F("at"))
 
 
-def _describe(_request: PageRequest, objections: Sequence[Any]) -> Iterator[Decision]:
+def describe_objections(_request: PageRequest, objections: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with the records that it is about."""
     named = FalseRecord.objects.standing().filter(finding_id__in=[objection.finding_id for objection in objections])
     records = named.order_by("activity__held_on").values_list("finding_id", "activity", "activity__title")
     answers = (Answer(gettext("Uphold the objection"), "uphold"), Answer(gettext("Maintain the finding"), "maintain"))
@@ -48,13 +48,3 @@ def _describe(_request: PageRequest, objections: Sequence[Any]) -> Iterator[Deci
                 if source == finding.pk
             ],
         )
-
-
-FINDING_OBJECTIONS = DecisionKind(
-    "finding-objections",
-    _("Objections to findings"),
-    _("Objections to findings that await a decision: {count}"),
-    Permission.SCORES_ANSWER,
-    _select,
-    _describe,
-)

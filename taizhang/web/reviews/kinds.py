@@ -4,10 +4,9 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.web.cases.samples.lists import find_quarters
-from taizhang.web.reviews import explanations, scores, second_looks
+from taizhang.web.reviews import explanations, finding_objections, scores, second_looks
 from taizhang.web.reviews.decisions import DecisionKind
 from taizhang.web.reviews.exemptions import EXEMPTIONS
-from taizhang.web.reviews.finding_objections import FINDING_OBJECTIONS
 from taizhang.web.reviews.waivers import WAIVERS
 
 KINDS: tuple[DecisionKind, ...] = (
@@ -69,5 +68,13 @@ KINDS: tuple[DecisionKind, ...] = (
         scores.select_overrides,
         scores.describe_requests,
     ),
-    FINDING_OBJECTIONS,
+    DecisionKind(
+        "finding-objections",
+        _("Objections to findings"),
+        _("Objections to findings that await a decision: {count}"),
+        Permission.SCORES_ANSWER,
+        finding_objections.select_objections,
+        finding_objections.describe_objections,
+        action=_("Answer"),
+    ),
 )
