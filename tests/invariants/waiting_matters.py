@@ -20,6 +20,7 @@ from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
 from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty, withdraw_waiver
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
+from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
 from taizhang.domain.inspections.tours.actions import cancel_tour
 from taizhang.domain.inspections.visits.actions.visits import cancel_visit
@@ -63,6 +64,7 @@ DUTIES = "duties"  # the lines that the list adds to those of its sources
 APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
     *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, "objections", "overrides", "quarters", "verdict objections"),
+    "finding objections",
     *("year end", "drafts", "help", "explanations", "second looks", "findings", "visits", "tours", "reports"),
     *("decisions", "assigned", "readings", "assignments", "committees", "experts", "matches", "waivers", "exemptions"),
 }
@@ -330,6 +332,12 @@ MATTERS = [
             finding=inspections.undertaken(town.finding, town.secretary.person), words=WHY, by=by
         ),
         lambda town, by: withdraw_finding(finding=town.finding, because=WHY, by=by),
+    ),
+    Matter(
+        "finding objections",
+        "district_officer",
+        lambda town, by: answer_finding_objection(finding=town.disputed, upheld=False, because=WHY, by=by),
+        lambda town, by: withdraw_finding(finding=town.disputed, because=WHY, by=by),
     ),
     Matter(
         "visits",

@@ -1,0 +1,178 @@
+"""A finding names false records: what follows, what cannot erase it, and what undoes it."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from taizhang.domain.assessments import facts
+from taizhang.domain.assessments.actions.assessments import close_period, publish_results, publish_second_preview
+from taizhang.domain.assessments.actions.false_records import decide_veto
+from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
+from taizhang.domain.assessments.calculation import load_frozen_calculation
+from taizhang.domain.assessments.false_records import FABRICATION, find_outdated_results
+from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.outcomes import Outcome, with_outcome
+from taizhang.domain.inspections.findings.actions.false_records import name_false_records
+from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
+from taizhang.domain.inspections.findings.false_records import find_false_record_findings
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.actions.placements import merge_organizations
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.records.actions.reviews import approve_records, recall_record, undo_approvals
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring.scheme import FALSE_RECORDS, FALSE_RECORDS_MARK, OVERTURNED
+from tests.domain.refusals import refused
+from tests.factories.inspections import closed, untrue_finding
+from tests.factories.schemes import published
+from tests.web.api.programs import new, program_of
+from tests.web.district import actor, browser_of, gathering, read_to_do
+
+pytestmark = pytest.mark.slow
+TODAY = date(2018, 5, 31)
+FOUND = datetime(2018, 5, 25, 1, tzinfo=UTC)
+YEAR = Period.of_year(2018)
+WHY = "已走访参会党员"
+
+
+@pytest.fixture
+def record(town):
+    activity = gathering(town, topics=("学习党的十九大报告",))
+    approve_records(submission_ids=[activity.submission_id], by=actor(town.street_officer))
+    return activity
+
+
+def read_outcome(record, on=TODAY):
+    return with_outcome(Duty.objects.filter(claims__activity=record), on).get().outcome
+
+
+def has_points(record):
+    return PointEntry.objects.standing().filter(source_id=record.pk).exists()
+
+
+def count(measure, organization, table=None):
+    table = table or facts.load("/", 2018, TODAY, measures=frozenset({measure}))
+    longest = table.counts.get(measure)
+    return int(longest[0].numerator[:, table.places[organization.pk]].sum()) if longest else 0
+
+
+def test_the_office_is_asked_and_only_clearing_restores_the_duty(town, office, record):
+    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND), names_it=False)
+    address = f"/findings/{finding.pk}/"
+    assert address in read_to_do(office)
+    assert f'name="records" value="{record.pk}"' in office.get(address).text
+    office.post(address + "records/", {"records": record.pk})
+    closed(finding)
+    assert (read_outcome(record), has_points(record)) == (Outcome.FALSE, False)
+    assert read_outcome(record, date(2018, 5, 30)) == Outcome.ON_TIME
+    assert address not in read_to_do(office)
+    assert address in office.get(f"/records/{record.pk}/").text
+    notified = Notice.objects.filter(kind="records-false").values_list("person", flat=True)
+    assert {town.secretary.person_id, town.street_officer.person_id} <= set(notified)
+    with refused("records.false"):
+        undo_approvals(submission_ids=[record.submission_id], because=WHY, by=actor(town.street_officer))
+    office.post(address + "records/withdrawal/", {"records": record.pk, "because": WHY})
+    assert (read_outcome(record), has_points(record)) == (Outcome.ON_TIME, True)
+
+
+def test_revoking_the_approval_first_hides_neither_the_record_nor_its_approver(town, record):
+    district = actor(town.district_officer, FOUND)
+    finding = untrue_finding(town.district, record, district, names_it=False)
+    undo_approvals(submission_ids=[record.submission_id], because=WHY, by=actor(town.street_officer, FOUND))
+    with refused("findings.records"):
+        name_false_records(finding=finding, record_ids=[gathering(town, of=town.second).pk], by=district)
+    name_false_records(finding=finding, record_ids=[record.pk], by=district)
+    assert (read_outcome(record), count(OVERTURNED, town.street)) == (Outcome.FALSE, 1)
+    with refused("records.false"):
+        gathering(town, id=record.pk, held_on=date(2018, 5, 15))
+    with refused("records.false"):
+        recall_record(submission_id=record.submission_id, by=district)
+
+
+def test_a_record_counts_once_and_not_against_the_township_that_uncovered_it(town, record):
+    published("default-year")
+    street = actor(town.street_officer, FOUND)
+    own = untrue_finding(town.street, record, street)
+    sent = {"id": new(), "organization": "HJ1", "institution": "L05", "shortfall": "not-true", "records": [record.pk]}
+    sent |= {"words": WHY, "account": WHY, "came_to_light": "records", "seen_by": "孙丽", "seen_on": TODAY}
+    answer = program_of(town.district_officer).post("findings", {**sent, "due_on": TODAY})
+    assert answer.json()["records"] == [str(record.pk)]
+    assert (count(FALSE_RECORDS, town.first), count(OVERTURNED, town.street)) == (1, 0)
+    for organization, typed in ((town.first, 0), (town.second, 3)):
+        give_mark(entry=MarkEntry(organization, YEAR, FALSE_RECORDS_MARK, typed, 1, WHY), by=street)
+    assert [count(FALSE_RECORDS_MARK, branch) for branch in (town.first, town.second)] == [1, 3]
+    withdraw_finding(finding=own, because=WHY, by=street)
+    assert read_outcome(record) == Outcome.FALSE
+
+
+def test_neither_a_waiver_nor_a_merger_erases_it(town, office, record):
+    street = actor(town.street_officer, FOUND)
+    second = gathering(town, "L01", held_on=date(2018, 5, 10))
+    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND))
+    with pytest.raises(Refused):
+        waive_duty(duty=record.duties.get(), because=WHY, by=street)
+    merger = {"organization": town.first, "into": town.second, "because": WHY, "by": street}
+    with pytest.raises(Refused):
+        merge_organizations(**merger, on=finding.seen_on)
+    merge_organizations(**merger, on=date(2018, 5, 26))
+    page = office.post(f"/findings/{finding.pk}/records/", {"records": second.pk}, follow=True)
+    assert "失实记录2条" in page.text
+    assert (read_outcome(record), count(OVERTURNED, town.street)) == (Outcome.FALSE, 1)
+    assert find_false_record_findings("/", YEAR, TODAY).get().record_count == 2
+
+
+@pytest.mark.parametrize(("verdict", "outcome"), [("uphold", Outcome.ON_TIME), ("maintain", Outcome.FALSE)])
+def test_the_district_decides_an_objection_for_good(town, office, branch, record, verdict, outcome):
+    street = actor(town.street_officer, FOUND)
+    finding = untrue_finding(town.street, record, street)
+    address = f"/findings/{finding.pk}/objection/"
+    branch.post(address, {"words": "写错了"})
+    branch.post(address + "withdrawal/")
+    assert "有签到表为证" in branch.post(address, {"words": "有签到表为证"}, follow=True).text
+    assert "有签到表为证" in office.get("/reviews/?kind=finding-objections").text
+    office.post(address + "answer/", {"verdict": verdict, "because": WHY})
+    assert read_outcome(record) == outcome
+    branch.post(address, {"words": "再提一次"})
+    assert not finding.objections.waiting().exists()
+    with refused("findings.state" if verdict == "uphold" else "access.decided-above"):
+        withdraw_finding(finding=finding, because=WHY, by=street)
+
+
+def test_the_veto_is_decided_before_closing_and_again_after_each_change(town, record, settings):
+    def on(day):
+        return actor(town.district_officer, datetime(2019, 1, day, 1, tzinfo=UTC))
+
+    def read_frozen(measure):
+        assessment.refresh_from_db()
+        return count(measure, town.first, load_frozen_calculation(assessment).facts)
+
+    published("default-year")
+    veto = {"organization_id": town.first.pk, "period": YEAR, "because": WHY}
+    second = gathering(town, "L01", held_on=date(2018, 5, 10))
+    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND))
+    give_mark(entry=MarkEntry(town.first, YEAR, FABRICATION, 0, 1, WHY), by=actor(town.street_officer, on(1).at))
+    with refused("assessments.veto-undecided"):
+        close_period(office=town.district, period=YEAR, by=on(2))
+    settings.TODAY = date(2019, 1, 3)
+    office = browser_of(town.district_officer)
+    address = "/scores/veto/?organization=HJ1"
+    assert address in office.get("/scores/?view=closing&period=2018").text
+    office.post(address, {"period": "2018", "verdict": "decline", "because": WHY})
+    assessment = close_period(office=town.district, period=YEAR, by=on(4))
+    publish_second_preview(assessment=assessment, by=on(20))
+    name_false_records(finding=finding, record_ids=[second.pk], by=on(21))
+    assert read_frozen(FALSE_RECORDS_MARK) == 2
+    with refused("assessments.veto-undecided"):
+        publish_results(assessment=assessment, by=on(22))
+    decide_veto(**veto, applies=True, by=on(22))
+    assert read_frozen(FABRICATION) == 1
+    withdraw_finding(finding=finding, because=WHY, by=on(23))
+    with refused("assessments.veto-undecided"):
+        publish_results(assessment=assessment, by=on(24))
+    decide_veto(**veto, applies=False, by=on(24))
+    assessment = publish_results(assessment=assessment, by=on(25))
+    assert not find_outdated_results(assessment, "/")
+    untrue_finding(town.district, record, on(26))
+    assert read_frozen(FALSE_RECORDS_MARK) == read_frozen(FABRICATION) == 0
+    assert list(find_outdated_results(assessment, "/")) == [town.first.pk]
