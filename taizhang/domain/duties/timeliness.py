@@ -108,8 +108,13 @@ def _met_on_time(on: date) -> Q:
     return met_by(on, lambda duty: {"held_on__lte": F(f"{duty}due_on"), **_by_deadline(duty)})
 
 
-def _by_deadline(duty: str) -> dict[str, Greatest]:
-    return {"recorded_on__lte": select_recording_deadline(duty)}
+def _by_deadline(duty: str) -> dict[str, Case | Greatest]:
+    deadline = select_recording_deadline(duty)
+    if duty:
+        return {"recorded_on__lte": deadline}
+    # Nearly all come soon after their due day, which spares converting the moment of issue to a local day.
+    soon = _add_days(F("due_on"), DAYS_AFTER_DUE)
+    return {"recorded_on__lte": Case(When(fulfilment__recorded_on__lte=soon, then=soon), default=deadline)}
 
 
 def _add_days(day: F | Func, days: int) -> Func:

@@ -1,6 +1,6 @@
 """The one place that says what stands out. Pages, digests and documents all choose from `list_insights`."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import TypeAlias
 
 from taizhang.domain.insights.finders import (
@@ -105,6 +105,16 @@ TOPICS: Mapping[str, Mapping[Section, Sequence[Finder]]] = {
         ],
     },
 }
+
+
+def iterate_duty_insights(survey: Survey) -> Iterator[tuple[Section, list[Insight]]]:
+    """Yield the insights about duties in groups of falling rank, so that a caller who wants one can stop early."""
+    for insight in grave.find_grave_problems(survey):
+        if not insight.is_minor:
+            yield Section.PROBLEMS, [insight]
+    problems = [*gaps.find_gaps(survey), *quality.find_late_entries(survey), *waiting.find_slow_reviews(survey)]
+    yield Section.PROBLEMS, sorted(problems, key=lambda insight: -insight.weight)
+    yield Section.ACHIEVEMENTS, list_insights(survey, Section.ACHIEVEMENTS)
 
 
 def list_insights(survey: Survey, section: Section, topic: str = GENERAL) -> list[Insight]:

@@ -26,7 +26,7 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
     is_returned = Q(kind__in=RETURNS)
     is_author = Q(author_id=person_id)
     staff = Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True)
-    is_unstaffed = Q(kind__in=OWED) & ~Q(owner_id__in=staff.values("organization"))
+    is_unstaffed = Q(~Exists(staff.filter(organization=OuterRef("owner_id"))), kind__in=OWED)
     reviewers = staff.filter(organization=OuterRef("owner_id"), role=Role.OFFICE).exclude(person=OuterRef("author_id"))
     lacks_reviewer = Q(~Exists(reviewers), kind__in=REVIEWS, author_id__isnull=False)
     is_own = Q(pk=None)
@@ -39,8 +39,8 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
             is_owner | (is_author & is_reached & (is_returned | is_unstaffed))
         )
     turns = Turn.objects.exclude(path="")  # Nothing is owed for an organisation that has ended.
-    receivers = staff.filter(role=Role.SECRETARY).values("organization")
-    turns = turns.exclude(kind=TurnKind.RECEIVE, subject_id__in=receivers)  # An office answers only for want of these.
+    receivers = staff.filter(role=Role.SECRETARY, organization=OuterRef("subject_id"))
+    turns = turns.exclude(Exists(receivers), kind=TurnKind.RECEIVE)  # An office answers only for want of these.
     return turns.filter(is_own, Q(kind__in=(*RETURNS, *OWED)) | ~is_author, Q(starts_on=None) | Q(starts_on__lte=on))
 
 

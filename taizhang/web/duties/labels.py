@@ -142,12 +142,16 @@ class DutyDetail:
         return self.state in ("done", "waived", *TOLD_OFFICE)
 
 
-def describe_duty(duty: Duty, rules: PackFile | None, on: date, place: Placement | None = None) -> DutyDetail:
+def describe_duty(
+    duty: Duty, rules: PackFile | None, on: date, place: Placement | None = None, *, has_note: bool = True
+) -> DutyDetail:
     """Describe a duty from `known(on)` at the end of a day; `place` is needed unless the duty is placed."""
     row: Any = duty
     rules = find_rules_of(duty, rules)
     state, when = describe_state(duty, on)
-    duty_detail = DutyDetail(duty, duty_name(duty, rules), state, when, duty_note(duty, rules, place))
+    duty_detail = DutyDetail(
+        duty, duty_name(duty, rules), state, when, duty_note(duty, rules, place) if has_note else ""
+    )
     if state in ("explained", "noted"):
         return replace(duty_detail, news=when)
     if state == "waiver_pending":

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from functools import cache
+from functools import cache, partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -54,7 +54,7 @@ class Cell:
     last: int
     mark: Mark
     day: date | None = None
-    duty_id: UUID | None = None  # if it stands for one duty
+    duty_id: UUID | None = None  # the one duty that it opens
 
     @property
     def months(self) -> int:
@@ -91,7 +91,7 @@ class YearLine(NamedTuple):
     code: str
     name: str
     url: str
-    cells: Sequence[Square]
+    cells: tuple[Square, ...]
     words: str
 
 
@@ -112,15 +112,21 @@ def build_year(request: PageRequest, place: Placement, rules: PackRules) -> Year
 
 
 def build_year_of(
-    request: PageRequest, place: Placement, rules: PackRules | None, duties: Statement, year: int
+    request: PageRequest,
+    place: Placement,
+    rules: PackRules | None,
+    duties: Statement,
+    year: int,
+    *,
+    opens_cells: bool = False,
 ) -> Year:
-    """Do the same with some duties of any year."""
+    """Do the same with some duties of any year. With `opens_cells`, a cell of one duty has its address."""
     on = request.on
     month = on.month + DECEMBER * (on.year - year)
     cells = defaultdict[str, list[Cell]](list)
     counts = {True: Counter[Mark](), False: Counter[Mark]()}
     for duty in map(DutyRow._make, duties.then(_select_rows, on).fetch_tuples()):
-        cells[duty.institution].append(_build_cell(duty, month))
+        cells[duty.institution].append(_build_cell(duty, month, duty.id if opens_cells else None))
         counts[duty.due_on.month <= month][MARKS[duty.state]] += 1
     if rules and cells and year == on.year and place.kind in BRANCHES:
         for code, days in find_upcoming(rules, place, on).items():
@@ -147,25 +153,25 @@ def lay_out(cells: Sequence[Cell], month: int) -> list[Cell]:
 def _list_lines(
     request: PageRequest, rows: dict[str, list[Cell]], names: dict[str, str], query: dict[str, str]
 ) -> Iterator[YearLine]:
-    describe = cache(_describe)  # Many requirements have the same cells.
     day = f"?on={request.on}" if request.on != request.today else ""
+    describe = cache(partial(_link, day))  # Many requirements have the same cells.
     for code in (*(code for code in names if code in rows), *sorted(rows.keys() - names.keys())):
-        squares = [
-            describe(cell.first, cell.last, cell.mark, cell.day)._replace(
-                url=f"/duties/{cell.duty_id}/{day}" if cell.duty_id else ""
-            )
-            for cell in rows[code]
-        ]
+        squares = [describe(cell) for cell in rows[code]]
         state = {"state": "any"} if any(square.mark is Mark.WAIVED for square in squares) else {}
         url = f"/ledger/?{urlencode({**query, **state})}{day.replace('?', '&')}&{urlencode({'institution': code})}"
         words = gettext("; ").join(square.words for square in squares if square.mark not in EMPTY)
-        yield YearLine(code, names.get(code, code), url, squares, words)
+        yield YearLine(code, names.get(code, code), url, tuple(squares), words)
 
 
 def _build_key(lines: Sequence[YearLine]) -> list[tuple[Mark, str, str]]:
     done = Mark.DONE, str(SIGNS[Mark.DONE]), gettext("Met on time; a number is the day")
     marks = list_key({cell.mark for line in lines for cell in line.cells})
     return [done if mark is Mark.DONE else (mark, str(SQUARE_SIGNS[mark]), meaning) for mark, meaning in marks]
+
+
+def _link(query: str, cell: Cell) -> Square:
+    square = _describe(cell.first, cell.last, cell.mark, cell.day)
+    return square._replace(url=f"/duties/{cell.duty_id}/{query}") if cell.duty_id else square
 
 
 def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
@@ -202,7 +208,7 @@ def _select_rows(duties: DutyQuerySet, on: date) -> QuerySet[Any, Any]:
     return rows.values_list(*DutyRow._fields)
 
 
-def _build_cell(duty: DutyRow, month: int) -> Cell:
+def _build_cell(duty: DutyRow, month: int, opens: UUID | None) -> Cell:
     """Span the months of a duty's period; one that is shorter than a month, or of another year, stands where due."""
     mark = MARKS[duty.state]
     first = max(duty.first_on, date(duty.due_on.year, 1, 1))
@@ -212,4 +218,4 @@ def _build_cell(duty: DutyRow, month: int) -> Cell:
     day = duty.held_on if mark in MET else {Mark.OPEN: duty.due_on}.get(mark)
     if mark is Mark.OPEN and duty.due_on.month > month:  # as on the to-do list, it is asked for in its last month
         mark = Mark.NOT_YET
-    return Cell(first.month, last.month, mark, day, duty.id)
+    return Cell(first.month, last.month, mark, day, opens)

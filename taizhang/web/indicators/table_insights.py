@@ -11,8 +11,8 @@ from taizhang.domain.indicators.places import LEVELS
 from taizhang.domain.indicators.query import Query, name_days
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.insights.cells import Cell
-from taizhang.domain.insights.insight import Section
-from taizhang.domain.insights.selection import list_insights
+from taizhang.domain.insights.insight import Insight, Section
+from taizhang.domain.insights.selection import iterate_duty_insights, list_insights
 from taizhang.domain.insights.survey import Survey
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period, Span
@@ -44,9 +44,23 @@ def find_table_insights(request: PageRequest, query: Query, viewer: Viewer) -> l
     if not isinstance(period, Period) or period.first > viewer.on:
         return []
     key = ("insights of tables", str(period), viewer.ignores_locks)
+    if [term.indicator.code for term in query.terms] == ["duties.owed"]:
+        find = partial(_find_first_about_duties, viewer, query, period)
+        return find_when_asked(request, query.place, (*key, query.terms[0].code, query.by), find)
     candidates = find_when_asked(request, query.place, key, partial(_list_candidates, viewer, query.place, period))
-    if candidates is None:
-        return None
+    return None if candidates is None else _choose(candidates, query)
+
+
+def _find_first_about_duties(viewer: Viewer, query: Query, period: Period) -> list[ShownInsight]:
+    """Find that of the ledger, which is opened too often to calculate the insights of all tables."""
+    survey = Survey(viewer, query.place, period)
+    for section, insights in iterate_duty_insights(survey) if survey.counter.has("duties.owed") else ():
+        if chosen := _choose(list(_present_true_ones(survey, {section: insights})), query):
+            return chosen
+    return []
+
+
+def _choose(candidates: list[Candidate], query: Query) -> list[ShownInsight]:
     fitting = [
         candidate
         for candidate in candidates
@@ -60,11 +74,12 @@ def find_table_insights(request: PageRequest, query: Query, viewer: Viewer) -> l
 def _list_candidates(viewer: Viewer, place: Placement, period: Period) -> list[Candidate]:
     """List those of all tables of a place and a period, so that a change of the columns finds them cached."""
     survey = Survey(viewer, place, period)
-    return list(_present_true_ones(survey)) if survey.counter.has("duties.owed") else []
+    if not survey.counter.has("duties.owed"):
+        return []
+    return list(_present_true_ones(survey, {section: list_insights(survey, section) for section in SECTIONS}))
 
 
-def _present_true_ones(survey: Survey) -> Iterator[Candidate]:
-    by_section = {section: list_insights(survey, section) for section in SECTIONS}
+def _present_true_ones(survey: Survey, by_section: dict[Section, list[Insight]]) -> Iterator[Candidate]:
     survey.load_cells(chain(*by_section.values()))
     for section, insights in by_section.items():
         for insight in insights:

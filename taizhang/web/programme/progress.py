@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import quote, urlencode
 from uuid import UUID
@@ -124,7 +125,8 @@ class MonthProgress:
         query = {"period": self.month, "organization": self.office.code, **conditions}
         if self.request.on != self.request.today:
             query["on"] = self.request.on
-        return f"{path}?{urlencode(query)}" if path else f"/ledger/?view=duties&{urlencode(query)}"
+        encoded = _encode(tuple(query.items()))
+        return f"{path}?{encoded}" if path else f"/ledger/?view=duties&{encoded}"
 
     @property
     def requirements_url(self) -> str:
@@ -158,6 +160,11 @@ class MonthProgress:
         unrecorded_url = self.build_url(organization=unit.code, state="undone")
         tally = self.parts.by_child[unit.path]
         return Column(unit.name, label, tally, self.build_url(organization=unit.code), unrecorded_url)
+
+
+@lru_cache(maxsize=2048)  # A home page has some sixty addresses, which stay the same for a month.
+def _encode(parameters: tuple[tuple[str, object], ...]) -> str:
+    return urlencode(parameters)
 
 
 def count_progress(request: PageRequest, place: Placement, rules: PackRules, month: Period) -> MonthProgress:

@@ -1,23 +1,25 @@
 """The conditions by which documents count the duties of organisations that record nothing, or everything at once."""
 
 from contextlib import suppress
+from datetime import timedelta
 from functools import partial
 
-from django.db.models import Count, Q
+from django.db.models import Count, F, Max, Min, Q
 from django.db.models.functions import TruncMonth, TruncWeek
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.duties.explanations import explained
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.duties.timeliness import DAYS_AFTER_DUE
 from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.extents import Days, Extent
 from taizhang.domain.indicators.query import parse_days
+from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 
 SILENT = "silent"  # Each code is followed by a colon and some days.
 AT_ONCE = "at_once"
-SILENT_MONTHS = 2
 MONTHS_AT_ONCE = 3
 LATE_AT_ONCE = 2  # duties; one forgotten record among a month's papers is not enough
 RUNS = Dimension("run", _("Course of recording"), (), build=lambda code: _parse(code))
@@ -35,19 +37,26 @@ def _parse(code: str) -> Condition | None:
     return None
 
 
+def _is_below(extent: Extent) -> Q:
+    """Match the duties of the organisations that have ever stood at or below a place."""
+    return Q(organization__in=Placement.objects.under(extent.path).values("organization"))
+
+
 def _match_silent(days: Days, extent: Extent) -> Q:
     """Match the organisations that owe duties in several months of some days, and have recorded or explained none."""
     states = build_state_filters(extent.on)
     owed = Duty.objects.filter(states["owed"], standard__isnull=False, due_on__range=(days.first, days.last))
+    owed = owed.filter(_is_below(extent))
     groups = (
         owed.order_by()
         .values("organization")
         .annotate(
-            months=Count(TruncMonth("due_on"), distinct=True),
+            first=TruncMonth(Min("due_on")),
+            last=TruncMonth(Max("due_on")),
             answered=Count("pk") - Count("pk", filter=states["unrecorded"] & ~explained(extent.on)),
         )
     )
-    return Q(organization__in=groups.filter(months__gte=SILENT_MONTHS, answered=0).values("organization"))
+    return Q(organization__in=groups.filter(first__lt=F("last"), answered=0).values("organization"))
 
 
 def _match_entered_at_once(days: Days, extent: Extent) -> Q:
@@ -55,6 +64,10 @@ def _match_entered_at_once(days: Days, extent: Extent) -> Q:
     states = build_state_filters(extent.on)
     is_entered = Q(fulfilment__recorded_on__range=(days.first, days.last))
     entered = Duty.objects.filter(is_entered, states["met"], standard__isnull=False, due_on__lte=extent.days.last)
+    # Few organisations have any late entry, and finding them is much cheaper than grouping the duties of all.
+    is_late = Q(fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE))
+    late = Duty.objects.filter(is_entered, is_late, _is_below(extent))
+    entered = entered.filter(organization__in=late.values("organization"))
     weeks = (
         entered.order_by()
         .values("organization", week=TruncWeek("fulfilment__recorded_on"))

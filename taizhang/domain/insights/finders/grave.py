@@ -89,7 +89,9 @@ def _find_long_silence(survey: Survey, last: Period) -> Iterator[Insight]:
     missing = Cell(f"duties.unrecorded+{condition}", Span(survey.backlog_days.first, last.last))
     if survey.is_locked:
         missing = replace(missing, known_on=survey.viewer.today)
-    if not survey.parts.total.unrecorded or not (starts := _find_first_silent_months(survey, missing)):
+        if not survey.parts.total.unrecorded:
+            return
+    if not (starts := _find_first_silent_months(survey, missing)):
         return
     first = min(starts)
     run = (last.year - first.year) * 12 + last.number - first.month + 1

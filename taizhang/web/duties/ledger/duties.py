@@ -64,7 +64,7 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     if request.GET.get("format") not in FILE_FORMATS:
         listing = _add_counts(request, replace(listing, cached=is_long), chosen, path)
     context = {"head": head, "asked": chosen, "days": days, "rules": rules, "locked_on": locked_on}
-    context |= {"describe": describe_duty, "record_of": find_record_id}
+    context |= {"describe": partial(describe_duty, has_note=False), "record_of": find_record_id}
     context["last_day"] = chosen.find_last_day(days, request.on)
     context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
     rows = prepare(select_rows, request, chosen, path).select_related(*STATE_RELATIONS)

@@ -51,7 +51,9 @@ def _lay_out(grid: Grid) -> dict[str, object]:
     """Build the summary, and the year of a branch or else the table of an office."""
     if not (grid.place and grid.is_branch):
         return {"summary": grid.summarize(), "sheet": grid.build_sheet(), "year": None}
-    year = build_year_of(grid.request, grid.place, find_pack(tree_day(grid.request)), grid.duties, grid.year)
+    year = build_year_of(
+        grid.request, grid.place, find_pack(tree_day(grid.request)), grid.duties, grid.year, opens_cells=True
+    )
     if grid.rule:
         year = year._replace(lines=[line for line in year.lines if line.code == grid.rule.code])
     return {"summary": summarize(year.groups, grid.build_list_url), "sheet": None, "year": year if year.lines else None}
