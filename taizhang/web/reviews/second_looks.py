@@ -106,7 +106,7 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
     for row in rows:
         key = row["organization"]
         quarter = Period.containing(row["quarter_on"], Kind.QUARTER)
-        own = [record for record in records if record.organization_id == key and record.held_on in quarter]
+        own = [record for record in records if record.organization_id == key and quarter.contains(record.held_on)]
         remark = gettext("Records met {total} duties, of which {count} were entered after {day}.")
         yield Decision(
             who=places[key].short_name,
