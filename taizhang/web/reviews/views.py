@@ -75,7 +75,7 @@ def reviews(request: PageRequest) -> HttpResponseBase:
         "queue": queue,
         "overview": overview,
         "summarize": summarize_records,
-        "steps": _count_waiting_steps(request),
+        "steps": _count_waiting_steps(request) if overview.others else 0,
         "find_approved": partial(find_approved_lately, request),
     }
     return render_list(request, build_listing(), queue, rows, options=offered, context=context)

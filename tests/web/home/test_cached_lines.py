@@ -15,7 +15,17 @@ from tests.web.district import actor, browser_of, district, gathering
 from tests.web.test_cached_counts import caching, tables_of  # noqa: F401
 
 pytestmark = pytest.mark.slow
-UNAUDITED = ("access_", "cases_", "notices_", "records_draft", "exams_sitting", "exams_answer", "ballots_count")
+UNAUDITED = (
+    "access_",
+    "cases_case",
+    "cases_reading",
+    "cases_sample",
+    "notices_",
+    "records_draft",
+    "exams_sitting",
+    "exams_answer",
+    "ballots_count",
+)
 PARTS = ("secretary", "recorder", "street_officer", "district_officer", "leader", "system_admin", "security_admin")
 
 

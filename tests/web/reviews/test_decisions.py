@@ -99,8 +99,10 @@ def test_which_quarters_need_a_second_look(cast, days, issued, is_listed):
 
 def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed_in, cast):
     cases.enter_quarter(cast.first)
+    approve(cast, cast.street_officer, doubted=False, title="五月的会")
     district = signed_in("district_officer")
     [row] = read_rows(district)
+    assert "五月的会" not in row.text_content()
     press(district, row, "核查未通过")
     assert is_unchecked()
     assert not read_rows(district, "?kind=quarters&period=2018")
