@@ -20,6 +20,7 @@ from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.programmes import find_programme
 from taizhang.domain.indicators.conditions import EITHER
+from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -87,6 +88,10 @@ def list_options(request: PageRequest, head: Head, chosen: DutyFilter) -> dict[s
     requirements = institution_choices(chosen.find_days(request.on).last) or institution_choices(day)
     if dict(requirements).keys() >= set(THREE_MEETINGS):
         requirements.append((EITHER.join(THREE_MEETINGS), str(THREE_MEETINGS_LABEL)))
+    names = dict(requirements)
+    if EITHER in chosen.institution and chosen.institution not in names:
+        codes = chosen.institution.split(EITHER)
+        requirements.append((chosen.institution, join_names([names.get(code, code) for code in codes])))
     year = Period.of_year(day.year)
     periods = dict.fromkeys(filter(None, (year, *year.split(Kind.QUARTER), *year.split(Kind.MONTH), chosen.period)))
     default = gettext("Chosen days") if chosen.since or chosen.until else gettext("This month")

@@ -1,20 +1,21 @@
 """The table that offices keep: one mark a cell, every cell opens its duties, paper and workbook say the same."""
 
 import re
+from collections import Counter
 from datetime import date
 from html import unescape
 from io import BytesIO
 
 import openpyxl
 import pytest
-from django.utils.translation import override
 
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.duties.ledger.grid import grid
-from taizhang.web.duties.ledger.grid.cells import Cell, Counts
+from taizhang.web.duties.ledger.grid.cells import describe_cell
+from taizhang.web.duties.ledger.grid.marks import Mark
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
@@ -36,7 +37,7 @@ def read_cells(client, query="?institution=L05") -> dict[str, list[tuple[str, st
     rows = re.findall(
         r'<th scope="row"[^>]*>(?:<a href="[^"]*?[/=]([\w-]+)/?(?:\?on=[\d-]+)?">)?(.*?)</tr>', page, re.DOTALL
     )
-    cell = r'<td[^>]*><(?:a href="([^"]*)"|span)[^>]*>([^<]*)<'
+    cell = r'<td[^>]*>(?:<(?:a href="([^"]*)"|span)[^>]*>)?([^<]*)<'
     return {code: [(sign, unescape(url)) for url, sign in re.findall(cell, cells)] for code, cells in rows}
 
 
@@ -48,8 +49,8 @@ def count_rows(client, address) -> int:
 
 def test_each_month_has_its_mark_and_opens_its_duty(office, cast):
     cells = read_cells(office)
-    assert [sign for sign, _url in cells[cast.first.code][2:6]] == ["–", "缺", "✓", "·"]
-    assert [sign for sign, _url in cells[cast.second.code][2:6]] == ["–", "免", "待审", "·"]
+    assert [sign for sign, _url in cells[cast.first.code][2:6]] == ["–", "缺", "✓", ""]
+    assert [sign for sign, _url in cells[cast.second.code][2:6]] == ["–", "免", "待审", ""]
     may = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
     assert cells[cast.first.code][4][1] == f"/duties/{may.pk}/"
     assert cast.unit_branch.code not in cells
@@ -59,16 +60,27 @@ def test_each_month_has_its_mark_and_opens_its_duty(office, cast):
 @pytest.mark.parametrize("most", [0, 150], ids=["summed", "by branch"])
 def test_every_share_opens_as_many_rows_as_it_counts(office, monkeypatch, query, most):
     monkeypatch.setattr(grid, "MOST_BRANCHES", most)
-    may = slice(4, 5) if "all" in query else slice(0, 2)
-    shares = [cell for cells in read_cells(office, query).values() for cell in cells[may] if "/" in cell[0]]
+    shares = re.findall(
+        r'<a href="([^"]*period=2018-M05[^"]*)"[^>]* title="\D*(\d+)\D+(\d+)', office.get(f"/ledger/{query}").text
+    )
     assert shares
-    assert [count_rows(office, url) for _sign, url in shares] == [int(sign.split("/")[1]) for sign, _url in shares]
+    for url, *numbers in (shares[0], shares[-1]):
+        assert count_rows(office, unescape(url)) == max(map(int, numbers))
+
+
+def test_the_duty_of_a_quarter_spans_its_months_and_recedes_until_it_is_due(office, cast):
+    approve_records(submission_ids=[gathering(cast, "L01").submission_id], by=actor(cast.street_officer))
+    page = office.get("/ledger/?institution=L01").text
+    looks = dict(re.findall(r'<td colspan="3"><a href="/duties/([^/]+)/" class="tz-square-(\w+)"', page))
+    duties = Duty.objects.filter(institution="L01", occurrence="2018-Q2")
+    assert [looks[str(duties.get(organization=branch).pk)] for branch in (cast.first, cast.second)] == ["done", "later"]
+    assert count_rows(office, unescape(re.search(r'href="([^"]*)">提前完成<b>1<', page)[1])) == 1
 
 
 def test_the_heading_counts_as_waiting_only_what_the_rate_counts(office, cast):
     gathering(cast, "L01", held_on=date(2018, 5, 17))  # Its duty is due at the end of the quarter.
     assert count_rows(office, "/ledger/?view=duties&period=2018&state=submitted") == 2
-    address, count = re.search(r'href="([^"]*)">待审核(\d+)项', office.get("/ledger/").text).groups()
+    address, count = re.search(r'href="([^"]*)">待审核<b>(\d+)', office.get("/ledger/").text).groups()
     assert int(count) == count_rows(office, unescape(address)) == 1
 
 
@@ -96,30 +108,29 @@ def test_an_address_that_names_no_table_is_refused(signed_in):
         assert office.get(f"/ledger/?{query}").status_code in (400, 422), query
 
 
-def test_a_share_says_why_the_rest_is_not_done():
-    def build(**counts: int) -> Cell:
-        cell_counts = Counts(due=54, done=52, **counts)
-        return Cell(cell_counts, cell_counts.choose_mark(is_ahead=False))
-
-    with override("zh-hans"):
-        assert (build(explained=2).sign, build(explained=2).reasons) == ("52/54", ["已说明2"])
-        assert build(explained=1, overdue=1).reasons == ["逾期1", "已说明1"]
-        assert build(waiting=1).reasons == ["待办1", "待审1"]
-
-
-def test_the_ledger_of_a_branch_has_a_row_for_each_requirement(office, cast):
+def test_the_ledger_of_a_branch_is_the_grid_of_its_home_page(office, cast):
     secretary = browser_of(cast.secretary)
-    cells = read_cells(secretary, "")
-    assert [sign for sign, _url in cells["L05"][2:6]] == ["–", "缺", "✓", "·"]
-    assert "L10" not in cells  # It does not apply to a branch.
-    page = secretary.get("/ledger/").text
-    assert "未到期：10月1日至12月31日开展。" in page
+    page = secretary.get("/ledger/?month=5").text
+    squares = re.compile(r'tz-square-([\w-]+)" style="--months: (\d+)"[^>]*>([^<]*)')
+    assert squares.findall(page) == squares.findall(secretary.get("/").text)
+    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日前")} <= set(squares.findall(page))
+    assert "tz-grid-table" not in page
     address = unescape(re.search(r'href="(\?[^"]*format=xlsx[^"]*)"', page)[1])
     rows = openpyxl.load_workbook(BytesIO(secretary.get(f"/ledger/{address}").getvalue())).active.values
     assert ("主题党日", "缺", "✓") in [(row[0], *row[4:6]) for row in rows]
 
 
-@pytest.mark.parametrize(("done", "is_usual"), [(160, True), (159, False)])
-def test_a_share_is_an_exception_below_four_fifths(done, is_usual):
-    counts = Counts(due=200, done=done, overdue=200 - done)
-    assert Cell(counts, counts.choose_mark(is_ahead=False)).is_mostly_done is is_usual
+@pytest.mark.parametrize(
+    ("counts", "figure", "look"),
+    [
+        ({"done": 999, "owed": 1}, "99%", "done"),
+        ({"done": 999, "false": 1}, "99%", "false"),
+        ({"done": 80, "owed": 20}, "80%", "usual"),
+        ({"done": 79, "owed": 1, "waiting": 20}, "79%", "waiting"),
+        ({"done": 9, "owed": 1, "waived": 10}, "90%", "owed"),
+        ({"done": 3, "made-up": 1}, "✓", "done"),
+    ],
+)
+def test_a_cell_has_one_figure_and_one_colour(counts, figure, look):
+    cell = describe_cell(Counter({Mark(mark): count for mark, count in counts.items()}))
+    assert (cell.figure, cell.look) == (figure, look)

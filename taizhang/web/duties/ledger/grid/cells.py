@@ -11,8 +11,10 @@ from django.db.models.functions import Cast, Collate, ExtractMonth
 from django.utils.translation import gettext
 
 from taizhang.core.statements import Statement
+from taizhang.domain.duties.measures import select_child_path
 from taizhang.domain.duties.models import DutyQuerySet
 from taizhang.domain.duties.states import select_state
+from taizhang.kernel import trees
 from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, MARKS, MEANINGS, MET, SIGNS, Mark
 
 DUE_MONTH = "month"
@@ -67,10 +69,10 @@ def describe_cell(counts: Counter[Mark], *, is_due: bool = True, has_begun: bool
     return cell._replace(look=Mark.NOT_YET) if Mark.OPEN in counts else cell
 
 
-def count_cells(duties: Statement, on: date, row: Any, column: str) -> dict[tuple[Any, Any], Tally]:
+def count_cells(duties: Statement, on: date, row: str, column: str) -> dict[tuple[Any, Any], Tally]:
     """Count duties by row and column; one query.
 
-    `row` is the name of a field or an expression, and `column` is the name of a field or DUE_MONTH.
+    `row` is the name of a field, or the path whose children are the rows. `column` is a field or DUE_MONTH.
     """
     tallies = defaultdict[tuple[Any, Any], Tally](Tally)
     for row_key, column_key, state, count, *details in duties.then(_select_cells, on, row, column).fetch_tuples():
@@ -99,8 +101,8 @@ def _choose_look(counts: Counter[Mark], marks: list[Mark], owed: int, rate: int)
     return max((mark for mark in marks if mark not in (*MET, Mark.WAIVED)), key=counts.__getitem__)
 
 
-def _select_cells(duties: DutyQuerySet, on: date, row: Any, column: str) -> QuerySet[Any, Any]:
-    down = F(row) if isinstance(row, str) else row
+def _select_cells(duties: DutyQuerySet, on: date, row: str, column: str) -> QuerySet[Any, Any]:
+    down = Collate(select_child_path(row), "C") if row.startswith(trees.ROOT) else F(row)
     across = Cast(ExtractMonth("due_on"), IntegerField()) if column == DUE_MONTH else F(column)
     lines = duties.order_by().annotate(row=down, column=across, state=select_state(on))
     any_id = Min(Collate(Cast("pk", TextField()), "C"))

@@ -14,7 +14,6 @@ from django.utils.functional import cached_property
 from django.utils.translation import get_language, gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.duties.measures import select_child_path
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -126,7 +125,7 @@ class Grid(GridScope):
 
     @cached_property
     def _counted(self) -> dict[tuple[Any, Any], Tally]:
-        organization = select_child_path(self.path) if self.is_summed else "organization_id"
+        organization = self.path if self.is_summed else "organization_id"
         row = "institution" if self.is_by_requirement else organization
         column = "institution" if self.filter.month else DUE_MONTH
         return count_cells(self.duties, self.request.on, row, column)
