@@ -61,7 +61,7 @@ def _summarize_weighted(score: Score, lang: str) -> str:
         rest = terms[MOST_TERMS - 1 :]
         name = localize(lang, zh=f"其余{len(rest)}项共", en=f"{len(rest)} other parts")
         terms[MOST_TERMS - 1 :] = [(name, sum(points for _name, points in rest))]
-    amounts = _round_to_total([points for _name, points in terms], units)
+    amounts = round_to_total([points for _name, points in terms], units)
     phrases = [
         localize(lang, zh=f"{name}计{shown(amount)}分", en=f"{shown(amount)} from {name}")
         for (name, _points), amount in zip(terms, amounts, strict=True)
@@ -121,7 +121,7 @@ def _round(units: int) -> int:
     return divided(units, HUNDREDTH) * HUNDREDTH
 
 
-def _round_to_total(amounts: Sequence[int], total: int) -> list[int]:
+def round_to_total(amounts: Sequence[int], total: int) -> list[int]:
     """Round amounts to hundredths by the largest remainders, so that they add up to the rounded total."""
     floors = [amount - amount % HUNDREDTH for amount in amounts]
     missing = max(0, _round(total) - sum(floors)) // HUNDREDTH

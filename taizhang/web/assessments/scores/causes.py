@@ -16,15 +16,15 @@ from taizhang.domain.duties.outcomes import OUTCOME_LABELS
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.scoring import POINT, rounded
+from taizhang.kernel.scoring import rounded
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW
+from taizhang.kernel.scoring.telling.summaries import round_to_total
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.tree import evidence_links
 from taizhang.web.duties.lists import DAY, DUTIES
 from taizhang.web.ui.formats import format_day
 
 MOST_REQUIREMENTS = 3
-LEAST_SHOWN = POINT // 200  # A smaller loss would be printed as 0.00.
 
 
 class CauseLine(NamedTuple):
@@ -37,15 +37,17 @@ class CauseLine(NamedTuple):
 
 
 def describe_causes(place: Placement, score: OrganizationScore, today: date, *, has_links: bool) -> list[CauseLine]:
-    """Describe the causes of a score in their order."""
+    """Describe the causes of a score in their order, with amounts that are rounded so that they add up."""
+    causes = list_causes(place, score)
+    amounts = [rounded(cause.lost) for cause in causes]
     return [
         CauseLine(
             capfirst(cause.text),
             _link(cause, place.organization.code, score, today) if has_links else "",
             _describe_duties(cause, today) if cause.duties else "",
-            labels.format_difference(-rounded(cause.lost)) if cause.lost >= LEAST_SHOWN else "",
+            labels.format_difference(-lost) if lost else "",
         )
-        for cause in list_causes(place, score)
+        for cause, lost in zip(causes, round_to_total(amounts, sum(amounts)), strict=True)
     ]
 
 

@@ -117,4 +117,4 @@ def test_a_running_score_says_what_would_be_lost(cast, published):
     page = browser.get("/scores/ways/?organization=HJ2&kind=year").text
     lost, left = map(float, re.search(r"项未到期，如不完成将失([\d.]+)分，降至([\d.]+)分", page).groups())
     now = html.fromstring(browser.get("/scores/HJ2/2018/").text).find_class("tz-score-result")[0].findtext("b")
-    assert lost + left == pytest.approx(float(now), abs=0.011)
+    assert lost + left == pytest.approx(float(now))

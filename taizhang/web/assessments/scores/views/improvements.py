@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from django.http import HttpResponse
@@ -22,7 +23,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import UNCAPPED, ByCount, ByLine, ByRate, ByVotes, Effect, Score, ceiling, evaluate
+from taizhang.kernel.scoring import UNCAPPED, ByCount, ByLine, ByRate, ByVotes, Effect, Score, ceiling, evaluate, shown
 from taizhang.kernel.scoring.changing import Gain, Gained, Lift, OpenItem, Rescoring, Way, duty, on_top, ways
 from taizhang.kernel.scoring.grading import Graded
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OPEN_FINDINGS, REVIEWING
@@ -237,7 +238,7 @@ def _describe_stake(
     words = gettext("Duties not due yet: {count}. If none is met, the score falls by {lost} to {mark}")
     return replace(
         step,
-        words=words.format(count=len(ahead), lost=labels.mark(now - units), mark=labels.mark(units)),
+        words=words.format(count=len(ahead), lost=Decimal(shown(now)) - Decimal(shown(units)), mark=shown(units)),
         note=f"{step.words} · {step.note}",
     )
 
