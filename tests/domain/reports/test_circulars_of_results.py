@@ -7,6 +7,7 @@ import pytest
 
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results
 from taizhang.domain.assessments.models import Stage
+from taizhang.domain.inspections.findings.models import Finding, Shortfall
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.actions.reports import change_wording
 from taizhang.domain.reports.documents import find_kind, report_wording
@@ -16,7 +17,7 @@ from taizhang.domain.reports.wording import parse_paragraphs
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments import quarter
 from tests.domain.reports.test_yearly import read, write
-from tests.factories import assessments, orgs
+from tests.factories import assessments, inspections, orgs
 from tests.factories.reports import hand
 from tests.snapshots import built_once
 
@@ -128,6 +129,9 @@ def test_a_circular_names_the_parts_without_data_and_those_that_cost_most(cast, 
     text = read(draft(cast.district))
     assert sentence in text and ("任务未登记的" if visits else "主要原因是任务未登记") in text
     assert ("“实地督查”失分的1个" in text) == bool(visits)
+    if visits:
+        report = read(write(cast.district))
+        assert "各级党组织共完成党员大会1项、" in report and "第一季度考核结果已经公布。" in report
 
 
 def test_the_yearly_report_has_the_grades_the_praise_and_the_low_grades_of_the_circular(county):
@@ -139,6 +143,16 @@ def test_the_yearly_report_has_the_grades_the_praise_and_the_low_grades_of_the_c
     assert "年度考核评定等次的11个党组织中，“好”6个、“较好”2个、“一般”3个。" in report
     assert "2019年对年度考核评为“一般”的党组织" in report
     assert ("通报表扬" in report, "通报表扬" in circular) == (False, True)
+
+
+def test_false_records_lead_both_yearly_documents_and_bar_the_praise(county):
+    publish(county, "2018")
+    finding = inspections.finding()
+    Finding.objects.filter(pk=finding.pk).update(organization=list(county)[1], shortfall=Shortfall.NOT_TRUE)
+    for kind in ("yearly-report", "yearly-assessment-circular"):
+        text = read(write(orgs.district(), kind))
+        assert "问题个别党组织记录失实。柏香镇的1个党组织" in text and "如实登记组织生活" in text
+        assert "柏香镇本级" not in text
 
 
 def test_a_quarter_that_awaits_its_second_look_is_no_improvement(county, monkeypatch):

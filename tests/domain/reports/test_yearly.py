@@ -56,7 +56,7 @@ def test_the_year_is_counted_at_its_end_and_what_did_not_occur_is_not_printed():
 
     text = read(report)
     assert "截至2018年12月31日" in text and "下辖党组织2个，其中党支部2个。共有党员2名" in text
-    assert "本年新建或划入党组织1个。本年发展党员0名，去世1名。" in text
+    assert "本年新建或划入党组织1个。本年去世1名。" in text
     assert [report.citations.get(key=f"comparison[2].{part}").text for part in ("now", "before")] == ["2", "3"]
     assert not [word for word in ("如有", "选填", "不适用", "督查", "台账", "考核", "培训") if word in text]
 
@@ -97,7 +97,7 @@ def test_it_counts_targets_and_the_results_of_its_own_organisations_only():
     publish("2018", orgs.branch(street), orgs.branch())
     registers.entry(registers.register("annual-targets"), orgs.district(), name="建成服务中心", owner="组织部")
     assert write(street).citations.get(key="grades[1].count").text == "1"
-    assert "年度目标任务1项，已完成0项" in read(write(orgs.district()))
+    assert "年度目标任务1项，完成率0.0%" in read(write(orgs.district()))
 
 
 def test_a_circular_announces_every_scheme_of_its_period():

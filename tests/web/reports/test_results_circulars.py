@@ -70,7 +70,7 @@ def test_the_last_publication_of_several_schemes_counts_and_a_signed_circular_st
     publish(town, period)
     enter(town.first, PUBLISHED + HOUR)
     report = draft_report(kind="assessment-circular", office=town.district, period=period, by=hand(at=LATER))
-    assert "已完成0项" in read(report)
+    assert "完成率0.0%" in read(report)
     publish(town, period, PUBLISHED + timedelta(days=2), code="stars", overlay=True)
     report = refresh_numbers(report=report, by=hand(at=LATER))
     report = sign_report(report=approve_report(report=report, by=hand(at=LATER)), by=hand(at=LATER))
@@ -102,7 +102,7 @@ def test_a_correction_after_the_publication_is_named_and_brings_in_no_late_entri
     )
     text = read(draft_report(kind="assessment-circular", office=town.district, period=period, by=hand(at=LATER)))
     assert ("更正" in text) == ("等次以2019年1月21日更正后的为准。" in text) == is_named
-    assert "已完成0项" in text
+    assert "完成率0.0%" in text
     assert "截至2019年1月18日" in text
 
 

@@ -11,7 +11,7 @@ from taizhang.domain.indicators.due_days import format_due_from
 from taizhang.domain.indicators.query import name_days as name_span
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
-from taizhang.domain.insights.finders import achievements, gaps, grades, judgements, quality, waiting
+from taizhang.domain.insights.finders import achievements, gaps, grades, grave, judgements, quality, waiting
 from taizhang.domain.insights.insight import Insight, Request
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.survey import Survey
@@ -103,8 +103,8 @@ def find_recurring(survey: Survey) -> Iterator[Insight]:
 
 def find_other_problems(survey: Survey) -> Iterator[Insight]:
     """Yield what was done badly, and the work that is still waiting."""
+    yield from _name_recorded_months(survey, _find_other_late_entries(survey))
     for find in (
-        quality.find_late_entries,
         quality.find_low_attendance,
         waiting.find_slow_reviews,
         waiting.find_overdue_findings,
@@ -113,6 +113,15 @@ def find_other_problems(survey: Survey) -> Iterator[Insight]:
         waiting.find_overdue_probations,
     ):
         yield from _name_recorded_months(survey, find(survey))
+
+
+def _find_other_late_entries(survey: Survey) -> Iterator[Insight]:
+    """Yield the late entries, unless the months that were entered at once already tell most of them."""
+    for late in quality.find_late_entries(survey):
+        at_once = (problem for problem in grave.find_grave_problems(survey) if problem.kind == "entered_at_once")
+        told = sum(survey.counter.count(problem.main_cell) for problem in at_once)
+        if told < get_thresholds().told_share * survey.counter.count(late.main_cell):
+            yield late
 
 
 def follow_weakest(survey: Survey) -> Iterator[Insight]:
