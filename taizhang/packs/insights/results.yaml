@@ -42,17 +42,17 @@ kinds:
     heading: {zh: "部分{unit}整体水平较高", en: "{some} do well throughout"}
     text:
       zh: "{who}本级及所属党组织共{judged}个，全部评为{grade}[，{commended}]。"
-      en: "{who}: all {judged} organisations have {grade}."
+      en: "{who}: all {judged} organisations have {grade}[, which {commended}]."
   praised_for_most:
     heading: {zh: "部分{unit}整体水平较高", en: "{some} do well throughout"}
     text:
       zh: "{who}本级评为{grade}，连同所属党组织共{judged}个，有{best}个评为{grade}，占{share}，高于{office}{average}的总体水平[，{commended}]。"
-      en: "{who}: {best} of the {judged} organisations have {grade}, which is {share} against {average} in all."
+      en: "{who}: {best} of the {judged} organisations have {grade}, which is {share} against {average} in all[, and {commended}]."
   praised:
     heading: {zh: "部分{unit}成绩突出", en: "{some} stand out"}
     text:
       zh: "{who}在考核中评为{grade}[，{commended}]。"
-      en: "{who}: the grade is {grade}."
+      en: "{who}: the grade is {grade}[, which {commended}]."
   low_grades:
     heading: {zh: "{some}等次靠后", en: "{some} have low grades"}
     brief: 部分党组织等次靠后
