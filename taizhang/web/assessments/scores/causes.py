@@ -44,26 +44,27 @@ def describe_causes(place: Placement, score: OrganizationScore, today: date, *, 
         CauseLine(
             capfirst(cause.text),
             _link(cause, place.organization.code, score, today) if has_links else "",
-            _describe_duties(cause, today) if cause.duties else "",
+            _describe_duties(cause, score) if cause.duties else "",
             labels.format_difference(-lost) if lost else "",
         )
         for cause, lost in zip(causes, round_to_total(amounts, sum(amounts)), strict=True)
     ]
 
 
-def _describe_duties(cause: Cause, today: date) -> str:
+def _describe_duties(cause: Cause, score: OrganizationScore) -> str:
     """Name the requirements that occur most, and the day if the duties may have changed since."""
     counts = Counter(duty.name for duty in sorted(cause.duties, key=lambda duty: duty.institution))
     named = [in_words(name) for name, _count in counts.most_common(MOST_REQUIREMENTS) if name]
     names = join_names(named)
     if named and len(named) < len(counts):
         names = gettext("{names} and other requirements").format(names=names)
-    known = gettext("as known on {day}").format(day=format_day(cause.on, "short")) if cause.on < today else ""
+    is_frozen = not score.live or cause.on != score.on
+    known = gettext("as known on {day}").format(day=format_day(cause.on, "short")) if is_frozen else ""
     return " · ".join(filter(None, (names, known)))
 
 
 def _link(cause: Cause, code: str, score: OrganizationScore, today: date) -> str:
-    on = cause.on if cause.on < today else None
+    on = cause.on if cause.on < today or not score.live else None
     if cause.kind == CORRECTION and cause.period != score.period:
         return reverse("scores:tree", args=[code, str(cause.period)])
     if not cause.duties:
