@@ -2,9 +2,11 @@
 
 from typing import Any
 
+from django import forms
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -15,9 +17,19 @@ from taizhang.domain.assessments.scores import load_scheme
 from taizhang.kernel.period_words import read_period
 from taizhang.web.assessments.scores.choice import Choice
 from taizhang.web.assessments.scores.lookups import VIEW
+from taizhang.web.cases.forms import clean_form
 from taizhang.web.duties.lookups import find_chosen_or_past
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.pages import PageRequest, page
+
+
+class VetoForm(forms.Form):
+    """Whether the veto applies. A missing answer must not decline it."""
+
+    verdict = forms.ChoiceField(
+        label=_("Veto for false records"),
+        choices=[("apply", _("The veto applies")), ("decline", _("The veto does not apply"))],
+    )
 
 
 def describe_false_records(choice: Choice, version: SchemeVersion, assessment: Assessment | None) -> dict[str, Any]:
@@ -50,7 +62,7 @@ def veto_decision(request: PageRequest) -> HttpResponse:
     mark = decide_veto(
         organization_id=place.organization_id,
         period=period,
-        applies=request.POST.get("verdict") == "apply",
+        applies=clean_form(VetoForm(request.POST))["verdict"] == "apply",
         because=request.POST.get("because", ""),
         by=request.by,
     )
