@@ -63,7 +63,7 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
 
         They are `ballot_questions`, `decision_texts`, `has_files`, `has_void_ballot`, `may_be_locked`, and `shares_day`
         if the organisation has another record of the day.
-        `false_finding_id` is a finding that names it as false. `backdated_kinds` are those for which it replaces a false
+        `false_finding_id` is a finding that names it. `backdated_kinds` are those for which it replaces a false
         record, and names a day before that was found.
         """
         seals = Seal.objects.standing()
