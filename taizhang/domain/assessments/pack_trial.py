@@ -21,7 +21,9 @@ from taizhang.domain.duties.obligations import (
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.domain.records.claims import in_doubt_on
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -144,16 +146,19 @@ def _candidate(pk: UUID, owed: PlannedDuty) -> CandidateDuty:
 
 
 def _load_gatherings(codes: set[str], year: int, on: date) -> Iterator[HeldGathering]:
-    """Yield the gatherings in the order in which they became known; two queries."""
+    """Yield the gatherings in the order in which they became known, except false and doubted ones; three queries."""
     days = Span(date(year - 1, 12, 1), date(year, 12, 31))  # what is due in January may begin in December
     activities = Activity.objects.approved().known_on(on).in_period(days).filter(institutions__overlap=list(codes))
+    activities = activities.exclude(is_false(on))
     claims = defaultdict[tuple[UUID, str], list[str]](list)
     claimed = Claim.objects.filter(activity__in=activities.order_by(), duty__institution__in=codes)
     for key, code, occurrence in claimed.values_list("activity_id", "duty__institution", "duty__occurrence"):
         claims[key, code].append(occurrence)
+    doubted = set(claimed.filter(in_doubt_on(on)).values_list("activity_id", "duty__institution"))
     rows = activities.order_by("recorded_at", "id").values_list(
         "id", "organization_id", "institutions", "declined_institutions", "held_on"
     )
     for key, organization, institutions, declined, held_on in rows:
         for code in codes.intersection(institutions).difference(declined):
-            yield HeldGathering(organization, code, held_on, claims.get((key, code), []))
+            if (key, code) not in doubted:
+                yield HeldGathering(organization, code, held_on, claims.get((key, code), []))

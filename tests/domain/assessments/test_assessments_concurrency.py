@@ -75,12 +75,13 @@ def test_a_mark_given_while_a_period_is_closed_is_refused(own_database):
     assert not Mark.objects.filter(organization=cast.joint).exists()
 
 
-def test_a_mark_taken_back_while_the_second_preview_is_computed_is_refused(own_database):
+def test_a_mark_taken_back_while_the_results_are_published_is_refused(own_database):
     cast, assessment = after_the_close()
     answered(cast, objected(cast, assessment))
     mark = Mark.objects.get(organization=cast.first)
+    second(cast, assessment)
     heard = beside(
-        lambda: second(cast, assessment),
+        lambda: publish_results(assessment=assessment, by=by(cast.district_officer, AFTER)),
         lambda: revoke_mark(mark=mark, because="重新走访", by=by(cast.street_officer, AFTER)),
     )
     assert heard == ["assessments.mark-closed"]

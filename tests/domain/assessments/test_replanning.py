@@ -75,7 +75,7 @@ def test_the_same_rules_planned_anew_give_the_facts_that_there_are(first):
     rhythms = {rule.code: rule.content["rhythm"] for rule in load_pack_file(ERQI).institutions}
     warned = {code: {"rhythm": {**own, "warn": 1}} for code, own in rhythms.items() if own["every"] != "term"}
     before, after = tried(edited(**warned))
-    assert Fulfilment.objects.count() >= 4
+    assert Fulfilment.objects.count() == 3  # A gathering does not show that dues were paid.
     for code in warned:
         for layer, other in zip(before.duties.get(code, ()), after.duties.get(code, ()), strict=True):
             assert (layer.due.tolist(), layer.met.tolist(), layer.on_time.tolist()) == (

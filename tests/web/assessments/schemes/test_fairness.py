@@ -21,7 +21,7 @@ def test_a_supplied_default_is_fair_until_an_edit_makes_it_unfair(officer):
     tab = Tab(officer, officer.post("/schemes/drafts/", {"shipped": "default-quarter"}).url, "valid_from")
     assert "未发现问题" in read_trial(tab.text)
     answer = officer.post(tab.action + "effect/", {LATE: "100"})
-    assert "期末突击补录得100.00分" in read_trial(answer.text)
+    assert "期末突击补录得85.00分" in read_trial(answer.text)
 
 
 def test_an_uploaded_scheme_is_warned_and_can_be_published_all_the_same(officer):

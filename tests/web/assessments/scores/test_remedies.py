@@ -83,7 +83,7 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     assert result(published, cast.first).units == 0
 
     office.post(f"/scores/assessments/{published.pk}/deviation/", {"kind": "decisions", "because": "按认定更正"})
-    assert "待第二人确认" in browser_of(cast.leader).get(f"/scores/assessments/{published.pk}/").text
+    assert "待第二人确认" in office.get(f"/scores/assessments/{published.pk}/").text
     confirm_override(override=Override.objects.get(), by=by(cast.leader, JANUARY))
     assert result(published, cast.first).units == FULL
     assert result(published, cast.street).units > street_before
