@@ -19,7 +19,7 @@ from taizhang.domain.cases.models import QuarterLook, Verdict, stood_on
 from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met_by
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.duties.timeliness import select_recording_deadline
+from taizhang.domain.duties.timeliness import DAYS_AFTER_DUE, select_recording_deadline
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -50,7 +50,13 @@ def find_waiting_quarters(quarters: Sequence[Period], on: date) -> QuerySet[Any,
     """
     seals = Seal.objects.on(on).of(OuterRef("organization"))
     is_locked = Exists(seals.filter(first_on__lte=OuterRef("quarter_on"), last_on__gte=OuterRef("due_on")))
-    groups = _group(Duty.objects.all(), quarters, on).filter(~_has_verdict(stood_on(on)), ~is_locked)
+    # Few organisations have any late entry. Finding them first spares counting the duties of all.
+    late = Duty.objects.filter(
+        reduce(or_, map(_is_due_in, quarters)),
+        fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE),
+    )
+    duties = Duty.objects.filter(organization__in=late.values("organization"))
+    groups = _group(duties, quarters, on).filter(~_has_verdict(stood_on(on)), ~is_locked)
     waiting: QuerySet[Any, Any] = groups.annotate(since=Max("fulfilment__learnt_at", default=end_of_day(on)))
     return waiting
 

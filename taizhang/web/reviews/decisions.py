@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Act
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
@@ -100,3 +101,9 @@ class DecisionKind:
     def url(self) -> str:
         """The address of its tab."""
         return reverse("reviews:queue", query={"kind": self.code})
+
+
+def find_full_names(organization_ids: Iterable[UUID]) -> dict[UUID, str]:
+    """Find the latest full names of organisations. Many branches of one street share their short name."""
+    places = Placement.objects.filter(organization__in=set(organization_ids)).order_by("starts_on")
+    return dict(places.values_list("organization", "name"))

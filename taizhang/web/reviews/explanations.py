@@ -12,10 +12,9 @@ from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.waiting import find_explanations_to_answer
-from taizhang.domain.orgs.names import find_last_places
 from taizhang.web.additions import Act
 from taizhang.web.duties.views.explanations import name_with_period
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -30,7 +29,7 @@ def describe_explanations(request: PageRequest, rows: Sequence[Any]) -> Iterator
     """Describe each with its duties. A waiver that only a higher office can give is offered as passing it on."""
     duties = Duty.objects.select_related("standard").in_bulk([key for row in rows for key in row["duty_ids"]])
     obstacles = find_waiver_obstacles(duties.values(), request.by)
-    places = find_last_places((row["duty__organization"] for row in rows), request.on)
+    names = find_full_names(row["duty__organization"] for row in rows)
     rules = find_pack(request.on)
     for row in rows:
         keys = row["duty_ids"]
@@ -46,7 +45,7 @@ def describe_explanations(request: PageRequest, rows: Sequence[Any]) -> Iterator
             Answer(gettext("Still to be done"), "owed"),
         )
         yield Decision(
-            who=places[row["duty__organization"]].short_name,
+            who=names[row["duty__organization"]],
             what=parts[0].label if len(keys) == 1 else gettext("{count} unmet duties").format(count=len(keys)),
             url=parts[0].url,
             text=row["words"],
@@ -56,6 +55,7 @@ def describe_explanations(request: PageRequest, rows: Sequence[Any]) -> Iterator
             ),
             since=row["since"],
             form=AnswerForm(reverse("duties:explanation_answer", args=[keys[0]]), answers, reason_name="words"),
+            remarks=list(dict.fromkeys(obstacles[key].sentence(gettext) for key in keys if key in obstacles)),
             author=row["by_name"],
             parts=parts if len(parts) > 1 else (),
         )

@@ -10,8 +10,7 @@ from taizhang.domain.assessments.models import Objection, Override
 from taizhang.domain.assessments.rules import name_assessment
 from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.orgs.names import find_last_places
-from taizhang.web.reviews.decisions import Decider, Decision
+from taizhang.web.reviews.decisions import Decider, Decision, find_full_names
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -34,11 +33,11 @@ def _keep_own(rows: QuerySet[Any, Any], decider: Decider) -> QuerySet[Any, Any]:
 
 def describe_requests(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
     """Describe objections or proposals with their reasons."""
-    places = find_last_places((row.organization_id for row in rows if row.organization_id), request.today)
+    names = find_full_names(row.organization_id for row in rows if row.organization_id)
     for row in rows:
         is_objection = isinstance(row, Objection)
         yield Decision(
-            who=places[row.organization_id].short_name if row.organization_id else "",
+            who=names[row.organization_id] if row.organization_id else "",
             what=name_assessment(row.assessment),
             url=f"/scores/objections/{row.pk}/" if is_objection else f"/scores/assessments/{row.assessment_id}/",
             text=row.words,

@@ -14,14 +14,13 @@ from taizhang.domain.cases.last_days import LAST_DAYS, find_waiting_quarters, li
 from taizhang.domain.cases.models import Verdict, VerdictObjection
 from taizhang.domain.cases.second_looks import Cause, find_doubted, is_own, is_sealed
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Act
 from taizhang.web.cases.samples.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
 from taizhang.web.records.summaries import summarize_records
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -95,7 +94,7 @@ def select_quarters(decider: Decider) -> QuerySet[Any, Any]:
 def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
     """Describe each quarter with the titles and first topics of its records."""
     keys = {row["organization"] for row in rows}
-    places = find_last_places(keys, request.on)
+    names = find_full_names(keys)
     codes = dict(Organization.objects.filter(pk__in=keys).values_list("pk", "code"))
     earliest = min(row["quarter_on"] for row in rows)
     records = list(Activity.objects.approved().filter(organization__in=keys, held_on__gte=earliest).reverse())
@@ -109,7 +108,7 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
         own = [record for record in records if record.organization_id == key and quarter.contains(record.held_on)]
         remark = gettext("Records met {total} duties, of which {count} were entered after {day}.")
         yield Decision(
-            who=places[key].short_name,
+            who=names[key],
             what=in_words(quarter),
             url=reverse("ledger:ledger", query={"view": "records", "organization": codes[key], "period": str(quarter)}),
             text="",
@@ -143,16 +142,14 @@ def select_objections(decider: Decider) -> QuerySet[Any, Any]:
 
 def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) -> Iterator[Decision]:
     """Describe each objection with the verdict that it disputes."""
-    places = find_last_places(
-        (key for row in rows for key in (row.organization_id, row.look.organization_id)), request.on
-    )
+    names = find_full_names(key for row in rows for key in (row.organization_id, row.look.organization_id))
     answers = (Answer(gettext("Objection upheld"), "upheld"), Answer(gettext("Objection dismissed"), "dismissed"))
     restores = gettext("The verdict was withdrawn. If the objection is upheld, it applies again.")
     for row in rows:
         look = row.look
-        verdict = (places[look.organization_id].short_name, gettext(look.label), look.by_name, look.reason)
+        verdict = (names[look.organization_id], gettext(look.label), look.by_name, look.reason)
         yield Decision(
-            who=places[row.organization_id].short_name,
+            who=names[row.organization_id],
             what=look.title,
             url=look.get_absolute_url(),
             text=row.words,
