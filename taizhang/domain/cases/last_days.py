@@ -12,7 +12,8 @@ from operator import or_
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Case, Count, Exists, F, Max, OuterRef, Q, QuerySet, Value, When
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import BooleanField, Case, Count, Exists, F, Func, Max, OuterRef, Q, QuerySet, Value, When
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.cases.models import QuarterLook, Verdict, stood_on
@@ -50,12 +51,7 @@ def find_waiting_quarters(quarters: Sequence[Period], on: date) -> QuerySet[Any,
     """
     seals = Seal.objects.on(on).of(OuterRef("organization"))
     is_locked = Exists(seals.filter(first_on__lte=OuterRef("quarter_on"), last_on__gte=OuterRef("due_on")))
-    # Few organisations have any late entry. Finding them first spares counting the duties of all.
-    late = Duty.objects.filter(
-        reduce(or_, map(_is_due_in, quarters)),
-        fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE),
-    )
-    duties = Duty.objects.filter(organization__in=late.values("organization"))
+    duties = Duty.objects.filter(_has_late_entry(quarters))
     groups = _group(duties, quarters, on).filter(~_has_verdict(stood_on(on)), ~is_locked)
     waiting: QuerySet[Any, Any] = groups.annotate(since=Max("fulfilment__learnt_at", default=end_of_day(on)))
     return waiting
@@ -78,6 +74,16 @@ def _group(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> QueryS
     )
     earlier = F("total") - F("count")
     return groups.filter(count__gte=FEWEST_DUTIES, count__gt=earlier, late__gt=0, late__gte=earlier)
+
+
+def _has_late_entry(quarters: Sequence[Period]) -> Func:
+    """Build a quick condition that leaves few organisations. With IN, PostgreSQL would first join the duties of all."""
+    late = Duty.objects.filter(
+        reduce(or_, map(_is_due_in, quarters)),
+        fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE),
+    )
+    keys = Func(ArraySubquery(late.order_by().values("organization").distinct()), function="ANY")
+    return Func("organization", keys, template="%(expressions)s", arg_joiner=" = ", output_field=BooleanField())
 
 
 def _has_verdict(condition: Q) -> Exists:

@@ -3,6 +3,7 @@
 import pytest
 
 from taizhang.domain.records.actions.reviews import approve_records
+from tests.factories.cases import enter_quarter
 from tests.web.api.programs import new, problem
 from tests.web.district import actor, gathering
 
@@ -29,3 +30,21 @@ def test_a_verdict_is_given_once_listed_and_withdrawn(program, cast):
 
     assert district.post(f"second-looks/{line['id']}/withdrawal", {"id": new()}).json()["withdrawn_at"]
     assert street.get("second-looks").json()["items"] == []
+
+
+def test_a_quarter_is_judged_once_disputed_and_listed_again_after_the_withdrawal(program, cast):
+    enter_quarter(cast.first)
+    district = program("district_officer")
+    street = program("street_officer")
+    body = {"id": new(), "period": "2018-Q1", "verdict": "overturned", "because": "没有记录本"}
+    address = f"organizations/{cast.first.code}/second-looks"
+    assert [district.post(address, body).status_code for _time in range(2)] == [201, 200]
+    assert problem(district.post(address, {**body, "id": new()}))[1] == "second-looks.not-waiting"
+
+    objection = street.post(f"second-looks/{body['id']}/objections", {"id": new(), "because": "已找到"}).json()
+    district.post(
+        f"second-looks/objections/{objection['id']}/answer", {"id": new(), "upheld": False, "because": "未见"}
+    )
+    assert [line["upheld"] for line in street.get("second-looks/objections").json()["items"]] == [False]
+    district.post(f"second-looks/quarters/{body['id']}/withdrawal", {"id": new()})
+    assert district.get("second-looks/quarters").json()["items"] == [{"organization": "HJ1", "periods": ["2018-Q1"]}]

@@ -27,6 +27,7 @@ def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_i
     assert LINE not in signed_in("street_officer").get("/inbox/").text
     assert record.title in district.get("/samples/waiting/?doubted=1&period=2018-Q2", follow=True).text
     assert record.title not in district.get("/samples/waiting/?period=2018-Q1", follow=True).text
+    assert "spreadsheet" in district.get("/samples/waiting/?format=xlsx")["Content-Type"]
     assert "维持审核的理由" in district.get(f"/records/{record.pk}/").text
     page = signed_in("secretary").get(f"/records/{record.pk}/").text
     assert "或经复核维持后" in page
