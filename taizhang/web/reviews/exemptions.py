@@ -81,7 +81,7 @@ def find_branch(request: PageRequest, code: str) -> Placement:
 
 
 def _select(decider: Decider) -> QuerySet[Any]:
-    """Select the branches next below an office. The district also gets those that others leave, and those that it refused."""
+    """Select the branches next below an office. The district also gets what others leave, or it refused."""
     on = decider.on
     is_below = Q(path__startswith=decider.path) & ~Q(organization=decider.office_id)
     offices = Placement.objects.on(on).filter(is_below, kind__in=REVIEWING).exclude(pk=OuterRef("pk"))

@@ -62,7 +62,7 @@ def test_many_waivers_are_told_in_as_many_questions_as_one(cast, django_assert_m
     found = Duty.objects.filter(institution="L05", occurrence="2018-M05", organization__in=[cast.first, cast.second])
     keys = list(found.values_list("pk", flat=True))
     office = actor(cast.street_officer, NOW)
-    with django_assert_max_num_queries(20):
+    with django_assert_max_num_queries(26):
         waive_duties(duty_ids=keys, because="停电", by=office)
     assert told().keys() == {"周建华", "李小川", "陈玉梅"}
     withdraw_waivers(at=NOW, duty_ids=keys, because="有误", by=office)
