@@ -17,6 +17,7 @@ from taizhang.domain.assessments.models import Mark
 from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver, met_until_revoked, waived_until_revoked
 from taizhang.domain.duties.outcomes import OUTCOME_LABELS, UNMET_JUDGEMENTS
+from taizhang.domain.records.exemptions import select_expected, select_present
 from taizhang.domain.records.facts import find_source
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_gatherings
@@ -112,10 +113,12 @@ class ScoreEvidence:
 
     @cached_property
     def _gatherings(self) -> list[EvidenceRow]:
-        activities = find_gatherings(self.period, self.on)
+        activities = find_gatherings(self.period, self.on).annotate(
+            came=select_present(self.on), awaited=select_expected(self.on)
+        )
         rows = activities.filter(organization=self.organization_id).order_by("held_on", "pk")
         return [
-            EvidenceRow("record", row.pk, row.held_on, f"{row.present}/{row.expected}", title=row.title) for row in rows
+            EvidenceRow("record", row.pk, row.held_on, f"{row.came}/{row.awaited}", title=row.title) for row in rows
         ]
 
     @cached_property

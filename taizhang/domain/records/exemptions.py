@@ -7,15 +7,18 @@ after the gathering. Rolls, quorums and the members' own numbers never depend on
 from datetime import date, timedelta
 from functools import lru_cache
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Case, Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce, Greatest, Least
 from django.db.models.lookups import Exact, GreaterThanOrEqual
 
+from taizhang.core.cache import cached
 from taizhang.core.days import end_of_day
 from taizhang.domain.orgs.models import Exemption, ExemptionDecision, Membership, PastAbsence, Placement
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.orgs.past_places import ended_before
+from taizhang.domain.records.attendance import ROSTER_TABLES
 from taizhang.domain.records.entry import ABSENCE_REASONS, list_translations
 from taizhang.domain.records.models import (
     SEVERAL_EXEMPT,
@@ -78,13 +81,22 @@ def find_undecided_records(on: date) -> ActivityQuerySet:
     return records.filter(_is_undecided(on), recorded_at__gte=Coalesce(select_decided("at", on), "recorded_at"))
 
 
+def may_be_waiting(on: date) -> Q:
+    """Return a cheap condition that all waiting organisations meet, so that a home page counts only their rosters."""
+    return (
+        Q(organization__in=_list_unusual_rosters(on))
+        | Q(organization__in=Activity.objects.filter(UNUSUALLY_EXEMPT).values("organization"))
+        | Q(organization__in=ExemptionDecision.objects.filter(confirmed=False).values("organization"))
+    )
+
+
 def find_waiting_shares(places: QuerySet[Placement], on: date) -> QuerySet[Any]:
     """Keep the organisations that await a decision, with the numbers `exempt` and `members`, and the moment `since`."""
     own = Q(organization=OuterRef("organization"))
     members = Membership.objects.on(on).filter(own).order_by()
-    roster = members.values("organization").annotate(exempt=Count("pk", filter=is_exempt(on)), members=Count("pk"))
-    roster = roster.alias(expected=F("members") - F("exempt"))
-    roster = roster.filter(SEVERAL_EXEMPT & (UNUSUALLY_EXEMPT | _is_refused(on)) & _is_undecided(on))
+    roster = _count_rosters(members, on).filter(
+        SEVERAL_EXEMPT & (UNUSUALLY_EXEMPT | _is_refused(on)) & _is_undecided(on)
+    )
     records = find_undecided_records(on).filter(own).annotate(members=F("expected") + F("exempt")).order_by("-exempt")
     approvals = members.filter(person__exemptions__isnull=False).values(at=F("person__exemptions__approved_at"))
     moments = (records.order_by("recorded_at").values("recorded_at"), approvals.order_by("-at"))
@@ -111,6 +123,17 @@ def is_often_sick(on: date) -> Q:
     days = leaves.order_by().values("person").annotate(days=Count("activity__held_on", distinct=True)).values("days")
     exemptions = Exemption.objects.between(on, date.max).filter(own)
     return Q(GreaterThanOrEqual(Subquery(days), REPEATED_LEAVES), ~Exists(exemptions))
+
+
+@cached(*ROSTER_TABLES)
+def _list_unusual_rosters(on: date) -> list[UUID]:
+    rosters = _count_rosters(Membership.objects.on(on).order_by(), on).filter(UNUSUALLY_EXEMPT)
+    return sorted(roster["organization"] for roster in rosters)
+
+
+def _count_rosters(members: QuerySet[Any], on: date) -> QuerySet[Any, Any]:
+    rosters = members.values("organization").annotate(exempt=Count("pk", filter=is_exempt(on)), members=Count("pk"))
+    return rosters.alias(expected=F("members") - F("exempt"))
 
 
 def _select_unconfirmed(on: date) -> Case:

@@ -91,7 +91,7 @@ def list_unconfirmed_exemptions(request: PageRequest, assessed: AssessedPeriod) 
     if policy.may(request.account, Permission.RECORDS_REVIEW, assessed.place.organization_id, on=request.today):
         rows = Activity.objects.standing().in_period(assessed.period).filter(has_unconfirmed(request.today))
         rows = rows.placed(F("held_on")).under(assessed.place.path).order_by("org_path")
-        yield Lookup(rows.annotate(key=F("organization__code"), name=F("org_short")), Named, _describe_branches)
+        yield Lookup(rows.annotate(key=F("organization__code"), name=F("org_name")), Named, _describe_branches)
 
 
 def _describe_share(code: str, shares: list[Share]) -> Iterator[ToDo]:

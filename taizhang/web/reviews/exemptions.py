@@ -12,12 +12,11 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.days import end_of_day
+from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access import policy
-from taizhang.domain.access.models import Grant
 from taizhang.domain.access.past_scopes import covered_condition
-from taizhang.domain.access.roles import Permission, Role
-from taizhang.domain.access.staffing import find_unstaffed_offices
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import ExemptionDecision, Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.records.actions.exemptions import decide_exemptions, withdraw_exemption_decision
@@ -26,6 +25,7 @@ from taizhang.domain.records.exemptions import (
     find_latest_places,
     find_undecided_records,
     find_waiting_shares,
+    may_be_waiting,
     select_decided,
 )
 from taizhang.domain.reviews.models import LATE_AFTER
@@ -85,7 +85,6 @@ def _select(decider: Decider) -> QuerySet[Any]:
     on = decider.on
     is_below = Q(path__startswith=decider.path) & ~Q(organization=decider.office_id)
     offices = Placement.objects.on(on).filter(is_below, kind__in=REVIEWING).exclude(pk=OuterRef("pk"))
-    offices = offices.exclude(organization__in=find_unstaffed_offices(on).values("organization"))
     is_asked = Q(~Exists(offices.filter(StartsWith(OuterRef("path"), F("path")))))
     if decider.is_district:
         is_late = Q(recorded_at__lt=end_of_day(on - LATE_AFTER)) | Q(
@@ -95,13 +94,15 @@ def _select(decider: Decider) -> QuerySet[Any]:
         is_asked |= _is_refused_by_district(on)
     else:
         is_asked &= ~_is_refused_by_district(on)
-    places = find_latest_places(on).filter(is_below, is_asked).select_related("organization")
+    places = find_latest_places(on).filter(is_below, may_be_waiting(on), is_asked).select_related("organization")
     return find_waiting_shares(places, on).annotate(accepted=select_decided("accepted", on))
 
 
 def _is_refused_by_district(on: date) -> Q:
-    officers = Grant.objects.filter(role=Role.DISTRICT_OFFICE).values("person")
-    refusals = ExemptionDecision.objects.filter(confirmed=False, by_person_id__in=officers, pk=select_decided("pk", on))
+    entries = AuditEntry.objects.filter(
+        subject_id=OuterRef("organization"), at=OuterRef("at"), details__by_district=True
+    )
+    refusals = ExemptionDecision.objects.filter(Exists(entries), confirmed=False, pk=select_decided("pk", on))
     return Q(organization__in=refusals.values("organization"))
 
 
@@ -119,7 +120,7 @@ def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
         }
         url = reverse("reviews:exemption_decision", args=[row.organization.code])
         yield Decision(
-            who=row.short_name,
+            who=row.name,
             what=gettext("{count} of {members} members need not attend").format(count=row.exempt, members=row.members),
             url=f"/organizations/{row.organization.code}/",
             text="",

@@ -18,7 +18,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.waiver_requests import find_open_requests, get_branch_quarter
-from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.records.exemptions import find_latest_places
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
 from taizhang.web.ui.formats import format_period
@@ -56,7 +56,8 @@ def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
         waiting.select_related("duty__standard").order_by("duty__organization__code", "duty__due_on", "pk")
     )
     duties = [judgement.duty for judgement in judgements]
-    places = find_last_places({duty.organization_id for duty in duties}, request.today)
+    latest = find_latest_places(request.today).filter(organization__in={duty.organization_id for duty in duties})
+    places = dict(latest.values_list("organization", "name"))
     labels = _label_duties(request, duties)
     waived = Duty.objects.filter(organization__in=list(places), standard__isnull=False, waiver__lapsed=False)
     earlier = Counter(map(get_branch_quarter, waived))
@@ -64,7 +65,7 @@ def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
         own = [judgement for judgement in judgements if judgement.source_id == row["source_id"]]
         if not own:
             continue
-        names = {judgement.duty_id: places[judgement.duty.organization_id].short_name for judgement in own}
+        names = {judgement.duty_id: places.get(judgement.duty.organization_id, "") for judgement in own}
         count = sum(earlier[quarter] for quarter in {get_branch_quarter(judgement.duty) for judgement in own})
         remark = gettext("Other duties already waived in the same quarters: {count}.").format(count=count)
         yield Decision(

@@ -24,10 +24,10 @@ from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories import duties, records
-from tests.web.district import MOMENT, actor, gathering
+from tests.web.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-TODAY = MOMENT.date()
+TODAY = date(2018, 5, 31)
 MAY_DAY = date(2018, 5, 1)
 DECISION = "/reviews/waivers/decision/"
 

@@ -9,6 +9,7 @@ from taizhang.core.reasons import GENERAL_REASON, require_reason
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.waiver_requests import is_district_office
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import ExemptionDecision, Organization
@@ -73,7 +74,8 @@ def _announce(decision: ExemptionDecision, verb: str, kind: Kind, by: Actor) -> 
     values = {"count": decision.exempt, "because": decision.because}
     link = f"/organizations/{decision.organization.code}/"
     notify(people=people, kind=kind, about=about, link=link, values=values, by=by)
-    note(Note(verb, decision.organization, by, organization_id=key, details={"count": decision.exempt}))
+    details = {"count": decision.exempt, "by_district": is_district_office(Authority(by, Permission.RECORDS_REVIEW))}
+    note(Note(verb, decision.organization, by, organization_id=key, details=details))
 
 
 def _outdated_error() -> Refused:
