@@ -1,6 +1,7 @@
 """The records that a naive count takes into account."""
 
 from taizhang.core.days import LockedDay, end_of_day
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity
 
 
@@ -16,8 +17,15 @@ def list_standing(case):
     """List the records of a case's days that were submitted or approved, wherever they were held."""
     return [
         activity
-        for activity in Activity.objects.select_related("submission").prefetch_related("submission__steps")
+        for activity in Activity.objects.exclude(pk__in=list_false(case))
+        .select_related("submission")
+        .prefetch_related("submission__steps")
         if case.days.first <= activity.held_on <= case.day
         and activity.recorded_at < end_of_day(case.on)
         and find_state(activity, case.on) in ("submitted", "approved")
     ]
+
+
+def list_false(case):
+    end = end_of_day(case.on)
+    return [row.activity_id for row in FalseRecord.objects.all() if row.at < end <= (row.ended_at or end)]

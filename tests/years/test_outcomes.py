@@ -10,10 +10,10 @@ pytestmark = pytest.mark.slow
 SEED = 1
 STORY = {
     "2018-09-10": "approve_empty_record complete_record approve_records find_false_record",
-    "2018-09-12": "replace_false_record withdraw_false_record approve_empty_record uphold_doubted_record",
+    "2018-09-12": "replace_false_record withdraw_false_record",
     "2018-09-14": "request_waiver refuse_waiver request_waiver confirm_waiver request_waiver find_false_record",
     "2018-10-20": "make_up_duty assess_quarter excuse_lateness withdraw_excuse excuse_lateness",
-    "2018-10-21": "begin_month approve_empty_record",
+    "2018-10-21": "begin_month approve_empty_record uphold_doubted_record approve_empty_record",
 }
 
 

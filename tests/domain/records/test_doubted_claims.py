@@ -164,13 +164,15 @@ def lock_may(branch):
     )
 
 
-def test_a_locked_period_keeps_its_doubt(branch):
+def test_a_locked_period_keeps_its_doubt_when_the_record_is_completed(branch):
     empty = branch.approved("L05", held_on=date(2018, 5, 10), topics=())
     seal = lock_may(branch)
     with pytest.raises(Refused) as refusal:
         undo(branch, empty)
     assert refusal.value.code == "duties.sealed"
-    record_properly(branch)
+    revise_record(entry=branch.entry(id=empty.pk, held_on=empty.held_on), by=branch.recorder.later(LATER))
+    approve(branch, empty, at=LATER)
+    assert Fulfilment.objects.get().recorded_on == LATER_ON
     assert (list_in_doubt(seal.limit(LATER_ON)), list_in_doubt()) == (["L05"], [])
 
 

@@ -9,12 +9,15 @@ from django.utils.timezone import localdate
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.explanations import DutySubmission, Explanation
+from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.records.models import Activity, Claim, Decision
 from taizhang.domain.reviews.models import Step
+from tests.indicators.known_records import list_false
 
 PAPERWORK = {"L13", "L14", "L16", "L17"}  # recruitment, dues, openness and transfers in the supplied packs
 GROUPS = {"+L05": {"L05"}, "+L14": {"L14"}, "+L01|L02|L03|L04": {"L01", "L02", "L03", "L04"}}
+UNMET = {"false": "false_record", "waiver_pending": "waiver_pending", "doubted": "doubted"}  # The first decides.
 STATES = (
     "owed",
     "met",
@@ -27,6 +30,8 @@ STATES = (
     "overdue",
     "later",
     "waived",
+    "excused",
+    *UNMET.values(),
 )
 
 
@@ -35,7 +40,7 @@ def count(case):
     reviews = {step.submission_id: step.after for step in Step.objects.order_by("at", "id") if step.at < end}
     records = [
         record
-        for record in Activity.objects.all()
+        for record in Activity.objects.exclude(pk__in=list_false(case))
         if case.has(record.held_on)
         and case.locate(record.organization_id, record.held_on)
         and reviews.get(record.submission_id) in ("submitted", "approved")
@@ -119,7 +124,9 @@ def list_duties(case, reviews):
         for row in Explanation.objects.all()
         if row.at < end and (row.noted or end <= (row.answered_at or end))
     }
-    waiting = find_waiting(reviews)
+    judgements = [row for row in Judgement.objects.all() if row.at < end <= (row.ended_at or end)]
+    judged = {(row.duty_id, row.kind) for row in judgements}
+    waiting = find_waiting(reviews, {(row.duty_id, row.source_id) for row in judgements})
     extended = find_being_corrected(case.on)
     month_end = case.on.replace(day=monthrange(case.on.year, case.on.month)[1])
     for duty in Duty.objects.all():
@@ -132,9 +139,12 @@ def list_duties(case, reviews):
         elif duty.pk in waived:
             states = ["waived"]
         elif duty.pk in held:
-            states = ["owed", "met", judge(duty, held[duty.pk])]
+            how = judge(duty, held[duty.pk])
+            states = ["owed", "met", "excused" if how != "on_time" and (duty.pk, "excused") in judged else how]
         elif duty.pk in waiting:
             states = ["owed", "unmet", "waiting"]
+        elif outcomes := [outcome for kind, outcome in UNMET.items() if (duty.pk, kind) in judged]:
+            states = ["owed", "unmet", outcomes[0]]
         else:
             is_overdue = duty.grace_until < case.on and duty.pk not in explained | extended
             states = ["owed", "unmet", "unrecorded", "overdue" if is_overdue else "open"]
@@ -148,11 +158,14 @@ def judge(duty, fulfilment):
     return "made_up" if fulfilment.held_on > duty.due_on else "on_time"
 
 
-def find_waiting(reviews):
+def find_waiting(reviews, rejected):
     """Find the duties for which enough was submitted, of which some awaits review."""
     claims = defaultdict(Counter)
     for claim in Claim.objects.select_related("duty", "activity"):
-        claims[claim.duty][reviews.get(claim.activity.submission_id)] += 1
+        claims[claim.duty][reviews.get(claim.activity.submission_id)] += (
+            claim.duty_id,
+            claim.activity_id,
+        ) not in rejected
     recorded = {
         duty.pk
         for duty, states in claims.items()
