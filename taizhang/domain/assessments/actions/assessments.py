@@ -73,8 +73,7 @@ def close_period(
     notify_preview(assessment, by)
     details = {"period": str(period), "facts": calculation.digest, "results": len(lines)}
     until = {"until": assessment.objections_until.isoformat()}
-    label = name_assessment(assessment)
-    note(Note("assessments.close", assessment, by, office.pk, label=label, details=details | until))
+    note(Note("assessments.close", assessment, by, office.pk, name_assessment(assessment), details=details | until))
     return assessment
 
 
