@@ -9,7 +9,6 @@ from django.db.models.lookups import StartsWith
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AuditEntry
@@ -32,7 +31,7 @@ from taizhang.domain.reviews.models import LATE_AFTER
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, full_years
 from taizhang.web.additions import Act
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, find_organization, page
@@ -56,7 +55,7 @@ def exemption_decision(request: PageRequest, code: str) -> HttpResponse:
     confirmed = gettext("Confirmed. These members do not lower the branch's attendance.")
     refused = gettext("Not confirmed. The branch's attendance counts these members as expected.")
     show_message(request, confirmed if decision.confirmed else refused, undo=undo)
-    return redirect_back(request, EXEMPTIONS.url)
+    return redirect_back(request, reverse("reviews:queue", query={"kind": "exemptions"}))
 
 
 @page(REVIEW, methods=("POST",))
@@ -66,7 +65,7 @@ def exemption_withdrawal(request: PageRequest, code: str) -> HttpResponse:
     key = next(iter(read_identifiers(request.GET.getlist("decision"))), None)
     withdraw_exemption_decision(organization_id=branch.organization_id, decision_id=key, by=request.by)
     show_message(request, gettext("The decision about the exempt members has been withdrawn."))
-    return redirect_back(request, EXEMPTIONS.url)
+    return redirect_back(request, reverse("reviews:queue", query={"kind": "exemptions"}))
 
 
 def find_branches(request: PageRequest) -> QuerySet[Placement]:
@@ -80,7 +79,7 @@ def find_branch(request: PageRequest, code: str) -> Placement:
     return find_branches(request).filter(organization__code=code).first() or find_organization(request, code)
 
 
-def _select(decider: Decider) -> QuerySet[Any]:
+def select_waiting(decider: Decider) -> QuerySet[Any]:
     """Select the branches next below an office. The district also gets what others leave, or it refused."""
     on = decider.on
     is_below = Q(path__startswith=decider.path) & ~Q(organization=decider.office_id)
@@ -106,7 +105,8 @@ def _is_refused_by_district(on: date) -> Q:
     return Q(organization__in=refusals.values("organization"))
 
 
-def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with the ages and grounds of its exempt members."""
     today = request.today
     rosters = Rosters.load((row.organization_id for row in rows), today, today)
     answers = (Answer(gettext("Confirm"), CONFIRM, needs_reason=False), Answer(gettext("Do not confirm"), "refuse"))
@@ -143,13 +143,3 @@ def _list_members(rosters: Rosters, place: Placement, on: date) -> Iterator[Act]
             age = gettext("aged {years}").format(years=full_years(born_on, on)) if born_on else ""
             ground = gettext("elderly or ill") if line.why_not == "exempt" else gettext(EXCLUSION_LABELS[line.why_not])
             yield Act(" ".join(filter(None, (line.label, age, ground))), reverse("person", args=[line.person_id]))
-
-
-EXEMPTIONS = DecisionKind(
-    "exemptions",
-    _("Exempt members"),
-    _("Branches whose exempt members await confirmation: {count}"),
-    REVIEW,
-    _select,
-    _describe,
-)

@@ -4,10 +4,8 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.web.cases.samples.lists import find_quarters
-from taizhang.web.reviews import explanations, finding_objections, scores, second_looks
+from taizhang.web.reviews import exemptions, explanations, finding_objections, scores, second_looks, waivers
 from taizhang.web.reviews.decisions import DecisionKind
-from taizhang.web.reviews.exemptions import EXEMPTIONS
-from taizhang.web.reviews.waivers import WAIVERS
 
 KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
@@ -19,8 +17,22 @@ KINDS: tuple[DecisionKind, ...] = (
         explanations.describe_explanations,
         action=_("Answer"),
     ),
-    WAIVERS,
-    EXEMPTIONS,
+    DecisionKind(
+        "waivers",
+        _("Waivers"),
+        _("Requests for waivers to confirm: {count}"),
+        Permission.DUTIES_ISSUE,
+        waivers.select_waiting,
+        waivers.describe_waiting,
+    ),
+    DecisionKind(
+        "exemptions",
+        _("Exempt members"),
+        _("Branches whose exempt members await confirmation: {count}"),
+        Permission.RECORDS_REVIEW,
+        exemptions.select_waiting,
+        exemptions.describe_waiting,
+    ),
     DecisionKind(
         "second-looks",
         _("Second looks at records"),

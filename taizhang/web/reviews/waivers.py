@@ -9,7 +9,6 @@ from django.db.models import Min, QuerySet
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waiver_requests import confirm_waivers, refuse_waivers
@@ -18,9 +17,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.waiver_requests import find_open_requests, get_branch_quarter
-from taizhang.domain.records.exemptions import find_latest_places
 from taizhang.web.duties.labels import duty_name
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, DecisionKind
+from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
@@ -42,22 +40,23 @@ def waiver_decision(request: PageRequest) -> HttpResponse:
         count = refuse_waivers(duty_ids=keys, because=because, by=request.by)
         message = gettext("Waivers refused: {count}. The duties are still to be done.")
     show_message(request, message.format(count=count))
-    return redirect_back(request, WAIVERS.url)
+    return redirect_back(request, reverse("reviews:queue", query={"kind": "waivers"}))
 
 
-def _select(decider: Decider) -> QuerySet[Any, Any]:
+def select_waiting(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the requests, which only the district decides."""
     requests = find_open_requests(decider.on).order_by().values("source_id").annotate(since=Min("at"))
     return requests if decider.is_district else requests.filter(source_id=None)
 
 
-def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with its reason and duties."""
     waiting = find_open_requests(request.today).filter(source_id__in=[row["source_id"] for row in rows])
     judgements = list(
         waiting.select_related("duty__standard").order_by("duty__organization__code", "duty__due_on", "pk")
     )
     duties = [judgement.duty for judgement in judgements]
-    latest = find_latest_places(request.today).filter(organization__in={duty.organization_id for duty in duties})
-    places = dict(latest.values_list("organization", "name"))
+    places = find_full_names(duty.organization_id for duty in duties)
     labels = _label_duties(request, duties)
     waived = Duty.objects.filter(organization__in=list(places), standard__isnull=False, waiver__lapsed=False)
     earlier = Counter(map(get_branch_quarter, waived))
@@ -65,7 +64,7 @@ def _describe(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:
         own = [judgement for judgement in judgements if judgement.source_id == row["source_id"]]
         if not own:
             continue
-        names = {judgement.duty_id: places.get(judgement.duty.organization_id, "") for judgement in own}
+        names = {judgement.duty_id: places[judgement.duty.organization_id] for judgement in own}
         count = sum(earlier[quarter] for quarter in {get_branch_quarter(judgement.duty) for judgement in own})
         remark = gettext("Other duties already waived in the same quarters: {count}.").format(count=count)
         yield Decision(
@@ -114,8 +113,3 @@ def _build_form(choices: Sequence[tuple[str, str]]) -> AnswerForm:
         Answer(gettext("Refuse the waiver"), "refuse"),
     )
     return AnswerForm(reverse("reviews:waiver_decision"), answers, choices=choices)
-
-
-WAIVERS = DecisionKind(
-    "waivers", _("Waivers"), _("Requests for waivers to confirm: {count}"), Permission.DUTIES_ISSUE, _select, _describe
-)

@@ -154,7 +154,7 @@ def test_unconfirmed_waivers_and_exemptions_are_listed(town, open_office):
     gathering(town, "L05")
     office = open_office(SCHEMES)
     assert find_line(office, SECOND_QUARTER, "1项免办待确认")
-    assert town.first.placements.get().short_name in find_line(office, SECOND_QUARTER, "可不参加人员未获确认")[0]
+    assert town.first.placements.get().name in find_line(office, SECOND_QUARTER, "可不参加人员未获确认")[0]
 
 
 def test_waivers_are_named_by_organisation_until_they_are_withdrawn(town, open_office):
