@@ -144,7 +144,7 @@ def _add_records(town) -> None:
 
 def _add_inspections(town) -> None:
     invented = gathering(town, of=town.second, by=town.other_secretary, held_on=OPERATOR.on, at=OPERATOR.at)
-    town.disputed = inspections.finding_objection(inspections.untrue_finding(town.district, invented, OPERATOR)).finding
+    town.untrue = inspections.finding_objection(inspections.untrue_finding(town.district, invented, OPERATOR)).finding
     town.finding = inspections.finding(inspections.visited(town.first))
     entry = LetterEntry(1, "逐次补记表决结果", SOON, inspections.signer(town.district))
     town.letter = issue_letter(finding=town.finding, entry=entry, by=OPERATOR)

@@ -336,8 +336,8 @@ MATTERS = [
     Matter(
         "finding objections",
         "district_officer",
-        lambda town, by: answer_finding_objection(finding=town.disputed, upheld=False, because=WHY, by=by),
-        lambda town, by: withdraw_finding(finding=town.disputed, because=WHY, by=by),
+        lambda town, by: answer_finding_objection(finding=town.untrue, upheld=False, because=WHY, by=by),
+        lambda town, by: withdraw_finding(finding=town.untrue, because=WHY, by=by),
     ),
     Matter(
         "visits",
