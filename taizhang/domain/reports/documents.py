@@ -328,10 +328,13 @@ def count_characters(blocks: Iterable[Block]) -> int:
     return sum(len(block.text) for block in blocks if isinstance(block, Paragraph))
 
 
-def refuse_burdens(filled: FilledWording, kind: DocumentKind) -> None:
-    """Refuse what burdens its readers: too many characters, or a demand that the rules forbid (burden rule 13)."""
+def refuse_burdens(filled: FilledWording, kind: DocumentKind, drafted: int = 0) -> None:
+    """Refuse what burdens its readers: too many characters, or a demand that the rules forbid (burden rule 13).
+
+    The characters of `drafted` points always leave some room, since a draft that is refused cannot be shortened.
+    """
     blocks = (*filled.blocks, *(block for annex in filled.annexes for block in annex.blocks))
-    if kind.longest and (long := count_characters(blocks)) > kind.longest:
+    if kind.longest and (long := count_characters(blocks)) > max(kind.longest, drafted + kind.longest // 4):
         raise Refused(
             N_("This document has {length} characters. “{name}” can have up to {longest}."),
             N_("Shorten the text. Tables do not count."),

@@ -87,6 +87,7 @@ class FilledWording:
     coverage: str  # what its numbers cover, if the wording leaves something unsaid
     withheld_tables: tuple[str, ...]  # the beginnings of the keys that they would have
     point_texts: Mapping[str, str]  # of the points that are printed, by their identifiers
+    written: tuple[Block, ...]  # the blocks of the wording, with the clauses that were added, for its editor
 
 
 def pack_wording(wording: Wording) -> dict[str, Any]:
@@ -195,7 +196,8 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
         named = list_fields(wording)
         fields.load([*named, *list_rare_fields(named), *required], wording.points)
         writer = _Writer(fields, printed_points)
-        text, annexed = split_annexes(wording.blocks)
+        written = tuple(writer.complete(block) if isinstance(block, Paragraph) else block for block in wording.blocks)
+        text, annexed = split_annexes(written)
         blocks = drop_empty_headings(text, _join_summary(text, [tuple(writer.block(block)) for block in text]))
         annexes = build_annexes(filled for block in annexed for filled in writer.block(block))
         title = plain_text(writer.runs(wording.title, {}, ""))
@@ -206,7 +208,14 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
         has_tables = any(map(find_parameters, wording.blocks))
         coverage = describe_coverage(printed, fields.of, has_tables=has_tables, stated_days=stated_days)
         return FilledWording(
-            title, blocks, annexes, writer.citations, coverage, tuple(writer.withheld_tables), writer.point_texts
+            title,
+            blocks,
+            annexes,
+            writer.citations,
+            coverage,
+            tuple(writer.withheld_tables),
+            writer.point_texts,
+            written,
         )
 
 
@@ -276,9 +285,13 @@ class _Writer:
         self.withheld_tables: list[str] = []
         self.point_texts: dict[str, str] = {}
 
+    def complete(self, block: Block) -> Block:
+        """Add the outcomes of duties without which a block would not add up."""
+        return add_rare_outcomes(block, self._counts_something)
+
     def block(self, block: Block) -> Iterator[Block]:
         """Yield a block, repeated as needed."""
-        block = add_rare_outcomes(block, self._counts_something)
+        block = self.complete(block)
         if isinstance(block, Table) and find_parameters(block):
             yield from self._indicators(block)
         elif isinstance(block, Table):

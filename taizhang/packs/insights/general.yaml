@@ -34,7 +34,7 @@ watches:
     done: [duties.recorded]
     others: {excused: [duties.waived], pending: [duties.waiver_pending], doubted: [duties.doubted], untrue: [duties.false_record]}
     fault: 任务未登记问题
-    older: "{when}通报的未登记任务还有{open}项没有补齐，{day}。"
+    older: "此前通报的未登记任务{besides}{open}项没有补齐，{day}。"
     workdays: 7
     all: "{issue}{matter}共{total}项，已全部登记。"
     none: "{issue}{matter}共{total}项，目前仍未登记。"
@@ -42,7 +42,7 @@ watches:
   reviews:
     open: [reviews.waiting]
     fault: 审核滞后问题
-    older: "{when}通报的积压记录还有{open}条未审核，{day}。"
+    older: "此前通报的积压记录{besides}{open}条未审核，{day}。"
     workdays: 5
     all: "{issue}{matter}共{total}条，已全部处理。"
     none: "{issue}{matter}共{total}条，目前仍未审核。"
@@ -50,7 +50,7 @@ watches:
   findings:
     open: [findings.open]
     fault: 超期问题
-    older: "{when}通报的超期问题还有{open}个未提交整改，{day}。"
+    older: "此前通报的超期问题{besides}{open}个未提交整改，{day}。"
     done: [findings.closed]
     submitted: [findings.waiting]
     workdays: 10
@@ -67,7 +67,7 @@ watches:
   elections:
     open: [elections.overdue]
     fault: 未登记换届问题
-    older: "{when}通报的任期已满党组织还有{open}个未登记换届，{day}。"
+    older: "此前通报的任期已满党组织{besides}{open}个未登记换届，{day}。"
     workdays: 40
     all: "{issue}{matter}共{total}个，已全部办理。"
     none: "{issue}{matter}共{total}个，目前仍未登记换届。"
@@ -75,7 +75,7 @@ watches:
   probations:
     open: [members+probationary]
     fault: 未登记转正问题
-    older: "{when}通报的预备期已满党员还有{open}名未登记转正，{day}。"
+    older: "此前通报的预备期已满党员{besides}{open}名未登记转正，{day}。"
     workdays: 20
     all: "{issue}{matter}共{total}名，已全部办理。"
     none: "{issue}{matter}共{total}名，目前仍未登记转正。"
@@ -86,7 +86,7 @@ watches:
     others: {excused: [duties.waived], pending: [duties.waiver_pending]}
     workdays: 7
     fault: 记录存疑问题
-    older: "{when}通报的存疑任务还有{open}项未整改，{day}。"
+    older: "此前通报的存疑任务{besides}{open}项未整改，{day}。"
     all: "{issue}{matter}共{total}项，已全部处理。"
     none: "{issue}{matter}共{total}项，目前仍未整改。"
     some: "{issue}{matter}共{total}项[，已处理{done}项][，免办{excused}项][，免办待确认{pending}项][，仍有{open}项未整改][，另有{gone}项因党组织撤并或调整不再统计]。"
@@ -94,11 +94,11 @@ watches:
     <<: *doubts
     workdays: 20
     fault: 记录失实问题
-    older: "{when}通报的记录失实任务还有{open}项没有补开，{day}。"
+    older: "此前通报的记录失实任务{besides}{open}项没有补开，{day}。"
   grades:
     workdays: 10
     fault: 帮扶事项
-    older: "{when}要求帮助整改的靠后党组织中，还有{open}个的上级党组织未登记办结，{day}。"
+    older: "此前要求帮助整改的靠后党组织中，{besides}{open}个的上级党组织未登记办结，{day}。"
 
 phrases:
   unit: {zh: 单位, en: units}
@@ -142,12 +142,13 @@ phrases:
   rows_untrue: {zh: 上期要求中记录失实的事项, en: Of which with false records}
   rows_gone: {zh: 上期要求中不再统计的事项, en: Of which no longer counted}
   rows_older: {zh: 此前要求中尚未落实的事项, en: Still open from earlier documents}
-  before: {zh: 此前, en: Before}
-  earlier: {zh: 此外，以往, en: "Besides, before"}
+  still: {zh: 仍有, en: still}
+  besides: {zh: 另有, en: besides}
   by_day: {zh: "于{due}前", en: "by {due}"}
   at_once: {zh: 立即, en: at once}
   repeated: {zh: "{who}{fault}{times}，{state}（{day}）。", en: "{who}{fault} was {times}, and is {state} ({day})."}
-  briefly_repeated: {zh: "此事{times}。", en: "This was {times}."}
+  briefly_repeated: {zh: "同类问题{times}。", en: "This was {times}."}
+  all_repeated: {zh: "有关{unit}的", en: "In the {unit} concerned, "}
   some_repeated: {zh: "其中{count}个{unit}的", en: "In {count} {unit}, "}
   in_a_row: {zh: "已连续{count}期通报", en: "reported in {count} issues in a row"}
   in_all: {zh: "已先后{count}次通报", en: "reported {count} times"}

@@ -28,6 +28,7 @@ kinds:
       zh: "{who}{since}以来应完成的{missing}项任务均未登记。"
       en: "{who}: none of the {missing} duties since {since} has a record."
     request: &end_silence "解决连续未登记问题。连续未登记的党组织要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
+    advice: &keep_recording 防止长期不登记。各党组织要按期开展活动、及时登记，上级党组织要按月督促。
     matter: &of_silence 通报的连续未登记任务
   uneven_silence:
     heading: {zh: *silence, en: No record for months}
@@ -36,6 +37,7 @@ kinds:
       zh: "{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；{since}以来共有{missing}项任务未登记。"
       en: "{who}: nothing is recorded for at least two months, and in {longest} of them for {run}; {missing} duties since {since} have no record."
     request: *end_silence
+    advice: *keep_recording
     matter: *of_silence
   doubted:
     heading: {zh: "{some}记录存疑", en: Duties are in doubt}

@@ -31,6 +31,7 @@ STATES = {
     "waived": _("waived"),
     "missed": pgettext_lazy("assignment", "not done"),
 }
+STATE_OPTIONS = STATES | {"waived": _("waived or merged")}
 MERGED = _("merged into an earlier demand")
 DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived")}
 SIDES = {
@@ -66,7 +67,7 @@ class AssignmentFilter(Filter):
 
     q: str = condition(_("Words"), "text__icontains", default="", type="search")
     side: str = condition(_("Whose"), applied_by_view, default="", options=[*SIDES.items(), ALL_SIDES])
-    state: str = condition(_("State"), applied_by_view, default="", options=list(STATES.items()))
+    state: str = condition(_("State"), applied_by_view, default="", options=list(STATE_OPTIONS.items()))
     origin: Origin | None = condition(ORIGIN, "origin", default=None, options=Origin.choices)
     on: date | None = None
 

@@ -38,10 +38,11 @@ def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
     office.live("CE", missing={COMMITTEE: 5})
     add_finding(office.branches["A"][0], office.place, date(2018, 6, 5), "approved")
     Finding.objects.update(shortfall=Shortfall.NOT_TRUE)
-    judgement(Duty.objects.get(organization__code="C0", institution=COMMITTEE))
+    for duty in Duty.objects.filter(organization__code__in=["C0", "C1"], institution=COMMITTEE):
+        judgement(duty)
     assert list(office.tell(PROBLEMS).values())[:2] == [
         "A的1个党组织被查出记录与事实不符的问题1个，已整改销号1个。",
-        "C的1个党组织有1项任务的记录不足以证明已经开展，暂不计为完成。",
+        "C的2个党组织有2项任务的记录不足以证明已经开展，暂不计为完成。",
     ]
     assert office.tell(Section.ACHIEVEMENTS) == {"complete": "共有3个单位完成了全部任务，其中B完成15项。"}
     assert office.tell(Section.COMMENTS)["comment:A"] == "完成率100.0%；查出记录与事实不符的问题1个。"

@@ -10,7 +10,7 @@ from taizhang.domain.inspections.findings.actions.rectification import submit_re
 from taizhang.domain.inspections.models import Finding, TourStop
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.actions.reports import approve_report, refresh_numbers, sign_report
-from taizhang.domain.reports.points.follow_up import list_requirements
+from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.typesetting.document import Table, plain_text, unpack_document
 from tests.domain.reports.test_yearly import read, write
 from tests.factories import duties, inspections, orgs
@@ -99,7 +99,7 @@ def test_a_requirement_keeps_the_last_days_of_its_findings_and_the_next_circular
     first = inspections.finding(due_on=date(2018, 7, 10))
     second = inspections.finding(due_on=LAST_DAY)
     report = sign_report(report=approve_report(report=draft(), by=hand()), by=hand(at=JUNE))
-    [(_point, requirement, _key)] = list_requirements(report)
+    [(_point, requirement, _key)] = list_demands(report)
     assert (requirement.due_on, requirement.is_assigned) == (LAST_DAY, False)
     assert "最迟于7月20日前" in read(report)
     inspections.closed(first)

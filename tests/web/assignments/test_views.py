@@ -176,18 +176,19 @@ def test_a_program_gives_an_assignment_and_follows_it(town):
     assert (line["state"], line["owed"], line["done"]) == ("open", 2, 1)
 
 
-def test_demands_that_are_long_overdue_share_one_line(town):
+def test_a_repeated_demand_has_one_line_which_follows_the_assignments_and_is_not_excused(town):
     missing = Duty.objects.filter(organization=town.first, due_on__month=4)
     for row, day in zip(missing, (10, 12, 28), strict=False):
-        given = demand(town.district, "duties", [row], text=f"请于5月{day}日前补录。")
-        Duty.objects.filter(recipient__assignment=given).update(due_on=date(2018, 5, day))
+        demand(town.district, "duties", [row], text=f"请于5月{day}日前补录。")
+    Duty.objects.filter(recipient__isnull=False).update(due_on=date(2018, 5, 10))
     assignment(town.district, town.street, due_on=date(2018, 6, 1))  # The office now has unfinished duties of its own.
     office = browser_of(town.street_officer)
     page = office.get("/inbox/").text
     assert "决议事项" not in page
-    assert [f"5月{day}日前补录" in page for day in (10, 12, 28)] == [False, False, True]
-    assert "此前通报中尚未落实的要求：2条" in page
-    assert "5月10日前补录" in office.get("/assignments/?side=received&state=open&origin=requirement").text
+    assert page.count(f"已通报{len(missing[:3])}次") == 1
+    listed = office.get("/assignments/").text
+    assert listed.index("走访慰问老党员") < listed.index("补齐未登记的任务记录")
+    assert "1项通报要求已逾期" in office.get(f"/organizations/{town.street.code}/").text
 
 
 def test_a_demand_names_its_document_also_to_a_unit_that_may_not_read_it(town, settings, tmp_path):

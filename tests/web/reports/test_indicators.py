@@ -239,7 +239,7 @@ def test_a_report_states_what_awaits_review_and_warns_while_it_is_much(town, dra
     record = gathering(town, "L05", "L14", held_on=APRIL_DAY)
     actions.refresh_numbers(report=draft, by=actor(town.street_officer))
     owed = int(draft.citations.get(key="duties.owed").text)
-    assert f"应完成任务{owed}项，已完成0项，待审核2项，未登记{owed - 2}项" in list_printed(draft)[1]
+    assert f"应完成任务{owed}项，待审核2项，未登记{owed - 2}项" in list_printed(draft)[1]
     sentence, note = reword(town, draft, "完成率{{duties.rate}}。")
     assert sentence == "完成率0.0%。" and note.startswith("统计说明：") and "2项" in note
     actions.approve_report(report=draft, by=hand(at=MOMENT))

@@ -21,6 +21,7 @@ from taizhang.domain.reports.points.point import Demand, Point
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.factories.duties import judgement
 from tests.snapshots import built_once, once_built
 from tests.web.district import actor, browser_of, gathering
 from tests.web.reports.test_editor import list_printed
@@ -111,6 +112,7 @@ def test_a_judgement_does_not_deny_the_problems_that_were_dropped(town, may):
 
 def test_a_swap_brings_the_next_point_and_a_drop_does_not(town, records, monkeypatch):
     monkeypatch.setattr("taizhang.domain.reports.points.drafting.MOST_POINTS", {Section.PROBLEMS: 1})
+    Duty.objects.filter(due_on__month=4).delete()  # A long silence would be printed besides.
     may = write(town, "2018-M05")
     first, second, *_others = (point for point in report_wording(may).points if point.section is Section.PROBLEMS)
     save(town, may, f"drop:{first.id}")
@@ -121,6 +123,7 @@ def test_a_swap_brings_the_next_point_and_a_drop_does_not(town, records, monkeyp
 
 
 def test_an_anonymous_unit_is_named_neither_in_the_text_nor_in_the_file_nor_in_the_next_issue(town, may):
+    save(town, may, f"hide-names:{find(may, Section.PROBLEMS, 'long_silence').id}")
     save(town, may, f"hide-names:{find(may, Section.PROBLEMS, 'slow_review').id}")
     assert "个别单位有3条记录尚未审核" in read_text(may)
     assert "有关单位要于6月7日前完成积压记录的审核" in read_text(may)
@@ -167,7 +170,7 @@ def test_the_last_day_of_a_reworded_demand_is_the_one_in_its_text(typed, day):
 
 
 def test_signed_points_are_frozen_and_the_next_issue_counts_their_rows_again(town, may, records):
-    missing = may.citations.get(key=find(may, Section.PROBLEMS, "widespread").build_field("missing"))
+    missing = may.citations.get(key=find(may, Section.PROBLEMS, "long_silence").build_field("missing"))
     signed = list_printed(sign(town, may))
     later = actor(town.street_officer, JULY)
     approve_records(submission_ids=[record.submission_id for record in records[:2]], by=later)
@@ -176,7 +179,7 @@ def test_signed_points_are_frozen_and_the_next_issue_counts_their_rows_again(tow
     assert ("3", "1") in [(number.then, number.today) for number in find_differences(may, JULY.date())]
     june = write(town, "2018-M06", JULY)
     assert f"5月通报的{STREET}积压记录共3条，已处理2条，仍有1条未审核。" in read_text(june)
-    assert f"5月通报的未登记任务共{missing.count}项，免办1项，仍有{missing.count - 1}项未登记。" in read_text(june)
+    assert f"5月通报的连续未登记任务共{missing.count}项，免办1项，仍有{missing.count - 1}项未登记。" in read_text(june)
     still_open = june.citations.get(key=find(june, Section.FOLLOW_UP, "slow_review").build_field("open"))
     assert still_open.keys == [records[2].pk]
     assert "学习16" in browser_of(town.district_officer).get(f"/reports/numbers/{still_open.pk}/").text
@@ -257,3 +260,28 @@ def test_a_second_document_repeats_a_day_that_is_still_running_and_adds_no_assig
     assert f"{STREET}要于6月7日前" in read_text(weekly)
     actions.issue_report(report=sign(town, weekly, monday), audience=Audience(), by=by)
     assert Duty.objects.filter(title__contains="积压记录").count() == 1
+
+
+def test_an_ignored_demand_keeps_its_day_and_is_remembered_when_an_issue_omits_it(town, may):
+    actions.issue_report(report=sign(town, may), audience=Audience(), by=actor(town.district_officer, MAY_31))
+    june = write(town, "2018-M06", JULY)
+    repeated = "要立即完成积压记录的审核。有关单位的审核滞后问题已连续两期通报，仍未整改（原定期限为6月7日）。"
+    assert repeated in read_text(june)
+    by = actor(town.district_officer, JULY)
+    dropped = PointEdits(moves={find(june, Section.PROBLEMS, "slow_review").id: PointMove.DROP})
+    actions.change_wording(report=june, wording=report_wording(june), edits=dropped, by=by)
+    actions.issue_report(report=sign(town, june, JULY), audience=Audience(), by=by)
+    assert Duty.objects.get(organization=town.street, title="补齐未登记的任务记录").due_on == date(2018, 6, 11)
+    asked = june.citations.get(key=find(june, Section.REQUIREMENTS, "long_silence").build_field("missing"))
+    Duty.objects.filter(pk=asked.keys[0]).delete()
+    july = read_text(write(town, "2018-M07", JULY.replace(month=8)))
+    assert "此前通报的积压记录仍有3条未审核，原定期限最早为6月7日。" in july
+    assert f"共{asked.count}项，仍有{asked.count - 1}项未登记，另有1项因党组织撤并或调整不再统计。" in july
+
+
+def test_a_doubted_duty_is_in_the_sentence_and_the_annex_and_stays_there_after_a_save(town, may):
+    judgement(Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05"))
+    actions.refresh_numbers(report=may, by=actor(town.district_officer, MAY_31))
+    save(town, may)
+    assert "应完成任务10项，待审核1项，未登记8项，存疑1项，完成率" in read_text(may)
+    assert may.citations.filter(key__startswith="units[", key__endswith=".doubted", text="1").count() == 1

@@ -21,7 +21,8 @@ from taizhang.kernel.errors import Refused
 SILENT = "silent"  # Each code is followed by a colon and some days.
 AT_ONCE = "at_once"
 MONTHS_AT_ONCE = 3
-LATE_AT_ONCE = 2  # duties; one forgotten record among a month's papers is not enough
+DUTIES_AT_ONCE = 6
+LATE_AT_ONCE = 2  # of them; one forgotten record among a month's papers is not enough
 RUNS = Dimension("run", _("Course of recording"), (), build=lambda code: _parse(code))
 
 
@@ -43,7 +44,7 @@ def _is_below(extent: Extent) -> Q:
 
 
 def _match_silent(days: Days, extent: Extent) -> Q:
-    """Match the organisations that owe duties in several months of some days, and have recorded or explained none."""
+    """Match the organisations without any record for some days, and without an explanation in several months."""
     states = build_state_filters(extent.on)
     owed = Duty.objects.filter(states["owed"], standard__isnull=False, due_on__range=(days.first, days.last))
     owed = owed.filter(_is_below(extent))
@@ -51,12 +52,12 @@ def _match_silent(days: Days, extent: Extent) -> Q:
         owed.order_by()
         .values("organization")
         .annotate(
-            first=TruncMonth(Min("due_on")),
-            last=TruncMonth(Max("due_on")),
-            answered=Count("pk") - Count("pk", filter=states["unrecorded"] & ~explained(extent.on)),
+            first=TruncMonth(Min("due_on", filter=~explained(extent.on))),
+            last=TruncMonth(Max("due_on", filter=~explained(extent.on))),
+            entered=Count("pk") - Count("pk", filter=states["unrecorded"]),
         )
     )
-    return Q(organization__in=groups.filter(first__lt=F("last"), answered=0).values("organization"))
+    return Q(organization__in=groups.filter(first__lt=F("last"), entered=0).values("organization"))
 
 
 def _match_entered_at_once(days: Days, extent: Extent) -> Q:
@@ -73,5 +74,7 @@ def _match_entered_at_once(days: Days, extent: Extent) -> Q:
         .values("organization", week=TruncWeek("fulfilment__recorded_on"))
         .annotate(months=Count(TruncMonth("due_on"), distinct=True), late=Count("pk", filter=states["entered_late"]))
     )
-    crowded = weeks.filter(months__gte=MONTHS_AT_ONCE, late__gte=LATE_AT_ONCE)
+    crowded = weeks.annotate(duties=Count("pk")).filter(
+        duties__gte=DUTIES_AT_ONCE, months__gte=MONTHS_AT_ONCE, late__gte=LATE_AT_ONCE
+    )
     return is_entered & Q(organization__in=crowded.values("organization"))

@@ -130,7 +130,7 @@ def _find_doubted(survey: Survey) -> Iterator[Insight]:
         insight = _describe(survey, "doubted", {"count": cell}, {})
         request = None if survey.is_locked else Request("doubts", "count")
         is_rare = count < get_thresholds().least_rows and count < get_thresholds().change * survey.parts.total.owed
-        yield replace(insight, request=request, is_minor=is_rare)
+        yield replace(insight, request=request, is_minor=is_rare, weight=0 if is_rare else insight.weight)
 
 
 def _find_entered_at_once(survey: Survey) -> Iterator[Insight]:

@@ -201,9 +201,10 @@ def fill_report(report: Report, wording: Wording, by: Actor, *, same_hand: bool 
     with request_cache():  # Nothing changes meanwhile, and an action has no other cache.
         wording = draft_points(wording, form.outline, scope)
         document, filled = compose_document(form, wording, scope)
-    refuse_burdens(filled, form)
+    untouched = (point for point in wording.points if not point.is_reworded and not point.choice)
+    refuse_burdens(filled, form, sum(len(filled.point_texts.get(point.id, "")) for point in untouched))
     points = (replace(point, printed=filled.point_texts.get(point.id, "")) for point in wording.points)
-    wording = replace(wording, points=tuple(points))
+    wording = replace(wording, blocks=filled.written, points=tuple(points))
     report.title = document.title[:200]
     report.as_of = scope.published_at or by.at
     report.wording = pack_wording(wording)

@@ -50,9 +50,10 @@ def _follow_older(
     rows = values.select(remembered).rows if citations else ()
     if days := [demand.due_on for demand in demands if not demand.open_rows.isdisjoint(rows)]:
         point = Point(Section.FOLLOW_UP, f"older:{watch}", text="", label="", remembered={"open": remembered})
+        is_rest = len(rows) < len(values.select(replace(remembered, without=())).rows)
         day = say("first_days", day=name_day(min(days)))
         yield fill_sentence(
-            point, get_watches()[watch].older, {"day": day, "when": say("earlier" if told else "before")}
+            point, get_watches()[watch].older, {"day": day, "besides": say("besides" if is_rest else "still")}
         )
 
 

@@ -21,12 +21,12 @@ class RepetitionWriter:
         self._kind = kind
         self._scope = scope
 
-    def write(self, watch: str, overdue: Sequence[OpenDemand], unit: str = "") -> str:
-        """Write a sentence about all units of a demand or, with the word for a `unit`, about some of them."""
+    def write(self, watch: str, overdue: Sequence[OpenDemand], unit: str, *, is_all: bool) -> str:
+        """Write a sentence about all units of a demand, or about some of them. `unit` is the word for one."""
         days = {demand.due_on for demand in overdue}
         return say(
             "repeated",
-            who=say("some_repeated", count=len(overdue), unit=unit) if unit else "",
+            who=say("all_repeated" if is_all else "some_repeated", count=len(overdue), unit=unit),
             fault=get_watches()[watch].fault,
             times=self.name_times(overdue),
             state=say("partly_corrected" if any(demand.has_progress for demand in overdue) else "not_corrected"),

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from uuid import UUID
 
 from taizhang.domain.assignments.demands import OpenDemand, split_among_units
 from taizhang.domain.assignments.watches import find_open_rows
@@ -39,7 +40,7 @@ class PointWriter:
     def require(self, insight: Insight) -> Point | None:
         """Write the demand that follows from a problem, if anything can be done about it."""
         request = insight.request
-        if request is None and insight.pattern.advice:
+        if insight.pattern.advice and not (request and self._list_units(insight, request)):
             advice = Point(Section.REQUIREMENTS, insight.key, text="", label="")
             return fill_sentence(advice, insight.pattern.advice, insight.words)
         if request is None or not insight.pattern.request:
@@ -82,8 +83,12 @@ class PointWriter:
         """Find for each unit that a request will reach the demand that it owes already, if any."""
         if not request.is_assigned or not (demands := self._values.list_demands(request.watch)):
             return []
+        return [demands.get(unit) for unit in self._list_units(insight, request)]
+
+    def _list_units(self, insight: Insight, request: Request) -> list[UUID]:
+        """List the units that can still deal with its rows."""
         rows = find_open_rows(request.watch, self._values.list_rows(insight.cells[request.cell]), self._today)
-        return [demands.get(unit) for unit in split_among_units(self._office, rows, self._today)]
+        return list(split_among_units(self._office, rows, self._today))
 
     def _add_repetition(
         self, sentence: str, insight: Insight, request: Request, earlier: Sequence[OpenDemand | None], section: Section
@@ -97,7 +102,7 @@ class PointWriter:
             sentence = sentence.replace(say("by_day", due=f"{{{DUE}}}"), say("at_once"))
         if is_all and section is Section.COMMENTS:
             return sentence + say("briefly_repeated", times=self._repetitions.name_times(overdue))
-        return sentence + self._repetitions.write(request.watch, overdue, "" if is_all else insight.words["unit"])
+        return sentence + self._repetitions.write(request.watch, overdue, insight.words["unit"], is_all=is_all)
 
 
 def fill_sentence(point: Point, sentence: str, words: Mapping[str, str]) -> Point:
