@@ -10,9 +10,8 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 from django.utils.http import urlencode
-from django.utils.translation import gettext, pgettext, pgettext_lazy
+from django.utils.translation import gettext, pgettext_lazy
 
-from taizhang.core.language import localized
 from taizhang.core.statements import Statement, prepare_all
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.packs import PackRules
@@ -183,9 +182,12 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
     words = f"{'–'.join(map(name_month, sorted({first, last})))} {MEANINGS[mark]} {detail}".strip()
     sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark])
     if months < QUARTER and mark is Mark.DONE and day and first == day.month == last:
-        return Square(mark, months, str(day.day), localized(zh=pgettext("unit of a date", "day"), en=""), words)
+        return Square(mark, months, str(day.day), "", words)
     if months < QUARTER or not day:
         return Square(mark, months, sign, "", words)
+    if not sign and months == QUARTER:  # A phone has room for the day alone.
+        before, short, after = detail.partition(format_day(day, "short"))
+        return Square(mark, months, before + short, after, words)
     if mark is Mark.DONE or not sign:
         return Square(mark, months, detail, "", words)
     return Square(mark, months, sign, f" {detail}", words)

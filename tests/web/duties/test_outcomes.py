@@ -122,4 +122,4 @@ def test_pages_and_the_workbook_name_the_outcome_with_its_reason(cast, duties):
     rows = openpyxl.load_workbook(BytesIO(secretary.get("/ledger/?format=xlsx").getvalue())).active.values
     assert {("记录失实", "<理由>false"), ("存疑", "<理由>doubted")} <= {row[4:6] for row in rows}
     office = browser_of(cast.street_officer)
-    assert count_rows(office, unescape(re.search(r'href="([^"]+)">存疑 1<', office.get("/").text)[1])) == 1
+    assert count_rows(office, unescape(re.search(r'href="([^"]+)">存疑1项<', office.get("/").text)[1])) == 1

@@ -113,7 +113,7 @@ def test_the_ledger_of_a_branch_is_the_grid_of_its_home_page(office, cast):
     page = secretary.get("/ledger/?month=5").text
     squares = re.compile(r'tz-square-([\w-]+)" style="--months: (\d+)"[^>]*>([^<]*)')
     assert squares.findall(page) == squares.findall(secretary.get("/").text)
-    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日前")} <= set(squares.findall(page))
+    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日")} <= set(squares.findall(page))
     assert "tz-grid-table" not in page
     address = unescape(re.search(r'href="(\?[^"]*format=xlsx[^"]*)"', page)[1])
     rows = openpyxl.load_workbook(BytesIO(secretary.get(f"/ledger/{address}").getvalue())).active.values

@@ -52,8 +52,8 @@ def test_an_organisation_outside_the_scope_is_not_found(signed_in, cast):
 def test_every_number_below_the_heading_opens_exactly_its_rows(signed_in, cast, kept):
     gathering(cast, "L02")
     client = signed_in("secretary")
-    links = html.fromstring(client.get("/ledger/").text).find_class("tz-head-note")[0].findall("a")
-    numbers = [int(re.search(r"\d+", link.text)[0]) for link in links]
+    links = html.fromstring(client.get("/ledger/").text).find_class("tz-sum")[0].findall("ul//a")
+    numbers = [int(re.search(r"\d+", link.text_content())[0]) for link in links]
     assert numbers[:2] == [2, 1]
     assert [rows(client.get(link.get("href")).text) for link in links] == numbers
 

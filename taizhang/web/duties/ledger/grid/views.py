@@ -28,6 +28,7 @@ def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
     """Show organisations down and months or requirements across; paper and workbook list every branch."""
     output = request.GET.get("format", "")
     grid = Grid(request, GridFilter.from_query(request.GET), is_file=output in FILE_FORMATS)
+    asked_period = grid.period  # The other tabs keep a month, although a branch is always shown for its year.
     if grid.filter.month and grid.is_branch and not grid.is_file:
         grid = Grid(request, replace(grid.filter, month=0))
     locked_on = show_as_locked(request, grid.place, grid.period)
@@ -39,7 +40,7 @@ def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
     if output == "print":
         legend = "　".join(f"{SIGNS[mark]} {MEANINGS[mark]}" for mark in Mark)
         return print_response(request, _build_table(grid), grid.rows, name, (), legend)
-    context = {"head": head, "grid": grid, "signs": SIGNS, "locked_on": locked_on}
+    context = {"head": head, "grid": grid, "signs": SIGNS, "locked_on": locked_on, "asked_period": asked_period}
     sources = find_own_subtree(request.account, request.today)
     context |= cached_for_user(request, ("grid", grid.filter), partial(_lay_out, grid), sources)
     context["months"] = {month: name_month(month) for month in MONTHS}
