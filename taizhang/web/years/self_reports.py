@@ -10,7 +10,7 @@ from django.utils.timezone import localdate
 from django.utils.translation import override
 
 from taizhang.domain.assessments.models import ReviewStage
-from taizhang.domain.assessments.review_meetings import ReportSentence, draw_self_report, read_self_report
+from taizhang.domain.assessments.self_reports import ReportSentence, draw_self_report, read_self_report
 from taizhang.domain.inspections.findings.models import CameToLight
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post

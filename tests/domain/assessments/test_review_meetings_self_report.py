@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from taizhang.domain.assessments.review_meetings import ReportSentence, draw_self_report, read_self_report
+from taizhang.domain.assessments.self_reports import ReportSentence, draw_self_report, read_self_report
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Seal
 from taizhang.domain.duties.packs import pack_in_force

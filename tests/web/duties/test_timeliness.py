@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 from django.urls import reverse
 
-from taizhang.domain.assessments.review_meetings import draw_self_report
+from taizhang.domain.assessments.self_reports import draw_self_report
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records

@@ -12,8 +12,8 @@ from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Deviation
-from taizhang.domain.assessments.review_meetings import draw_self_report
 from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.assessments.self_reports import draw_self_report
 from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty

@@ -1,0 +1,175 @@
+"""Draw self-reports from the ledger and from the causes of the yearly score."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
+
+from django.conf import settings
+from django.db.models import Q
+from django.utils.formats import date_format
+from django.utils.translation import gettext, override
+
+from taizhang.domain.assessments.causes.cause import join_causes
+from taizhang.domain.assessments.causes.finding import list_causes
+from taizhang.domain.assessments.scores import find_score
+from taizhang.domain.duties.indicators.programme import list_requirements
+from taizhang.domain.duties.outcomes import Outcome
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.extents import Viewer
+from taizhang.domain.indicators.private_conditions import narrow_subject
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.kernel.errors import N_
+from taizhang.kernel.periods import Period, Span
+
+# What is counted, and its wording. The links to the rows behind it are in
+# web/assessments/review_meetings/views/reports.py.
+SENTENCE_TEXTS: Mapping[str, str] = {
+    "duties": N_("Of {owed} duties due from {first} to {last}, {met} were completed, {on_time} of them on time."),
+    "made_up": N_("{made_up} of the completed duties were made up for after their due day."),
+    "entered_late": N_("{entered_late} of the completed duties were recorded after the deadline."),
+    "excused": N_("{excused} of the completed duties count as on time after an objection."),
+    "false_record": N_("{false_record} duties do not count as completed, because their records were found false."),
+    "doubted": N_("{doubted} duties do not count as completed, because their records are in doubt."),
+    "unrecorded": N_("{unrecorded} duties have not been recorded."),
+    "waiting": N_("{waiting} duties are recorded and await review."),
+    "waiver_pending": N_("The waivers of {waiver_pending} duties await confirmation."),
+    "waived": N_("{waived} duties were waived and are not included in the number due."),
+    "gatherings": N_("Gatherings recorded and approved: {gatherings}."),
+    "attendance": N_("Expected attendances: {expected}. Actual attendances: {present}."),
+    "points": N_("Organisation points for the year: {points}."),
+    "left": N_("{institution}: {missing} of {owed} not completed."),
+    "nothing_left": N_("All duties that were due are complete."),
+    "causes": N_("The main causes that lower the yearly assessment: {causes}."),
+}
+EXCEPTIONS = tuple(outcome.value for outcome in Outcome if outcome != Outcome.ON_TIME)  # mentioned only if they occur
+MOST_CAUSES = 4
+DAY_FIELDS = ("first", "last")
+MOST_LEFT = 6  # institutions named as left; the ledger names all
+
+
+@dataclass(frozen=True, slots=True)
+class ReportSentence:
+    """One thing that the ledger says of a year; `institution` is the code of what a sentence is about, if anything."""
+
+    code: str
+    values: Mapping[str, Any]
+    institution: str = ""
+
+    def words(self) -> str:
+        """Return the sentence in the user's language."""
+        return gettext(SENTENCE_TEXTS[self.code]).format(
+            **{name: _format_value(name, each) for name, each in self.values.items()}
+        )
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the sentence as plain values, to be stored."""
+        return {"code": self.code, "values": dict(self.values), "institution": self.institution}
+
+
+@dataclass(frozen=True, slots=True)
+class SelfReport:
+    """What the ledger says of an organisation and those below it in a year, as known on a day."""
+
+    year: int
+    on: date
+    sentences: tuple[ReportSentence, ...] = field(default=())
+
+    @property
+    def until(self) -> date:
+        """The last day that counts: of the year, or the day itself while the year runs."""
+        return min(self.on, Period.of_year(self.year).last)
+
+    def text(self) -> str:
+        """Return a first draft of the report, to be edited."""
+        return "\n".join(sentence.words() for sentence in self.sentences)
+
+    def as_json(self) -> list[dict[str, Any]]:
+        """Return what is stored when the report is submitted."""
+        return [sentence.as_json() for sentence in self.sentences]
+
+
+def draw_self_report(organization: Organization, year: int, on: date) -> SelfReport:
+    """Build an organisation's self-report from the ledger on a day; empty if there is no data for the year."""
+    empty = SelfReport(year, on)
+    first = Period.of_year(year).first
+    if empty.until < first:
+        return empty
+    days = Span(first, empty.until)
+    place = Placement.objects.filter(organization=organization, starts_on__lte=on).order_by("-starts_on").first()
+    if place is None:
+        return empty
+    catalogue = Catalogue(on)
+    viewer = Viewer(None, on, on)
+    calculation = Calculation(viewer, place)
+    sentences = [*_describe_duties(catalogue, calculation, days), *_describe_gatherings(catalogue, calculation, days)]
+    if sentences:
+        sentences += _describe_points(catalogue, viewer, place, days)
+        sentences += _describe_causes(organization, Period.of_year(year), on)
+    order = list(SENTENCE_TEXTS)
+    return SelfReport(year, on, tuple(sorted(sentences, key=lambda sentence: order.index(sentence.code))))
+
+
+def read_self_report(kept: list[dict[str, Any]]) -> list[ReportSentence]:
+    """Return the sentences of a submitted report, as they were built on that day."""
+    return [ReportSentence(one["code"], one["values"], one["institution"]) for one in kept]
+
+
+def _format_value(name: str, value: Any) -> Any:
+    """Format a value for display; days are stored as 2018-05-31."""
+    return date_format(date.fromisoformat(value)) if name in DAY_FIELDS else value
+
+
+def _describe_duties(catalogue: Catalogue, calculation: Calculation, days: Span) -> Iterator[ReportSentence]:
+    rules = {rule.code: rule for rule in list_requirements(catalogue)}
+    codes = [f"duties.{state}" for state in ("owed", "met", "on_time", *EXCEPTIONS)]
+    codes += [f"duties.{state}+{code}" for code in rules for state in ("owed", "unmet")]
+    counts = _count({code: catalogue.parse(code) for code in codes}, calculation, days)
+    if counts["duties.owed"]:
+        values = {state: counts[f"duties.{state}"] for state in ("owed", "met", "on_time")}
+        yield ReportSentence("duties", {**values, "first": days.first.isoformat(), "last": days.last.isoformat()})
+    exceptions = {state: counts[f"duties.{state}"] for state in EXCEPTIONS}
+    yield from (ReportSentence(state, {state: count}) for state, count in exceptions.items() if count)
+    missing = Counter({code: count for code in sorted(rules) if (count := counts[f"duties.unmet+{code}"])})
+    for code, count in missing.most_common(MOST_LEFT):
+        left = {"institution": rules[code].short.zh, "missing": count, "owed": counts[f"duties.owed+{code}"]}
+        yield ReportSentence("left", left, code)
+    if counts["duties.owed"] and not missing:
+        yield ReportSentence("nothing_left", {})
+
+
+def _describe_gatherings(catalogue: Catalogue, calculation: Calculation, days: Span) -> Iterator[ReportSentence]:
+    approved = catalogue.parse("gatherings.approved")
+    terms = narrow_subject(approved.subject, "approved", approved.indicator.part.where or Q())
+    counts = _count({name: terms[f"gatherings.{name}"] for name in ("held", "expected", "present")}, calculation, days)
+    if held := counts.pop("held"):
+        yield ReportSentence("gatherings", {"gatherings": held})
+    if counts["expected"]:
+        yield ReportSentence("attendance", counts)
+
+
+def _describe_points(catalogue: Catalogue, viewer: Viewer, place: Placement, days: Span) -> Iterator[ReportSentence]:
+    """Yield the organisation's own points, without those of the organisations below it."""
+    calculation = Calculation(viewer, place, by_place=True)
+    number = calculation.read(catalogue.parse("points.organizations"), days, replace(calculation.area, is_own=True))
+    if number.value is not None:
+        yield ReportSentence("points", {"points": number.value})
+
+
+def _describe_causes(organization: Organization, year: Period, on: date) -> Iterator[ReportSentence]:
+    """Yield the first causes of the year's score. They are stored, and therefore in the language of the site."""
+    place = find_nearest_place(organization.pk, min(on, year.last))
+    score = find_score(place, year, on)
+    if score and score.score and (causes := list_causes(place, score)):
+        with override(settings.LANGUAGE_CODE):
+            text = join_causes(causes[:MOST_CAUSES])
+        yield ReportSentence("causes", {"causes": text})
+
+
+def _count(terms: Mapping[str, Term], calculation: Calculation, days: Span) -> dict[str, int]:
+    calculation.load((term, days) for term in terms.values())
+    return {name: int(calculation.read(term, days).part) for name, term in terms.items()}
