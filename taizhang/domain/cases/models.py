@@ -340,8 +340,7 @@ class Verdict(models.TextChoices):
 
 def stood_on(day: date) -> Q:
     """Build the condition that a verdict stood at the end of a day."""
-    end = end_of_day(day)
-    return Q(Q(withdrawn_at=None) | Q(withdrawn_at__gte=end), at__lt=end)
+    return Q(Q(withdrawn_at=None) | Q(withdrawn_at__gte=end_of_day(day)), at__lt=end_of_day(day))
 
 
 class SecondLookQuerySet(PlacedQuerySet["SecondLook"]):

@@ -1,25 +1,22 @@
 """Say which explanations still wait for an answer, and which duties have nobody to record them."""
 
 from datetime import date
-from itertools import groupby
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.lookups import IsNull, StartsWith
 from django.dispatch import receiver
 
-from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach
-from taizhang.domain.duties.addressees import find_deciding_office
+from taizhang.domain.duties.actions.readdress import readdress_explanations
 from taizhang.domain.duties.explanations import Explanation, ExplanationQuerySet, handed_in
 from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.signals import day_begun, tree_changed
-from taizhang.domain.orgs.waiting import find_current_offices, readdress
 
 
 def find_explanations_to_answer(on: date) -> ExplanationQuerySet:
@@ -62,21 +59,3 @@ def owes_duties(on: date) -> IsNull:
 def pass_on_explanations(by: Actor, **_signal: Any) -> None:
     """Pass on all waiting explanations whose office has changed."""
     readdress_explanations(explanations=find_explanations_to_answer(by.on), by=by)
-
-
-@action
-def readdress_explanations(*, explanations: ExplanationQuerySet, by: Actor) -> int:
-    """Pass waiting explanations to the office that can now decide all of their duties; return how many duties."""
-    count = 0
-    rows = list(explanations.waiting().select_related("duty").order_by("duty__organization", "at"))
-    offices = find_current_offices((row.duty.organization_id for row in rows), by.on)
-    for (organization_id, _at), group in groupby(rows, lambda row: (row.duty.organization_id, row.at)):
-        if organization_id not in offices:
-            continue
-        together = list(group)
-        office_id = find_deciding_office([row.duty for row in together], offices[organization_id], by)
-        for row in together:
-            if row.office_id != office_id:
-                readdress(row, "office", office_id, by, subject=row.duty)
-                count += 1
-    return count

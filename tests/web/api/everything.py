@@ -107,6 +107,13 @@ ASSIGNING: dict[str, Any] = {
     "assignment_answer": {},
     "assignment_answer_withdrawal": {},
 }
+JUDGING: dict[str, Any] = {
+    "second_look_verdict": {"round": 1, "verdict": "upheld", "because": "已核实"},
+    "quarter_verdict": {"period": "2018-Q1", "verdict": "upheld", "because": "已核实"},
+    "quarter_verdict_withdrawal": {},
+    "verdict_objection_answer": {"upheld": True, "because": "已核实"},
+    "second_look_withdrawal": {},
+}
 PARTS_OF_ADDRESSES = {"code": "HJ1", "kind": "monthly-report", "picture": new(), "item": new()}
 PARTS = ("district_officer", "recorder")  # between them they may do whatever the interface offers
 
@@ -196,6 +203,18 @@ def word_form_bodies(cast: Cast) -> dict[str, Any]:
     return {"register_form_upload": registers.word_file(), "register_documents": {"id": new(), "form": str(form.pk)}}
 
 
+def judged(cast: Cast) -> dict[str, dict[str, Any]]:
+    """A quarter that waits for a second look, and a disputed verdict on another."""
+    backfiller = branch(cast.community)
+    enter_quarter(backfiller)
+    objection = verdict_objection(quarter_look(cast.first))
+    return {
+        "quarter_verdict": {"code": backfiller.code},
+        "quarter_verdict_withdrawal": {"key": str(objection.look.pk)},
+        "verdict_objection_answer": {"key": str(objection.pk)},
+    }
+
+
 def visited(cast: Cast) -> Visit:
     """A visit on which the officer of the district went and saw something."""
     plan = inspections.plan(cast.district)
@@ -255,12 +274,7 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     new_member = member(cast.first, standing=Standing.PROBATIONARY, joined_on=date(2017, 5, 1))
     counted = burden.collection_form(owner=cast.district, questions=(burden.QuestionEntry(label="党员总数"),))
     asked = burden.sending(counted)
-    backfiller = branch(cast.community)
-    enter_quarter(backfiller)
-    objection = verdict_objection(quarter_look(cast.first))
     keys = {
-        "quarter_verdict_withdrawal": objection.look.pk,
-        "verdict_objection_answer": objection.pk,
         "form-answers": asked.answers.get(organization=cast.first).pk,
         "objections": objection_to_result(cast.district, cast.first).pk,
         "form-sendings": asked.pk,
@@ -304,11 +318,7 @@ def bodies(cast: Cast, waits: Activity) -> dict[str, Any]:
         "objection_excuses": {"duties": []},
         "activity_revision": held,
         "submission_approval": {},
-        "second_look_verdict": {"round": 1, "verdict": "upheld", "because": "已核实"},
-        "quarter_verdict": {"period": "2018-Q1", "verdict": "upheld", "because": "已核实"},
-        "quarter_verdict_withdrawal": {},
-        "verdict_objection_answer": {"upheld": True, "because": "已核实"},
-        "second_look_withdrawal": {},
+        **JUDGING,
         "picture_withdrawal": {"person": person},
         "point_entering": {"organization": "HJ1", "rule": "commendation", "happened_on": f"{THEN}", "because": BECAUSE},
         "organization_founding": {**founded, "under": "410103010005", "because": BECAUSE},

@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.readdress import readdress_explanations
 from taizhang.domain.duties.actions.waivers import (
     answer_explanations,
     explain_duties,
@@ -21,7 +22,7 @@ from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.duties.waiting import find_explanations_to_answer, readdress_explanations
+from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.lookups import find_duty
 from taizhang.web.duties.waiving import describe_waived
