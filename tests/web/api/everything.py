@@ -297,10 +297,7 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     packs = {"code": "erqi-2018", "version": 1, "institution": "L05"}
     kept = registers.entry(organization=cast.street)
     below = {"organizations": {"code": "HJ1"}, "organization_children": {"code": "410103010005"}}
-    below |= {
-        "organization_closure": {"code": branch(cast.community).code},
-        "quarter_verdict": {"code": backfiller.code},
-    }
+    below |= {"organization_closure": {"code": branch(cast.community).code}} | judged(cast)
     return {**named, **below, "packs": packs, "registers": {"code": kept.register.code, "key": str(kept.pk)}}
 
 
