@@ -32,7 +32,7 @@ from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.registers.lookups import REVEAL, VIEW, WRITE
 from taizhang.web.registers.turn_lines import ICON, SharedTask, SingleTask, describe_shared, describe_single
 from taizhang.web.ui.desk import Desk
-from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 MOST_SINGLE = 3  # entries with the same task that have a line each, unless nothing presses
 MOST_SHORTCUTS = 3
@@ -63,8 +63,16 @@ def list_work(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         singles.extend(rows)  # They are ranked together with the shared ones.
         return []
 
+    def describe(shared: list[SharedTask]) -> list[ToDo]:
+        tasks: list[SingleTask | SharedTask] = [*singles, *shared]
+        if not tasks:
+            return []
+        # The turns are read each time, because they depend on accounts. Only their wording is cached.
+        key = "lines of turns", desk.code
+        return cached_for_user(request, key, lambda: list(_describe(request, tasks)), version=repr(tasks))
+
     yield Lookup(turns.then(_select_single, request.on), SingleTask, remember)
-    yield Lookup(turns.then(_select_shared, request.on), SharedTask, lambda rows: _describe(request, [*singles, *rows]))
+    yield Lookup(turns.then(_select_shared, request.on), SharedTask, describe)
 
 
 def list_shortcuts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -153,8 +161,8 @@ def _select_shared(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
 
 
 def _describe(request: PageRequest, tasks: list[SingleTask | SharedTask]) -> Iterator[ToDo]:
-    versions = find_live_versions(request.on) if tasks else {}
-    sealed = find_sealed_versions() if tasks else {}
+    versions = find_live_versions(request.on)
+    sealed = find_sealed_versions()
     for task in sorted(tasks, key=lambda task: (not task.is_awaited, task.kind is TurnKind.STEP)):
         definition = versions[task.version].readable if task.version in versions else None
         if definition is None:

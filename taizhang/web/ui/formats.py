@@ -146,11 +146,15 @@ def format_period(value: Any) -> str:
     """Format a period or its code ("2018", "2018-H1", "2018-Q2", "2018-M05", "2018-W20") in words."""
     if value is None:
         return NOTHING
+    return _format_period(str(value), get_language() or settings.LANGUAGE_CODE)
+
+
+@lru_cache(maxsize=1024)  # A list names the same few periods in each row.
+def _format_period(code: str, language: str) -> str:
     try:
-        period = Period.parse(str(value))
+        return Period.parse(code).words(language)
     except Refused:
-        return str(value)
-    return period.words(get_language() or settings.LANGUAGE_CODE)
+        return code
 
 
 def format_number(value: Any, places: int | None = None, sign: bool = False) -> str:
