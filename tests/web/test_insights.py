@@ -172,7 +172,7 @@ def test_the_sentence_above_a_table_is_about_its_rows(signed_in, late):
         ("/indicators/?i=duties.rate&period=2018-M05&by=institution", UNRECORDED),
         ("/indicators/?i=reviews.waiting&period=2018-W22", ""),  # The backlog is of earlier weeks.
         ("/ledger/?month=4", UNRECORDED),
-        ("/ledger/?institution=all&organization=410103010", UNRECORDED),
+        ("/ledger/?institution=all&organization=410103010", "个别党组织连续两个月未登记"),
         ("/ledger/?institution=L05", ""),
     ):
         assert read_sentence(leader, address).partition("。")[0] == heading, address
