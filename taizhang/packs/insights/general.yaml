@@ -301,7 +301,7 @@ kinds:
     matter: &of_units "通报的{who}未登记任务"
     later_request: "尽快登记任务。{who}{since}以来应完成的任务尚有{current}项未登记，要于{due}前完成并登记。"
     later_matter: &later_of_units "要求{who}完成的任务"
-  behind:
+  behind: &behind
     heading: {zh: "{some}登记滞后", en: Records lag behind}
     brief: "{some}登记滞后"
     text:
@@ -311,6 +311,9 @@ kinds:
     matter: *of_units
     later_request: "加快登记进度。{who}{since}以来应完成的任务尚有{current}项未登记，要于{due}前完成并登记。"
     later_matter: *later_of_units
+  shortfall:
+    <<: *behind
+    text: {zh: "{who}[{when}]共有{missing}项任务未登记。", en: "{who}: {missing} duties[ of {when}] have no record."}
   widespread:
     heading: {zh: 未登记的任务较多, en: Many duties have no record}
     brief: 未登记任务较多

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.insights.finders.gaps import find_untold_shortfall
 from taizhang.domain.insights.finders.grave import omit_told_gaps
 from taizhang.domain.insights.insight import Section
 from taizhang.domain.insights.selection import list_insights
@@ -27,6 +28,9 @@ def test_a_township_names_its_silent_branches_and_the_county_counts_them(office)
     survey = office.survey(of=office.streets["A"])
     [problem] = omit_told_gaps(survey, list_insights(survey, PROBLEMS))
     assert (problem.heading, problem.words["who"]) == ("个别党组织连续五个月未登记", "A0、A1")
+    assert not list(find_untold_shortfall(survey, [problem]))
+    [first_month] = find_untold_shortfall(office.survey(JANUARY, of=office.streets["A"]), [])
+    assert (first_month.heading, first_month.words["who"]) == ("个别党组织登记滞后", "A0、A1")
     assert next(iter(office.tell(PROBLEMS).values())) == (
         "3个党组织（A2个、B1个）已至少连续两个月没有登记任何任务，其中2个连续五个月未登记；1月以来共有36项任务未登记。"
     )

@@ -98,6 +98,8 @@ def _omit_blamed(survey: Survey, paths: Collection[str]) -> list[str]:
     for code in ("findings.unanswered", "key_items.overdue"):
         if survey.counter.has(code):
             omitted.update(survey.count_units(Cell(code, survey.backlog_days)))
+    if not survey.is_brief:  # The same document says that these are not made good yet.
+        omitted.update(survey.count_units(Cell("duties.false_record", survey.year_so_far)))
     finders = (find_grave_problems, find_gaps, find_low_attendance, find_overdue_elections)
     named = {unit for find in finders for problem in find(survey) for unit in problem.units}
     return [path for path in paths if path not in omitted and survey.units[path] not in named]

@@ -39,6 +39,20 @@ def find_gaps(survey: Survey) -> Iterator[Insight]:
     return (_add_request(survey, insight) for insight in found)
 
 
+def find_untold_shortfall(survey: Survey, problems: Collection[Insight]) -> Iterator[Insight]:
+    """Yield what is missing if the judgement will find fault with it, but it is too little for any of the problems."""
+    parts = survey.parts
+    is_told = any("missing" in problem.cells for problem in problems)
+    if is_told or parts.total.missing_share <= 1 - get_thresholds().normal:
+        return
+    paths = [path for path in survey.units if parts.by_child.get(path, Progress()).unrecorded]
+    is_named = sum(parts.by_child[path].unrecorded for path in paths) == parts.total.unrecorded
+    if is_named and list_moved_units(survey).isdisjoint(paths):
+        cells = {"missing": survey.find_cell("duties.unrecorded")}
+        insight = Insight("shortfall", "", 0, cells, survey.name_units(paths), survey.list_units(paths))
+        yield _add_request(survey, insight)
+
+
 def weigh_units(parts: Parts) -> dict[str, float]:
     """Weigh each unit that lacks more records than the others would with the same duties."""
     limits = get_thresholds()

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 
 from django.utils.translation import override
 
+from taizhang.domain.insights.finders.gaps import find_untold_shortfall
 from taizhang.domain.insights.finders.grave import omit_told_gaps
 from taizhang.domain.insights.finders.judgements import conclude
 from taizhang.domain.insights.insight import Insight, Section
@@ -57,7 +58,7 @@ class Drafter:
     def draft(self) -> Iterator[Point]:
         """Yield all points. The judgement and the demands follow from the problems that are kept."""
         needs_problems = not self._sections.isdisjoint((Section.JUDGEMENT, Section.PROBLEMS, Section.REQUIREMENTS))
-        problems = omit_told_gaps(self._survey, self._find(Section.PROBLEMS)) if needs_problems else []
+        problems = self._find_problems() if needs_problems else []
         stated = self._state(Section.PROBLEMS, problems)
         yield from stated
         shown = {point.key for point in stated if point.is_shown}
@@ -76,6 +77,12 @@ class Drafter:
 
     def _find(self, section: Section) -> list[Insight]:
         return list_insights(self._survey, section, self._outline.topic)
+
+    def _find_problems(self) -> list[Insight]:
+        problems = omit_told_gaps(self._survey, self._find(Section.PROBLEMS))
+        if self._outline.topic != GENERAL:
+            return problems
+        return [*problems, *find_untold_shortfall(self._survey, problems)]
 
     def _state(self, section: Section, insights: Sequence[Insight]) -> list[Point]:
         grave = {insight.key for insight in insights if insight.is_grave}
