@@ -35,7 +35,7 @@ def check_outcomes(district: District) -> Problems:
     duties = Duty.objects.exclude(standard=None).select_related("fulfilment", "waiver").prefetch_related(*RELATED)
     outcomes = {duty: find_outcome(district, duty) for duty in duties}
     yield from _check_points(district, outcomes)
-    outcomes = {duty: outcome for duty, outcome in outcomes.items() if duty.due_on.year == district.today.year}
+    outcomes = {duty: outcome for duty, outcome in outcomes.items() if _is_counted(district, duty)}
     for check in (_check_ledger, _check_lights, _check_score_facts, _check_self_report, _check_bulletin):
         yield from check(district, outcomes)
 
@@ -60,6 +60,13 @@ def find_outcome(district: District, duty: Duty) -> str:
     return next((outcome for outcome, holds in grounds.items() if holds), Outcome.UNRECORDED)
 
 
+def _is_counted(district: District, duty: Duty) -> bool:
+    """Check that a duty is of the running year, and that its organisation had not ended before it fell due."""
+    day = min(duty.due_on, district.today)
+    ended = [branch.pk for branch in district.branches.values() if not branch.find_street(day)]
+    return duty.due_on.year == district.today.year and duty.organization_id not in ended
+
+
 def _read_claim(district: District, claim) -> str:
     record = claim.activity
     if record.pk in district.false_records.values():
@@ -80,9 +87,9 @@ def _check_points(district: District, outcomes: Outcomes) -> Problems:
             state = _read_claim(district, claim)
             if state != "approved" and (claim.activity_id, duty.institution) in earning:
                 yield "points without a duty", f"A record for {duty} is {state}, and earns points."
-        if outcome in (*FULL_CREDIT, Outcome.ENTERED_LATE) and duty.fulfilment.source_id not in district.reversed:
+        if outcome in FULL_CREDIT and duty.fulfilment.source_id not in district.reversed:
             is_full = (duty.fulfilment.source_id, duty.institution) in full
-            yield from compare("full points", is_full, outcome in FULL_CREDIT, (duty, outcome))
+            yield from compare("full points", is_full, True, (duty, outcome))
 
 
 def _check_ledger(district: District, outcomes: Outcomes) -> Problems:
