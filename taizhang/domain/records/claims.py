@@ -34,6 +34,7 @@ class ApprovedClaim(NamedTuple):
     in_doubt: bool
     reviewer_id: UUID | None
     reviewer_name: str
+    approved_at: datetime
     held_on: date
     first_submitted_at: datetime
     last_submitted_at: datetime
@@ -81,5 +82,6 @@ def _select_approved(duty_ids: Keys) -> QuerySet[Any, Any]:
     return rows.order_by("activity__held_on", "activity_id").values_list(
         *("duty_id", "duty__needed", "activity_id", "in_doubt"),
         *("activity__submission__decided_by_id", "activity__submission__decided_by_name"),
+        "activity__submission__decided_at",
         *("activity__held_on", "stated_at", "activity__submission__submitted_at"),
     )

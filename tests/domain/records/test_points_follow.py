@@ -5,18 +5,22 @@ from uuid import uuid4
 
 import pytest
 
+from taizhang.domain.assessments.actions.schemes import publish_scheme
+from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
+from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.points import comparisons as point_comparisons
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records import comparisons
 from taizhang.domain.records.actions.points import follow_outcomes, reverse_doubted_points
-from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.actions.records import submit_record
+from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.queries import find_pending_awards
 from taizhang.domain.reviews.models import Submission
-from tests.factories import assessments, records
+from tests.factories import records, schemes
 from tests.factories.records import NEXT_DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -38,6 +42,11 @@ def count_points():
     assert [*comparisons.approvals(), *point_comparisons.points()] == []
     standing = PointEntry.objects.standing()
     return sum(entry.amount for entry in standing.of_organizations()), standing.exclude(person=None).count()
+
+
+def publish_yearly_scheme():
+    scheme_file = load_scheme(schemes.FOLDER / "default-year.yaml", rules=find_pack_or_first)
+    publish_scheme(scheme_file=scheme_file, by=schemes.OFFICER)
 
 
 def submit_late(branch):
@@ -66,7 +75,7 @@ def test_an_empty_record_that_claims_no_duty_earns_nothing(branch):
 def test_a_late_entry_costs_the_branch_the_share_of_the_scheme_unless_it_is_excused(branch):
     activity = submit_late(branch)
     assert [award.amount for award in find_pending_awards(activity.organization_id, 2018)] == [2]
-    assessments.scheme_version()
+    publish_yearly_scheme()
     assert [award.amount for award in find_pending_awards(activity.organization_id, 2018)] == [1]
     by = branch.reviewer.later(AUTUMN)
     approve(activity, by)
@@ -91,3 +100,12 @@ def test_an_upgrade_reverses_the_points_of_doubted_duties(branch):
     Claim.objects.update(doubted=True)
     reverse_doubted_points(branch.reviewer)
     assert count_points() == (0, 0)
+
+
+def test_a_late_entry_loses_its_full_points_when_the_duty_comes_to_depend_on_it(branch):
+    publish_yearly_scheme()
+    punctual = branch.approved()
+    approve(submit_record(entry=branch.entry(), by=branch.recorder.later(AUTUMN)), branch.reviewer.later(AUTUMN))
+    by = branch.reviewer.later(AUTUMN + timedelta(days=1))
+    undo_approvals(submission_ids=[punctual.submission_id], because="重复登记", by=by)
+    assert count_points() == (1, 9)

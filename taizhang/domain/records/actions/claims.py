@@ -15,6 +15,7 @@ from taizhang.domain.duties.actions.judgements import end_judgements, judge_duti
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
+from taizhang.domain.records.actions.points import follow_outcomes
 from taizhang.domain.records.claims import ApprovedClaim, load_approved_claims, number_claims
 from taizhang.domain.records.doubts import describe_unshown
 from taizhang.domain.records.models import Activity
@@ -54,6 +55,9 @@ def count_claims(*, duty_ids: Collection[UUID], by: Actor) -> ClaimCount:
     doubted = {(claim.duty_id, claim.activity_id) for claim in approved if claim.in_doubt and claim.duty_id in lacking}
     if doubted or any(duty.is_doubted for duty in duties):
         _judge(duty_ids, doubted, by)
+    # A late record that was only an addition costs points once the duty depends on it.
+    if earlier := {claim.activity_id for claim in approved if claim.duty_id in met and claim.approved_at != by.at}:
+        follow_outcomes(activity_ids=earlier, by=by)
     return ClaimCount(met, set(shown))
 
 
