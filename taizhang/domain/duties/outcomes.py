@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from datetime import date
-from enum import StrEnum
 from functools import lru_cache
 from uuid import UUID
 
@@ -14,23 +13,8 @@ from django_stubs_ext import StrPromise
 from taizhang.domain.duties.explanations import handed_in
 from taizhang.domain.duties.fulfilments import met, waived
 from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
+from taizhang.domain.duties.outcome_codes import Outcome as Outcome
 from taizhang.domain.duties.timeliness import Duties, Timeliness, build_timeliness_filters, recorded_in_time
-
-
-class Outcome(StrEnum):
-    """What has become of a duty. Each duty has exactly one outcome on each day."""
-
-    ON_TIME = "on_time"  # 按期完成
-    MADE_UP = "made_up"  # 补开
-    ENTERED_LATE = "entered_late"  # 逾期补录
-    EXCUSED = "excused"  # 视同按期: late, but an objection was upheld
-    WAITING = "waiting"  # 待审核
-    DOUBTED = "doubted"  # 存疑
-    FALSE = "false_record"  # 记录失实
-    WAIVED = "waived"  # 免办
-    WAIVER_PENDING = "waiver_pending"  # 免办待确认
-    UNRECORDED = "unrecorded"  # 未登记, with or without an explanation
-
 
 OUTCOME_LABELS: Mapping[str, StrPromise] = {
     Outcome.ON_TIME: _("Met on time"),

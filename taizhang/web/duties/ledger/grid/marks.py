@@ -1,31 +1,11 @@
 """The marks with which the grids of offices and branches show the state of a duty."""
 
 from collections.abc import Collection, Mapping
-from enum import StrEnum
 
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
-
-
-class Mark(StrEnum):
-    """What a cell says of its duties. The values are the ends of CSS classes."""
-
-    DONE = "done"
-    MADE_UP = "made-up"
-    ENTERED_LATE = "back-filled"
-    EXCUSED = "excused"
-    WAITING = "waiting"
-    DOUBTED = "doubted"
-    FALSE = "false"
-    OWED = "owed"
-    OPEN = "open"
-    EXPLAINED = "explained"
-    WAIVER_PENDING = "pending"
-    WAIVED = "waived"
-    NOT_APPLICABLE = "none"
-    NOT_YET = "later"
-
+from taizhang.web.duties.ledger.grid.mark_codes import Mark as Mark
 
 MARKS: Mapping[str, Mark] = {  # by the codes of `select_state`, first those that need attention most
     Outcome.FALSE: Mark.FALSE,
