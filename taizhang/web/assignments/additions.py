@@ -210,19 +210,23 @@ def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Add
 def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
     duties = Duty.objects.filter(organization=organization_id, recipient__isnull=False, closes_on__gte=today)
     names = ("text", "origin", "owner", "attachment_id", "wants_file")
-    repetitions = Repetition.objects.filter(recipient=OuterRef("recipient")).order_by().values("recipient")
-    is_later = ~Q(report_id=F("recipient__assignment__source_id"))
     return (
         duties.filter(~accounted_for(today), fulfilment=None, waiver=None)
         .order_by()
         .annotate(
             office=office_name("recipient__assignment__organization", today),
-            repeated=Subquery(repetitions.values(count=Count("report_id", distinct=True, filter=is_later))),
+            repeated=_count_later_documents(),
             returned_because=F("recipient__returned_because"),
             **{name: F(f"recipient__assignment__{name}") for name in names},
             **count_columns({"open_rows": WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True)}),
         )
     )
+
+
+def _count_later_documents() -> Subquery:
+    repetitions = Repetition.objects.filter(recipient=OuterRef("recipient")).order_by().values("recipient")
+    is_later = ~Q(report_id=F("recipient__assignment__source_id"))
+    return Subquery(repetitions.values(count=Count("report_id", distinct=True, filter=is_later)))
 
 
 def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
