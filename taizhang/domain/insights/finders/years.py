@@ -17,7 +17,7 @@ from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.survey import Survey
 from taizhang.domain.insights.words import join_names, name_day, name_days
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Span
+from taizhang.kernel.periods import Period, Span
 
 MOST_REQUIREMENTS = 7
 WORK_WEIGHT = 100  # What took place comes before any other achievement.
@@ -50,7 +50,8 @@ def describe_meetings(survey: Survey) -> Iterator[Insight]:
 
 def describe_appraisals(survey: Survey) -> Iterator[Insight]:
     """Yield the appraisals of members whose results are announced."""
-    cells = {name: Cell(f"appraisal.{name}", survey.period) for name in ("branches", "participants", "rate")}
+    year = Period.of_year(survey.period.year)
+    cells = {name: Cell(f"appraisal.{name}", year) for name in ("branches", "participants", "rate")}
     known = {name: cell for name, cell in cells.items() if survey.counter.has(cell.code) and survey.counter.count(cell)}
     if "branches" in known:
         yield Insight("year_appraisals", "", WORK_WEIGHT, known, survey.words)
