@@ -10,6 +10,10 @@
     - web.search.subjects.duties:_tell_scope
     - web.search.subjects.duties:count_duties
 
+- reason: This counts the documents that repeat a demand, as a column of its duty.
+  functions:
+    - web.assignments.additions:_select_owed
+
 - reason: Lights follow the to-do list of one organisation, and not the duties of a period.
   functions:
     - domain.duties.queries:_counted
