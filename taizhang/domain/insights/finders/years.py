@@ -59,7 +59,7 @@ def describe_appraisals(survey: Survey) -> Iterator[Insight]:
 
 def describe_assessments(survey: Survey) -> Iterator[Insight]:
     """Yield the published quarters, and the grades of the year once they are published."""
-    quarters = survey.period.split(Kind.QUARTER)
+    quarters = Period.of_year(survey.period.year).split(Kind.QUARTER)
     names = [name_days(quarter) for quarter in quarters if list_announced(survey.place, quarter, survey.viewer.today)]
     words = survey.words | ({"quarters": join_names(names)} if names else {})
     for results in grades.Results.find(survey):
