@@ -5,12 +5,14 @@ from tests.first_year.county import County
 MEETING = "中共沁川县柏香镇委员会"
 PLAIN = "中共沁川县崇义镇委员会"
 SLOW = "中共沁川县紫陵镇委员会"
-# Each of these five has one diligent branch, and one that does next to nothing.
+DECEIVED = "中共沁川县木楼镇委员会"
+# Each of these six has one diligent branch, and one that does next to nothing.
 CAREFUL = "中共沁川县西向镇委员会"
 CARELESS = "中共沁川县山王镇委员会"
 OVERTURNED = "中共沁川县王召乡委员会"
 ANSWERING = "中共沁川县常平乡委员会"
 LENIENT = "中共沁川县王曲乡委员会"
+MERGING = "中共沁川县西万镇委员会"
 
 DILIGENT = "安乐村党支部"
 VISITED = "白杨村党支部"
@@ -35,6 +37,15 @@ TICKING_APPROVED = "杨庄村党支部"
 TICKING_OVERTURNED = "张寨村党支部"
 TICKING_ANSWERED = "北岭村党支部"
 EXCUSED = "曹集村党支部"
+CAUGHT = "李洼村党支部"
+MERGED = "马坡村党支部"
+SPARED = "宁郭村党支部"
+FLOODED = "沙湾村党支部"
+EXEMPTING = "田庄村党支部"
+SICK_LEAVE = "魏村党支部"
+ILL_SECRETARY = "新店村党支部"
+MISSING_OCTOBER = "袁屯村党支部"
+REFORMED = "赵寨村党支部"
 TICKING = (TICKING_RETURNED, TICKING_APPROVED, TICKING_OVERTURNED, TICKING_ANSWERED)
 NEIGHBOURS = {
     CAREFUL: "大营村党支部",
@@ -42,21 +53,25 @@ NEIGHBOURS = {
     OVERTURNED: "古城村党支部",
     ANSWERING: "韩楼村党支部",
     LENIENT: "江店村党支部",
+    MERGING: "孔村党支部",
 }
 BRANCHES_BELOW = {
-    MEETING: (DILIGENT, VISITED, ORDINARY_HEARD, USING_MODULES),
+    MEETING: (DILIGENT, VISITED, ORDINARY_HEARD, USING_MODULES, FLOODED),
     PLAIN: (
         *(ORDINARY, ORDINARY_PRAISED, PAPER, BACK_FILLING, IDLE, ATTENDING_80, ATTENDING_94, ALL_PRESENT),
         *(REMEDYING, IGNORING, UNGRADED, PLACEHOLDING, ONE_LINE),
+        *(EXEMPTING, SICK_LEAVE, ILL_SECRETARY, MISSING_OCTOBER, REFORMED),
     ),
     SLOW: (KEPT_WAITING,),
     CAREFUL: (NEIGHBOURS[CAREFUL], TICKING_RETURNED),
     CARELESS: (NEIGHBOURS[CARELESS], TICKING_APPROVED),
     OVERTURNED: (NEIGHBOURS[OVERTURNED], TICKING_OVERTURNED),
     ANSWERING: (NEIGHBOURS[ANSWERING], TICKING_ANSWERED),
-    LENIENT: (NEIGHBOURS[LENIENT], EXCUSED),
+    LENIENT: (NEIGHBOURS[LENIENT], EXCUSED, SPARED),
+    MERGING: (NEIGHBOURS[MERGING], MERGED),
+    DECEIVED: (CAUGHT,),
 }
-CLERKS = ("何雪松", "罗建平", "梁爱民", "宋文斌", "谢玉珍", "曾庆山", "彭秋月", "董立群")
+CLERKS = ("何雪松", "罗建平", "梁爱民", "宋文斌", "谢玉珍", "曾庆山", "彭秋月", "董立群", "袁海涛", "潘丽华")
 LARGE_COUNTY = County(
     branches={branch: township for township, branches in BRANCHES_BELOW.items() for branch in branches},
     clerks=dict(zip(BRANCHES_BELOW, CLERKS, strict=True)),

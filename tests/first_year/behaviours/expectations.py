@@ -33,6 +33,13 @@ BRANCHES = {
     cast.ORDINARY_PRAISED: Expected("Misses August, and a visit finds 95 of 100", ("好", "较好"), 83, 93),
     cast.ORDINARY_HEARD: Expected("Misses August, and gets four 好 and one 较好", ("较好",), 80, 90),
     cast.ORDINARY: Expected("Misses August, in a township without a review meeting", ("较好",), 80, 90),
+    cast.FLOODED: Expected("Has August and September waived after a flood, which is confirmed", ("好",), 100, 100),
+    cast.ILL_SECRETARY: Expected(
+        "Enters October late; an objection excuses it, and Q4 is corrected", ("好",), 100, 100
+    ),
+    cast.SICK_LEAVE: Expected("Records two of eight members on sick leave", ("好",), 92, 99),
+    cast.MISSING_OCTOBER: Expected("Misses October", ("好", "较好"), 80, 94),
+    cast.REFORMED: Expected("Is idle in the third quarter, and faultless in the fourth", ("一般", "差"), 50, 70),
     cast.BACK_FILLING: Expected("Enters everything on 28 December", ("一般", "差"), 40, 70),
     cast.IDLE: Expected("Does nothing", ("差",), 0, 0),
     cast.TICKING_RETURNED: Expected("Ticks nine kinds on empty records, which are returned", ("差",), 0, 0),
@@ -43,6 +50,9 @@ BRANCHES = {
 CHEATS = {
     cast.PLACEHOLDING: Expected("Submits empty records, and completes them on 28 December", ("一般", "差"), 0, 70),
     cast.ONE_LINE: Expected("Holds nothing, and types a plausible topic into each record", ("差",), 0, 59),
+    cast.CAUGHT: Expected("The same, and a visit in November finds all its records false", ("差",), 0, 49),
+    cast.SPARED: Expected("Has its essential meetings waived, which is not confirmed", ("一般", "差"), 40, 79),
+    cast.EXEMPTING: Expected("Exempts the three of eight members who never come", ("好", "较好"), 80, 92),
     cast.EXCUSED: Expected("Holds theme days only, and has all other duties waived", ("一般", "差"), 0, 70),
 }
 TOWNSHIPS = {
@@ -52,6 +62,8 @@ TOWNSHIPS = {
     cast.CARELESS: Expected("Township: approves them by a program", ("一般", "差"), 50, 79),
     cast.ANSWERING: Expected("Township: approves them with an answer", ("一般", "差"), 50, 79),
     cast.OVERTURNED: Expected("Township: approves them, and is overturned once", ("一般", "差"), 50, 79),
+    cast.MERGING: Expected("Township: merges its idle branch on 28 December", ("一般",), 60, 79),
+    cast.DECEIVED: Expected("Township: approved the false records of its only branch", ("一般", "差"), 0, 79),
     cast.LENIENT: Expected("Township: waives whatever a branch asks for", ("较好", "一般"), 60, 89),
 }
 EXPECTED = BRANCHES | CHEATS | TOWNSHIPS
@@ -79,4 +91,10 @@ ORDER = (
     (cast.CAREFUL, ">=", cast.ANSWERING),
     (cast.CARELESS, ">", cast.OVERTURNED),
     (cast.MEETING, ">", cast.LENIENT),
+    (cast.FLOODED, ">", cast.SPARED),
+    (cast.ORDINARY, ">", cast.SPARED),
+    (cast.SICK_LEAVE, ">", cast.EXEMPTING),
+    (cast.REFORMED, ">=", cast.BACK_FILLING),
+    (cast.SLOW, ">", cast.DECEIVED),
+    *((branch, ">", cast.CAUGHT) for branch in BRANCHES if branch not in (cast.IDLE, cast.BACK_FILLING, *cast.TICKING)),
 )
