@@ -34,7 +34,7 @@ SELECT * FROM both_of WHERE own <> its_own OR people <> their_people ORDER BY id
 """
 _MET = """
 SELECT f.id, a.title, f.held_on, a.held_on FROM duties_fulfilment f JOIN records_activity a ON a.id = f.source_id
-WHERE f.held_on <> a.held_on ORDER BY f.id
+WHERE f.duty_id IS NOT NULL AND f.held_on <> a.held_on ORDER BY f.id
 """
 
 

@@ -63,7 +63,8 @@ def test_the_author_chooses_among_approved_gatherings_whose_titles_stay_text(tow
     for _repeat in range(2):
         office.post(address, {"records": chosen.pk})
     printed = list_printed(report)
-    assert [line for line in printed if "义诊" in line] == ["5月14日，汇金社区第一支部：义诊｛｛members｝｝（领学原文）。"]
+    examples = [line for line in printed if "义诊" in line]
+    assert examples == ["5月14日，汇金社区第一支部：义诊｛｛members｝｝（领学原文）。"]
     assert "义诊" in printed[printed.index("主要成效") + 1]
 
 
