@@ -27,8 +27,10 @@
 -- Migration: assessments.0006_remove_vote_counts cbe78915bd70
 -- Migration: assessments.0007_printers_of_codes ce1210940b3a
 -- Migration: assessments.0008_scheme_withdrawals f38affabccc8
+-- Migration: assessments.0009_later_decisions e29f78f2b66f
 -- Migration: assignments.0001_initial a95df2db432c
 -- Migration: assignments.0002_key_items_and_resolutions f8d96c26ab37
+-- Migration: assignments.0003_repeated_demands b164cb67ff2b
 -- Migration: audit.0001_initial 79cb0e5b10a1
 -- Migration: audit.0001_squashed_0003_digests_of_rows d06d97e06c35
 -- Migration: audit.0002_auditsubject 3cd23aefe0f3
@@ -58,6 +60,7 @@
 -- Migration: cases.0003_longer_tickets f89b622781e8
 -- Migration: cases.0004_alter_case_kind 82fb3c9b0912
 -- Migration: cases.0005_second_looks 6f38eb304b0e
+-- Migration: cases.0006_quarter_looks_and_objections d35363c899ac
 -- Migration: committees.0001_initial 91278bfca3b6
 -- Migration: committees.0002_numbers_of_held_meetings fcb8d7ac1bbf
 -- Migration: contenttypes.0001_initial 35ed8489a147
@@ -80,6 +83,8 @@
 -- Migration: duties.0012_programme_revisions 9e57e2847457
 -- Migration: duties.0013_closing_day_index aff6c8700819
 -- Migration: duties.0014_recorded_on 51baccec9e31
+-- Migration: duties.0015_judgements e7c7c345e288
+-- Migration: duties.0016_confirmed_waivers c1ae038b13bd
 -- Migration: elections.0001_initial 414d9ea87332
 -- Migration: elections.0002_second_person f6c2929d2614
 -- Migration: elections.0003_attendance_of_rounds c8edc82cabb2
@@ -105,6 +110,7 @@
 -- Migration: inspections.0013_found_in_everyday_work e856686daef7
 -- Migration: inspections.0014_one_draft_on_postgresql_14 2d2b64c073df
 -- Migration: inspections.0015_observation_tours 1ce4cc5bda57
+-- Migration: inspections.0016_false_records 874147a7a501
 -- Migration: learning.0001_initial e7b95066b463
 -- Migration: learning.0002_times_of_recording 05ca7d04cf5a
 -- Migration: leaves.0001_initial 637f6057dac9
@@ -147,9 +153,11 @@
 -- Migration: orgs.0014_namesakes 9afb365af099
 -- Migration: orgs.0015_native_place 6465b5240129
 -- Migration: orgs.0016_applicants 38e04e2564b9
+-- Migration: orgs.0017_exempt_shares 73488d978030
 -- Migration: points.0001_initial ebff2c39e6f2
 -- Migration: points.0002_carried_entries ee81b3d5f8a6
 -- Migration: points.0003_entries_by_year_and_missed_duty ec4102759c8d
+-- Migration: points.0004_revisions 1bcb1977d917
 -- Migration: policies.0001_initial 06dcc401a212
 -- Migration: policies.0002_legal_basis 69220e1e8281
 -- Migration: preferences.0001_initial 89ddfbdb3e87
@@ -210,6 +218,9 @@
 -- Migration: records.0010_gathering_plan d770f0924890
 -- Migration: records.0011_written_votes e4fe772fc2ea
 -- Migration: records.0012_doubts cd453116b0a0
+-- Migration: records.0013_false_records da4427dfe6f8
+-- Migration: records.0014_doubted_duties c0a74f0a8795
+-- Migration: records.0015_exempt_shares 2e2211e206a0
 -- Migration: registers.0001_initial 25e9872407fe
 -- Migration: registers.0001_squashed_0007_reasons_of_rows 14a10364a698
 -- Migration: registers.0002_presence_and_files 752477a9c8b7
@@ -1003,7 +1014,9 @@ CREATE TABLE assessments_objection (
     withdrawn_at timestamp with time zone,
     assessment_id uuid NOT NULL,
     organization_id uuid NOT NULL,
+    revision smallint DEFAULT 1 NOT NULL,
     CONSTRAINT an_objection_is_answered_in_words CHECK (((upheld IS NULL) OR (NOT ((answer)::text = ''::text)))),
+    CONSTRAINT assessments_objection_revision_check CHECK ((revision >= 0)),
     CONSTRAINT nobody_answers_his_own_objection CHECK (((answered_by_id IS NULL) OR (by_id IS NULL) OR (NOT ((answered_by_id = by_id) AND (answered_by_id IS NOT NULL) AND (by_id IS NOT NULL)))))
 );
 
@@ -1161,7 +1174,19 @@ CREATE TABLE assignments_recipient (
     id uuid NOT NULL,
     returned_because character varying(400) NOT NULL,
     assignment_id uuid NOT NULL,
-    duty_id uuid NOT NULL
+    duty_id uuid NOT NULL,
+    is_merged boolean DEFAULT false NOT NULL
+);
+
+CREATE TABLE assignments_repetition (
+    id uuid NOT NULL,
+    entry_id uuid NOT NULL,
+    report_id uuid NOT NULL,
+    text text NOT NULL,
+    made_on date NOT NULL,
+    due_on date NOT NULL,
+    row_ids uuid[] NOT NULL,
+    recipient_id uuid NOT NULL
 );
 
 CREATE TABLE assignments_watchedrow (
@@ -1169,7 +1194,8 @@ CREATE TABLE assignments_watchedrow (
     row_id uuid NOT NULL,
     is_open boolean NOT NULL,
     organization_id uuid NOT NULL,
-    recipient_id uuid NOT NULL
+    recipient_id uuid NOT NULL,
+    is_added boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE audit_auditdigest (
@@ -1486,6 +1512,19 @@ CREATE TABLE cases_casestep (
     came_from_id uuid
 );
 
+CREATE TABLE cases_quarterlook (
+    id uuid NOT NULL,
+    first_on date NOT NULL,
+    verdict character varying(10) NOT NULL,
+    reason character varying(400) NOT NULL,
+    by_person_id uuid,
+    by_name character varying(120) NOT NULL,
+    at timestamp with time zone NOT NULL,
+    withdrawn_at timestamp with time zone,
+    organization_id uuid NOT NULL,
+    reviewer_id uuid NOT NULL
+);
+
 CREATE TABLE cases_reading (
     id uuid NOT NULL,
     ticket character varying(80) NOT NULL,
@@ -1537,6 +1576,22 @@ CREATE TABLE cases_secondlook (
     reviewer_id uuid NOT NULL,
     CONSTRAINT an_approval_is_overturned_with_a_reason CHECK ((((verdict)::text = 'upheld'::text) OR (NOT ((reason)::text = ''::text)))),
     CONSTRAINT cases_secondlook_round_check CHECK ((round >= 0))
+);
+
+CREATE TABLE cases_verdictobjection (
+    id uuid NOT NULL,
+    words character varying(400) NOT NULL,
+    by_person_id uuid,
+    by_name character varying(120) NOT NULL,
+    at timestamp with time zone NOT NULL,
+    ended_at timestamp with time zone,
+    ended_by_name character varying(120) NOT NULL,
+    upheld boolean,
+    answer character varying(400) NOT NULL,
+    organization_id uuid NOT NULL,
+    quarter_look_id uuid,
+    second_look_id uuid,
+    CONSTRAINT an_objection_is_to_one_verdict CHECK ((((quarter_look_id IS NOT NULL) AND (second_look_id IS NULL)) OR ((quarter_look_id IS NULL) AND (second_look_id IS NOT NULL))))
 );
 
 CREATE TABLE committees_meetingsheet (
@@ -1761,6 +1816,21 @@ CREATE TABLE duties_fulfilment (
     CONSTRAINT a_fulfilment_stands_or_was_taken_back CHECK ((((duty_id IS NOT NULL) AND (undone_at IS NULL) AND (was_of_id IS NULL)) OR ((duty_id IS NULL) AND (undone_at IS NOT NULL) AND (was_of_id IS NOT NULL))))
 );
 
+CREATE TABLE duties_judgement (
+    id uuid NOT NULL,
+    kind character varying(20) NOT NULL,
+    source_id uuid NOT NULL,
+    because text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    by_person_id uuid,
+    by_name character varying(120) NOT NULL,
+    ended_at timestamp with time zone,
+    ended_because text NOT NULL,
+    ended_by_person_id uuid,
+    ended_by_name character varying(120) NOT NULL,
+    duty_id uuid NOT NULL
+);
+
 CREATE TABLE duties_pack (
     id uuid NOT NULL,
     code character varying(40) NOT NULL,
@@ -1858,6 +1928,8 @@ CREATE TABLE duties_waiver (
     undone_by_person_id uuid,
     was_of_id uuid,
     lapsed boolean DEFAULT false NOT NULL,
+    requested_at timestamp with time zone,
+    confirmed_at timestamp with time zone,
     CONSTRAINT a_waiver_stands_or_was_taken_back CHECK ((((duty_id IS NOT NULL) AND (undone_at IS NULL) AND (was_of_id IS NULL)) OR ((duty_id IS NULL) AND (undone_at IS NOT NULL) AND (was_of_id IS NOT NULL))))
 );
 
@@ -2286,10 +2358,24 @@ CREATE TABLE inspections_finding (
     organization_id uuid NOT NULL,
     visit_id uuid,
     stop_id uuid,
+    records_named_at timestamp with time zone,
     CONSTRAINT a_finding_names_its_clause CHECK ((NOT (((institution)::text = ''::text) AND ((item)::text = ''::text)))),
     CONSTRAINT a_finding_stands_on_what_somebody_saw CHECK (((((came_to_light)::text = ANY ((ARRAY['regular'::character varying, 'random'::character varying, 'unannounced'::character varying])::text[])) AND (visit_id IS NOT NULL) AND (NOT (observations = '{}'::uuid[]))) OR ((visit_id IS NULL) AND (NOT ((came_to_light)::text = ANY ((ARRAY['regular'::character varying, 'random'::character varying, 'unannounced'::character varying])::text[]))) AND (NOT (account = ''::text))))),
     CONSTRAINT inspections_finding_serial_check CHECK ((serial >= 0)),
     CONSTRAINT inspections_finding_year_check CHECK ((year >= 0))
+);
+
+CREATE TABLE inspections_findingobjection (
+    id uuid NOT NULL,
+    words character varying(1000) NOT NULL,
+    at timestamp with time zone NOT NULL,
+    by_name character varying(120) NOT NULL,
+    withdrawn_at timestamp with time zone,
+    upheld boolean,
+    answer character varying(200) NOT NULL,
+    answered_at timestamp with time zone,
+    answered_by_name character varying(120) NOT NULL,
+    finding_id uuid NOT NULL
 );
 
 CREATE TABLE inspections_inspector (
@@ -2793,6 +2879,23 @@ CREATE TABLE orgs_exemption (
     CONSTRAINT an_exemption_ends_after_it_starts CHECK (((ends_on IS NULL) OR (ends_on >= starts_on)))
 );
 
+CREATE TABLE orgs_exemptiondecision (
+    id uuid NOT NULL,
+    confirmed boolean NOT NULL,
+    exempt integer NOT NULL,
+    accepted integer NOT NULL,
+    ceiling integer NOT NULL,
+    because character varying(200) NOT NULL,
+    at timestamp with time zone NOT NULL,
+    by_person_id uuid,
+    by_name character varying(120) NOT NULL,
+    withdrawn_at timestamp with time zone,
+    organization_id uuid NOT NULL,
+    CONSTRAINT orgs_exemptiondecision_accepted_check CHECK ((accepted >= 0)),
+    CONSTRAINT orgs_exemptiondecision_ceiling_check CHECK ((ceiling >= 0)),
+    CONSTRAINT orgs_exemptiondecision_exempt_check CHECK ((exempt >= 0))
+);
+
 CREATE TABLE orgs_group (
     id uuid NOT NULL,
     starts_on date NOT NULL,
@@ -2987,7 +3090,11 @@ CREATE TABLE points_pointentry (
     person_id uuid,
     reverses_id uuid,
     carries_id uuid,
+    revision smallint DEFAULT 0 NOT NULL,
+    share smallint DEFAULT 100 NOT NULL,
+    CONSTRAINT points_pointentry_revision_check CHECK ((revision >= 0)),
     CONSTRAINT points_pointentry_round_check CHECK ((round >= 0)),
+    CONSTRAINT points_pointentry_share_check CHECK ((share >= 0)),
     CONSTRAINT points_pointentry_year_check CHECK ((year >= 0))
 );
 
@@ -2998,7 +3105,8 @@ CREATE TABLE points_reversal (
     by_person_id uuid,
     by_name character varying(120) NOT NULL,
     counter_id uuid NOT NULL,
-    entry_id uuid NOT NULL
+    entry_id uuid NOT NULL,
+    is_revision boolean DEFAULT false NOT NULL
 );
 
 CREATE TABLE policies_warrant (
@@ -3139,9 +3247,13 @@ CREATE TABLE records_activity (
     declined_institutions character varying(8)[] DEFAULT '{}'::character varying(8)[] NOT NULL,
     doubt_answer character varying(400) DEFAULT ''::character varying NOT NULL,
     doubts character varying(40)[] DEFAULT '{}'::character varying(40)[] NOT NULL,
+    exempt integer DEFAULT 0 NOT NULL,
+    exempt_present integer DEFAULT 0 NOT NULL,
     CONSTRAINT a_gathering_ends_after_it_starts CHECK (((ends_at IS NULL) OR (starts_at IS NULL) OR (ends_at >= starts_at))),
     CONSTRAINT nobody_counts_twice_at_a_gathering CHECK ((present <= expected)),
     CONSTRAINT records_activity_attended_check CHECK ((attended >= 0)),
+    CONSTRAINT records_activity_exempt_check CHECK ((exempt >= 0)),
+    CONSTRAINT records_activity_exempt_present_check CHECK ((exempt_present >= 0)),
     CONSTRAINT records_activity_expected_check CHECK ((expected >= 0)),
     CONSTRAINT records_activity_present_check CHECK ((present >= 0)),
     CONSTRAINT records_activity_served_check CHECK ((served >= 0))
@@ -3247,6 +3359,19 @@ CREATE TABLE records_evidence (
     activity_id uuid,
     organization_id uuid NOT NULL,
     CONSTRAINT records_evidence_size_check CHECK ((size >= 0))
+);
+
+CREATE TABLE records_falserecord (
+    id uuid NOT NULL,
+    finding_id uuid NOT NULL,
+    at timestamp with time zone NOT NULL,
+    by_id uuid,
+    by_name character varying(120) NOT NULL,
+    ended_at timestamp with time zone,
+    ended_by_name character varying(120) NOT NULL,
+    ended_because text NOT NULL,
+    activity_id uuid NOT NULL,
+    approver_id uuid
 );
 
 CREATE TABLE records_gatheringplan (
@@ -4116,6 +4241,9 @@ ALTER TABLE ONLY assignments_recipient
 ALTER TABLE ONLY assignments_recipient
     ADD CONSTRAINT assignments_recipient_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY assignments_repetition
+    ADD CONSTRAINT assignments_repetition_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY assignments_watchedrow
     ADD CONSTRAINT assignments_watchedrow_pkey PRIMARY KEY (id);
 
@@ -4200,6 +4328,9 @@ ALTER TABLE ONLY cases_case
 ALTER TABLE ONLY cases_casestep
     ADD CONSTRAINT cases_casestep_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY cases_quarterlook
+    ADD CONSTRAINT cases_quarterlook_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY cases_reading
     ADD CONSTRAINT cases_reading_pkey PRIMARY KEY (id);
 
@@ -4214,6 +4345,9 @@ ALTER TABLE ONLY cases_sampledraw
 
 ALTER TABLE ONLY cases_secondlook
     ADD CONSTRAINT cases_secondlook_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY cases_verdictobjection
+    ADD CONSTRAINT cases_verdictobjection_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY committees_meetingsheet
     ADD CONSTRAINT committees_meetingsheet_entry_id_key UNIQUE (entry_id);
@@ -4274,6 +4408,9 @@ ALTER TABLE ONLY duties_fulfilment
 
 ALTER TABLE ONLY duties_fulfilment
     ADD CONSTRAINT duties_fulfilment_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY duties_judgement
+    ADD CONSTRAINT duties_judgement_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY duties_pack
     ADD CONSTRAINT duties_pack_pkey PRIMARY KEY (id);
@@ -4443,6 +4580,9 @@ ALTER TABLE ONLY inspections_drawresult
 ALTER TABLE ONLY inspections_finding
     ADD CONSTRAINT inspections_finding_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY inspections_findingobjection
+    ADD CONSTRAINT inspections_findingobjection_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY inspections_inspector
     ADD CONSTRAINT inspections_inspector_pkey PRIMARY KEY (id);
 
@@ -4611,6 +4751,9 @@ ALTER TABLE ONLY orgs_calendarday
 ALTER TABLE ONLY orgs_exemption
     ADD CONSTRAINT orgs_exemption_pkey PRIMARY KEY (id);
 
+ALTER TABLE ONLY orgs_exemptiondecision
+    ADD CONSTRAINT orgs_exemptiondecision_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY orgs_group
     ADD CONSTRAINT orgs_group_pkey PRIMARY KEY (id);
 
@@ -4736,6 +4879,9 @@ ALTER TABLE ONLY records_draft
 
 ALTER TABLE ONLY records_evidence
     ADD CONSTRAINT records_evidence_pkey PRIMARY KEY (id);
+
+ALTER TABLE ONLY records_falserecord
+    ADD CONSTRAINT records_falserecord_pkey PRIMARY KEY (id);
 
 ALTER TABLE ONLY records_gatheringplan
     ADD CONSTRAINT records_gatheringplan_pkey PRIMARY KEY (id);
@@ -4869,6 +5015,8 @@ CREATE UNIQUE INDEX a_delivery_is_sent_once ON notices_attempt USING btree (deli
 
 CREATE UNIQUE INDEX a_digest_leaves_a_door_once ON notices_delivery USING btree (connector_id, digest_id) WHERE (digest_id IS NOT NULL);
 
+CREATE UNIQUE INDEX a_finding_names_a_record_once ON records_falserecord USING btree (activity_id, finding_id) WHERE (ended_at IS NULL);
+
 CREATE UNIQUE INDEX a_grant_is_given_once ON access_grant USING btree (person_id, role, organization_id, reach) WHERE (ends_on IS NULL);
 
 CREATE UNIQUE INDEX a_group_has_an_organization_in_its_charge_once ON inspections_charge USING btree (coverage_id, organization_id, group_id) WHERE (released_at IS NULL);
@@ -4885,6 +5033,8 @@ CREATE UNIQUE INDEX a_notice_waits_unread_once ON notices_notice USING btree (pe
 
 CREATE UNIQUE INDEX a_period_is_told_once ON reports_report USING btree (organization_id, kind, period, subject) WHERE (NOT ((state)::text = 'recalled'::text));
 
+CREATE UNIQUE INDEX a_quarter_has_one_verdict ON cases_quarterlook USING btree (organization_id, first_on) WHERE (withdrawn_at IS NULL);
+
 CREATE UNIQUE INDEX a_record_is_merged_once ON orgs_personmerge USING btree (duplicate_id) WHERE (undone_at IS NULL);
 
 CREATE UNIQUE INDEX a_record_is_recounted_once_on_a_visit ON inspections_recount USING btree (visit_id, activity_id) WHERE (replaces_id IS NULL);
@@ -4895,9 +5045,11 @@ CREATE UNIQUE INDEX a_rung_is_taken_once ON inspections_letter USING btree (find
 
 CREATE UNIQUE INDEX a_sample_has_one_reader_at_a_time ON cases_reading USING btree (sample_id) WHERE (declined_at IS NULL);
 
-CREATE UNIQUE INDEX a_source_awards_a_person_once ON points_pointentry USING btree (source_id, rule, round, person_id) WHERE ((carries_id IS NULL) AND (person_id IS NOT NULL) AND (reverses_id IS NULL));
+CREATE UNIQUE INDEX a_source_awards_a_person_once ON points_pointentry USING btree (source_id, rule, round, revision, person_id) WHERE ((carries_id IS NULL) AND (person_id IS NOT NULL) AND (reverses_id IS NULL));
 
-CREATE UNIQUE INDEX a_source_awards_an_organization_once ON points_pointentry USING btree (source_id, rule, round, organization_id) WHERE ((person_id IS NULL) AND (reverses_id IS NULL));
+CREATE UNIQUE INDEX a_source_awards_an_organization_once ON points_pointentry USING btree (source_id, rule, round, revision, organization_id) WHERE ((person_id IS NULL) AND (reverses_id IS NULL));
+
+CREATE UNIQUE INDEX a_source_judges_a_duty_once ON duties_judgement USING btree (kind, duty_id, source_id) WHERE (ended_at IS NULL);
 
 CREATE UNIQUE INDEX a_step_is_taken_once ON registers_steptaken USING btree (entry_id, step, proposes) WHERE (removed_at IS NULL);
 
@@ -4950,6 +5102,8 @@ CREATE INDEX activity_by_institution ON records_activity USING gin (institutions
 CREATE INDEX activity_handed_in_last ON records_activity USING btree (held_on, recorded_at, id);
 
 CREATE INDEX activity_of_organization ON records_activity USING btree (organization_id, held_on);
+
+CREATE INDEX activity_unusually_exempt ON records_activity USING btree (organization_id) WHERE ((exempt >= 3) AND (exempt > (((expected + exempt) * 30) / 100)));
 
 CREATE UNIQUE INDEX an_approval_has_one_verdict ON cases_secondlook USING btree (activity_id, round) WHERE (withdrawn_at IS NULL);
 
@@ -5033,6 +5187,10 @@ CREATE INDEX assignments_assignment_source_id_7af72645 ON assignments_assignment
 
 CREATE INDEX assignments_recipient_assignment_id_4fd688b5 ON assignments_recipient USING btree (assignment_id);
 
+CREATE INDEX assignments_repetition_recipient_id_198006b2 ON assignments_repetition USING btree (recipient_id);
+
+CREATE INDEX assignments_repetition_report_id_7b735cb3 ON assignments_repetition USING btree (report_id);
+
 CREATE INDEX assignments_watchedrow_organization_id_904f3e9e ON assignments_watchedrow USING btree (organization_id);
 
 CREATE INDEX assignments_watchedrow_recipient_id_aaed7eeb ON assignments_watchedrow USING btree (recipient_id);
@@ -5105,6 +5263,10 @@ CREATE INDEX cases_casestep_case_id_70bbe3b6 ON cases_casestep USING btree (case
 
 CREATE INDEX cases_casestep_office_id_eacb1315 ON cases_casestep USING btree (office_id);
 
+CREATE INDEX cases_quarterlook_organization_id_f40457b9 ON cases_quarterlook USING btree (organization_id);
+
+CREATE INDEX cases_quarterlook_reviewer_id_a19c0efb ON cases_quarterlook USING btree (reviewer_id);
+
 CREATE INDEX cases_reading_draw_id_3892ce0b ON cases_reading USING btree (draw_id);
 
 CREATE INDEX cases_reading_person_id_71b708ac ON cases_reading USING btree (person_id);
@@ -5122,6 +5284,12 @@ CREATE INDEX cases_sampledraw_month_6ff991d0_like ON cases_sampledraw USING btre
 CREATE INDEX cases_secondlook_activity_id_7af2374a ON cases_secondlook USING btree (activity_id);
 
 CREATE INDEX cases_secondlook_reviewer_id_e7aa68b8 ON cases_secondlook USING btree (reviewer_id);
+
+CREATE INDEX cases_verdictobjection_organization_id_c1ea0454 ON cases_verdictobjection USING btree (organization_id);
+
+CREATE INDEX cases_verdictobjection_quarter_look_id_f089046a ON cases_verdictobjection USING btree (quarter_look_id);
+
+CREATE INDEX cases_verdictobjection_second_look_id_806be543 ON cases_verdictobjection USING btree (second_look_id);
 
 CREATE INDEX circular_by_day ON notices_circular USING btree (sent_at);
 
@@ -5184,6 +5352,10 @@ CREATE INDEX duties_explanation_duty_id_a8e7423c ON duties_explanation USING btr
 CREATE INDEX duties_explanation_office_id_bf9be972 ON duties_explanation USING btree (office_id);
 
 CREATE INDEX duties_fulfilment_source_id_5138f5c6 ON duties_fulfilment USING btree (source_id);
+
+CREATE INDEX duties_judgement_duty_id_30014f0c ON duties_judgement USING btree (duty_id);
+
+CREATE INDEX duties_judgement_source_id_bb6fbfcf ON duties_judgement USING btree (source_id);
 
 CREATE INDEX duties_programmeitem_pack_id_62d20318 ON duties_programmeitem USING btree (pack_id);
 
@@ -5320,6 +5492,8 @@ CREATE INDEX inspections_finding_organization_id_729f8437 ON inspections_finding
 CREATE INDEX inspections_finding_stop_id_7307151f ON inspections_finding USING btree (stop_id);
 
 CREATE INDEX inspections_finding_visit_id_45e3d010 ON inspections_finding USING btree (visit_id);
+
+CREATE INDEX inspections_findingobjection_finding_id_deb1b474 ON inspections_findingobjection USING btree (finding_id);
 
 CREATE INDEX inspections_inspector_organization_id_91607b69 ON inspections_inspector USING btree (organization_id);
 
@@ -5461,6 +5635,8 @@ CREATE UNIQUE INDEX one_inspector_leads_a_visit ON inspections_assignment USING 
 
 CREATE INDEX orgs_exemption_person_id_ff45d935 ON orgs_exemption USING btree (person_id);
 
+CREATE INDEX orgs_exemptiondecision_organization_id_99e298dc ON orgs_exemptiondecision USING btree (organization_id);
+
 CREATE INDEX orgs_group_leader_id_9c7115ee ON orgs_group USING btree (leader_id);
 
 CREATE INDEX orgs_group_organization_id_dc2d0b76 ON orgs_group USING btree (organization_id);
@@ -5570,6 +5746,12 @@ CREATE INDEX records_evidence_organization_id_ba245657 ON records_evidence USING
 CREATE INDEX records_evidence_sha256_8a878db9 ON records_evidence USING btree (sha256);
 
 CREATE INDEX records_evidence_sha256_8a878db9_like ON records_evidence USING btree (sha256 varchar_pattern_ops);
+
+CREATE INDEX records_falserecord_activity_id_4da3abb6 ON records_falserecord USING btree (activity_id);
+
+CREATE INDEX records_falserecord_approver_id_a7c357d8 ON records_falserecord USING btree (approver_id);
+
+CREATE INDEX records_falserecord_finding_id_cf699734 ON records_falserecord USING btree (finding_id);
 
 CREATE INDEX records_mention_person_id_224a9098 ON records_mention USING btree (person_id);
 
@@ -5895,6 +6077,9 @@ ALTER TABLE ONLY assignments_recipient
 ALTER TABLE ONLY assignments_recipient
     ADD CONSTRAINT assignments_recipient_duty_id_5b64a73b_fk_duties_duty_id FOREIGN KEY (duty_id) REFERENCES duties_duty(id) DEFERRABLE INITIALLY DEFERRED;
 
+ALTER TABLE ONLY assignments_repetition
+    ADD CONSTRAINT assignments_repetiti_recipient_id_198006b2_fk_assignmen FOREIGN KEY (recipient_id) REFERENCES assignments_recipient(id) DEFERRABLE INITIALLY DEFERRED;
+
 ALTER TABLE ONLY assignments_watchedrow
     ADD CONSTRAINT assignments_watchedr_organization_id_904f3e9e_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
 
@@ -5970,6 +6155,12 @@ ALTER TABLE ONLY cases_casestep
 ALTER TABLE ONLY cases_casestep
     ADD CONSTRAINT cases_casestep_office_id_eacb1315_fk_orgs_organization_id FOREIGN KEY (office_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
 
+ALTER TABLE ONLY cases_quarterlook
+    ADD CONSTRAINT cases_quarterlook_organization_id_f40457b9_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY cases_quarterlook
+    ADD CONSTRAINT cases_quarterlook_reviewer_id_a19c0efb_fk_orgs_organization_id FOREIGN KEY (reviewer_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
 ALTER TABLE ONLY cases_reading
     ADD CONSTRAINT cases_reading_draw_id_3892ce0b_fk_cases_sampledraw_id FOREIGN KEY (draw_id) REFERENCES cases_sampledraw(id) DEFERRABLE INITIALLY DEFERRED;
 
@@ -5993,6 +6184,15 @@ ALTER TABLE ONLY cases_secondlook
 
 ALTER TABLE ONLY cases_secondlook
     ADD CONSTRAINT cases_secondlook_reviewer_id_e7aa68b8_fk_orgs_organization_id FOREIGN KEY (reviewer_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY cases_verdictobjection
+    ADD CONSTRAINT cases_verdictobjecti_organization_id_c1ea0454_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY cases_verdictobjection
+    ADD CONSTRAINT cases_verdictobjecti_quarter_look_id_f089046a_fk_cases_qua FOREIGN KEY (quarter_look_id) REFERENCES cases_quarterlook(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY cases_verdictobjection
+    ADD CONSTRAINT cases_verdictobjecti_second_look_id_806be543_fk_cases_sec FOREIGN KEY (second_look_id) REFERENCES cases_secondlook(id) DEFERRABLE INITIALLY DEFERRED;
 
 ALTER TABLE ONLY committees_meetingsheet
     ADD CONSTRAINT committees_meetingsheet_entry_id_90015629_fk_registers_entry_id FOREIGN KEY (entry_id) REFERENCES registers_entry(id) DEFERRABLE INITIALLY DEFERRED;
@@ -6068,6 +6268,9 @@ ALTER TABLE ONLY duties_fulfilment
 
 ALTER TABLE ONLY duties_fulfilment
     ADD CONSTRAINT duties_fulfilment_was_of_id_4cdf43e4_fk_duties_duty_id FOREIGN KEY (was_of_id) REFERENCES duties_duty(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY duties_judgement
+    ADD CONSTRAINT duties_judgement_duty_id_30014f0c_fk_duties_duty_id FOREIGN KEY (duty_id) REFERENCES duties_duty(id) DEFERRABLE INITIALLY DEFERRED;
 
 ALTER TABLE ONLY duties_packdraft
     ADD CONSTRAINT duties_packdraft_person_id_13486e66_fk_orgs_person_id FOREIGN KEY (person_id) REFERENCES orgs_person(id) DEFERRABLE INITIALLY DEFERRED;
@@ -6257,6 +6460,9 @@ ALTER TABLE ONLY inspections_finding
 
 ALTER TABLE ONLY inspections_finding
     ADD CONSTRAINT inspections_finding_visit_id_45e3d010_fk_inspections_visit_id FOREIGN KEY (visit_id) REFERENCES inspections_visit(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY inspections_findingobjection
+    ADD CONSTRAINT inspections_findingo_finding_id_deb1b474_fk_inspectio FOREIGN KEY (finding_id) REFERENCES inspections_finding(id) DEFERRABLE INITIALLY DEFERRED;
 
 ALTER TABLE ONLY inspections_inspector
     ADD CONSTRAINT inspections_inspecto_organization_id_91607b69_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
@@ -6468,6 +6674,9 @@ ALTER TABLE ONLY orgs_calendarchange
 ALTER TABLE ONLY orgs_exemption
     ADD CONSTRAINT orgs_exemption_person_id_ff45d935_fk_orgs_person_id FOREIGN KEY (person_id) REFERENCES orgs_person(id) DEFERRABLE INITIALLY DEFERRED;
 
+ALTER TABLE ONLY orgs_exemptiondecision
+    ADD CONSTRAINT orgs_exemptiondecisi_organization_id_99e298dc_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
 ALTER TABLE ONLY orgs_group
     ADD CONSTRAINT orgs_group_leader_id_9c7115ee_fk_orgs_person_id FOREIGN KEY (leader_id) REFERENCES orgs_person(id) DEFERRABLE INITIALLY DEFERRED;
 
@@ -6608,6 +6817,12 @@ ALTER TABLE ONLY records_evidence
 
 ALTER TABLE ONLY records_evidence
     ADD CONSTRAINT records_evidence_organization_id_ba245657_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY records_falserecord
+    ADD CONSTRAINT records_falserecord_activity_id_4da3abb6_fk_records_activity_id FOREIGN KEY (activity_id) REFERENCES records_activity(id) DEFERRABLE INITIALLY DEFERRED;
+
+ALTER TABLE ONLY records_falserecord
+    ADD CONSTRAINT records_falserecord_approver_id_a7c357d8_fk_orgs_orga FOREIGN KEY (approver_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
 
 ALTER TABLE ONLY records_gatheringplan
     ADD CONSTRAINT records_gatheringpla_organization_id_3526dfa9_fk_orgs_orga FOREIGN KEY (organization_id) REFERENCES orgs_organization(id) DEFERRABLE INITIALLY DEFERRED;
