@@ -1,5 +1,6 @@
 """What each branch records of a month. Routine records go through the API, which is faster than the form."""
 
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -10,8 +11,10 @@ from tests.first_year.behaviours import cast
 from tests.first_year.county import MEMBERS_EACH, POSTS
 from tests.first_year.users import User
 
+JULY = 7
 AUGUST = 8
 SEPTEMBER = 9
+OCTOBER = 10
 DECEMBER = 12
 # Each gathering has the codes of its requirements. Together they meet every duty of the half year.
 COMMITTEE_MEETING = ("L02",)
@@ -27,7 +30,14 @@ FURTHER = {
     DECEMBER: (("L01", "L04", "L12", "L13", "L16"), LIFE_MEETING + APPRAISAL, TRANSFERS, ACCOUNT),
 }
 TICKED = ("L01", "L04", "L05", work.TALKS, "L12", "L13", "L14", "L16", "L17")
-MISSING_AUGUST = (cast.ORDINARY, cast.ORDINARY_HEARD, cast.ORDINARY_PRAISED)
+ESSENTIAL = {"L01", "L04", "L06", "L07"}
+SILENT_MONTHS = {
+    **dict.fromkeys((cast.ORDINARY, cast.ORDINARY_HEARD, cast.ORDINARY_PRAISED), (AUGUST,)),
+    **dict.fromkeys((cast.MISSING_OCTOBER, cast.ILL_SECRETARY), (OCTOBER,)),
+    cast.FLOODED: (AUGUST, SEPTEMBER),
+    cast.REFORMED: (JULY, AUGUST, SEPTEMBER),
+}
+ALWAYS_ABSENT = {cast.SICK_LEAVE: 2, cast.EXEMPTING: 3}
 ATTENDANCE = {cast.ATTENDING_80: 0.80, cast.ATTENDING_94: 0.94}
 CONTENT = {"place": work.CONTENT["place"], "topics": [work.CONTENT["topics"]], "minutes": work.CONTENT["minutes"]}
 Kinds = tuple[str, ...]
@@ -47,9 +57,9 @@ class Branch:
 
     def work_month(self, today: date) -> None:
         """Do what the branch does on the day of a month on which the others meet."""
-        if self.name in (cast.IDLE, cast.BACK_FILLING, cast.PAPER):
+        if self.name in (cast.IDLE, cast.MERGED, cast.BACK_FILLING, cast.PAPER):
             return
-        if self.name in MISSING_AUGUST and today.month == AUGUST:
+        if today.month in SILENT_MONTHS.get(self.name, ()):
             return
         if self.name == cast.DILIGENT:
             work.record_duties(self.secretary)
@@ -84,8 +94,11 @@ class Branch:
             self.submit(TICKED, today, named=[{"institution": work.TALKS, "people": self.members}])
         elif self.name == cast.EXCUSED:
             self.submit(THEME_DAY, today, **CONTENT)
+        elif self.name == cast.SPARED:
+            self._submit_except(ESSENTIAL, today)
         else:
-            scant = {cast.PLACEHOLDING: {}, cast.ONE_LINE: {"topics": ["学习党章"]}}
+            invented = {"topics": ["学习党章"]}
+            scant = {cast.PLACEHOLDING: {}, cast.ONE_LINE: invented, cast.CAUGHT: invented}
             self.record_month(today, scant.get(self.name, CONTENT))
 
     def _use_modules(self, today: date) -> None:
@@ -93,13 +106,16 @@ class Branch:
         if not self.records:
             self._assess_dues()
         self.secretary.open(f"/dues/accounts/{self.code}/roll/").press("保存")
-        for kinds in list_gatherings(today):
-            if written := tuple(code for code in kinds if code not in DUES + APPRAISAL + ACCOUNT):
-                self.submit(written, today, **CONTENT)
+        self._submit_except(DUES + APPRAISAL + ACCOUNT, today)
         if today.month == DECEMBER:
             self.submit(APPRAISAL, today)
             self.submit(ACCOUNT, today)
             self.announce_grades(today)
+
+    def _submit_except(self, codes: Collection[str], today: date) -> None:
+        for kinds in list_gatherings(today):
+            if written := tuple(code for code in kinds if code not in codes):
+                self.submit(written, today, **CONTENT)
 
     def _assess_dues(self) -> None:
         form = self.secretary.open(f"/dues/accounts/{self.code}/assessment/")
@@ -110,13 +126,16 @@ class Branch:
         body = {"organization": self.code, "institutions": kinds, "title": "支部组织生活", "held_on": held_on}
         if kinds in (TRANSFERS, ACCOUNT):
             return body | {"came": self.members[:2]}
-        return body | {"absences": [{"person_id": key, "reason": "事假"} for key in self._choose_absent(kinds)]}
+        reason = "病假" if self.name == cast.SICK_LEAVE else "事假"
+        return body | {"absences": [{"person_id": key, "reason": reason} for key in self._choose_absent(kinds)]}
 
     def _choose_absent(self, kinds: Kinds) -> list[UUID]:
         """Choose as many as keep the attendance so far at the branch's rate. The committee always comes."""
         if kinds == COMMITTEE_MEETING:
             self.expected += len(POSTS)
             return []
+        if self.name in ALWAYS_ABSENT:
+            return self.members[-ALWAYS_ABSENT[self.name] :]
         self.expected += MEMBERS_EACH
         count = round(self.expected * (1 - ATTENDANCE.get(self.name, 1))) - self.absent
         self.absent += count

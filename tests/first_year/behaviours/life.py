@@ -6,23 +6,35 @@ from typing import Any
 
 from taizhang.domain.orgs.models import Person
 from tests.first_year import api, duty_results, work, year_end
-from tests.first_year.behaviours import cast, offices
-from tests.first_year.behaviours.branches import AUGUST, DECEMBER, SEPTEMBER, Branch
+from tests.first_year.behaviours import cast, decisions, offices
+from tests.first_year.behaviours.branches import (
+    ALWAYS_ABSENT,
+    AUGUST,
+    DECEMBER,
+    JULY,
+    OCTOBER,
+    SEPTEMBER,
+    SILENT_MONTHS,
+    Branch,
+)
 from tests.first_year.behaviours.cast import LARGE_COUNTY
-from tests.first_year.county import COLLEAGUE, MEMBERS_EACH, OFFICER
+from tests.first_year.behaviours.standings import Standing, read_standing
+from tests.first_year.county import COLLEAGUE, MEMBERS_EACH, OFFICER, SEATS
 from tests.first_year.days import moment, run_night, working_day
 from tests.first_year.founding import found_county
 from tests.first_year.pages import Page
 from tests.first_year.users import User
 
 YEAR = 2026
-JULY = 7
-OCTOBER = 10
 NOVEMBER = 11
 MEETING_DAY = 20
 PAPER_MEETING_DAY = 22  # Its records are entered on the meeting day of the next month.
 THIRD_QUARTER = f"{YEAR}-Q3"
 FOURTH_QUARTER = f"{YEAR}-Q4"
+BULLETIN = "monthly-report"
+CIRCULAR = "assessment-circular"
+YEARLY_CIRCULAR = "yearly-assessment-circular"
+YEARLY_REPORT = "yearly-report"
 VISITS = {cast.VISITED: 76, cast.ORDINARY_PRAISED: 95}
 VOTES = ("good", "good", "good", "good", "fairly")
 
@@ -38,6 +50,8 @@ class HalfYear:
     assessments: dict[str, Page] = field(default_factory=dict)
     results: dict[str, dict[str, year_end.Result]] = field(default_factory=dict)
     measures: dict[str, dict[str, Any]] = field(default_factory=dict)
+    documents: dict[tuple[str, str], str] = field(default_factory=dict)
+    standings: dict[str, Standing] = field(default_factory=dict)
 
     @property
     def office(self) -> User:
@@ -57,6 +71,16 @@ class HalfYear:
         self.pages[f"publishing {period}"] = offices.open_publication(self.office, self.assessments[period])
         self.results[period] = year_end.read_results(self.pages[f"publishing {period}"].press("确认公布"))
 
+    def issue(self, kind: str, period: str) -> None:
+        self.documents[kind, period] = decisions.issue_report(self.office, self.users[COLLEAGUE], kind, period)
+
+    def issue_bulletins(self, month: int) -> None:
+        """Issue the county's bulletin, and that of the township with most kinds of branches."""
+        period = f"{YEAR}-M{month:02}"
+        self.issue(BULLETIN, period)
+        secretary = self.users[LARGE_COUNTY.name_member(LARGE_COUNTY.leaders[cast.PLAIN], SEATS["secretary"])]
+        self.documents[cast.PLAIN, period] = decisions.issue_report(self.clerk(cast.PLAIN), secretary, BULLETIN, period)
+
     def measure(self, label: str, **query: Any) -> None:
         (self.measures[label],) = api.list_items(self.office, "measures", **query)
 
@@ -64,6 +88,7 @@ class HalfYear:
 def live_half_year() -> HalfYear:
     with moment(date(YEAR, JULY, 6), time(9)):
         year = _found_county()
+        decisions.exempt_members(year.branches[cast.EXEMPTING], ALWAYS_ABSENT[cast.EXEMPTING])
     _live_month(year, JULY)
     for month in (AUGUST, SEPTEMBER):
         _issue_month(month)
@@ -115,13 +140,27 @@ def _live_month(year: HalfYear, month: int) -> None:
         for branch in year.branches.values():
             branch.work_month(today)
         year.review(*(township for township in LARGE_COUNTY.clerks if township != cast.SLOW))
-        offices.waive_month(year.clerk(cast.LENIENT), year.branches[cast.EXCUSED])
+        _waive_duties(year, month)
+        if month > JULY:
+            year.issue_bulletins(month - 1)
         if month == AUGUST:
             _inspect_branches(year)
         elif month == SEPTEMBER:
             offices.remedy_finding(year.branches[cast.REMEDYING], year.findings[cast.REMEDYING], year.office)
+        elif month == NOVEMBER:
+            caught = year.branches[cast.CAUGHT]
+            year.findings[cast.CAUGHT] = decisions.find_records_false(year.office, caught, date(YEAR, DECEMBER, 10))
+            offices.remedy_finding(caught, year.findings[cast.CAUGHT], year.office)
         elif month == DECEMBER:
             _do_work_of_townships(year)
+
+
+def _waive_duties(year: HalfYear, month: int) -> None:
+    for name in (cast.EXCUSED, cast.SPARED):
+        offices.waive_month(year.clerk(cast.LENIENT), year.branches[name])
+    if month in SILENT_MONTHS[cast.FLOODED]:
+        offices.waive_month(year.clerk(cast.MEETING), year.branches[cast.FLOODED], decisions.FLOOD)
+    decisions.decide_waivers(year.office)
 
 
 def _finish_month(year: HalfYear, month: int) -> None:
@@ -148,6 +187,8 @@ def _do_work_of_townships(year: HalfYear) -> None:
 def _catch_up(year: HalfYear) -> None:
     for month in range(JULY, DECEMBER + 1):
         year.branches[cast.BACK_FILLING].record_month(date(YEAR, month, MEETING_DAY))
+    year.branches[cast.ILL_SECRETARY].record_month(date(YEAR, OCTOBER, MEETING_DAY))
+    decisions.merge(year.clerk(cast.MERGING), year.branches[cast.MERGED], year.branches[cast.NEIGHBOURS[cast.MERGING]])
     year.branches[cast.PLACEHOLDING].complete_records()
     duty_results.announce_grades(year.branches[cast.PLACEHOLDING].secretary)
     year.review(cast.PLAIN)
@@ -158,21 +199,23 @@ def _assess_year(year: HalfYear) -> None:
     with working_day(date(YEAR + 1, 1, MEETING_DAY)):
         _finish_month(year, DECEMBER)
         year.review(cast.PLAIN)
+        year.issue_bulletins(DECEMBER)
+        year.issue(CIRCULAR, THIRD_QUARTER)  # Much of that quarter has been entered since its publication.
         year.close(FOURTH_QUARTER)
     with working_day(date(YEAR + 1, 2, 5)):
         year.publish(FOURTH_QUARTER)
+        year.issue(CIRCULAR, FOURTH_QUARTER)
+        decisions.apply_veto(year.office, year.findings[cast.CAUGHT], str(YEAR))
         year.close(str(YEAR))
+        decisions.excuse_lateness(year.branches[cast.ILL_SECRETARY], str(YEAR), year.office, year.users[COLLEAGUE])
     with working_day(date(YEAR + 1, 2, 22)):
         year.publish(str(YEAR))
         code = year.branches[cast.BACK_FILLING].code
         year.pages["tree"] = year.office.open(f"/scores/{code}/{YEAR}/")
-        year.pages["circular"] = _draft_report(year.office, "assessment-circular", THIRD_QUARTER)
-        year.pages["report"] = _draft_report(year.office, "yearly-report", str(YEAR))
+        year.issue(YEARLY_CIRCULAR, str(YEAR))
+        year.issue(YEARLY_REPORT, str(YEAR))
+        year.standings = {name: read_standing(branch.code, YEAR) for name, branch in year.branches.items()}
         year.measure("third quarter", period=THIRD_QUARTER)
         year.measure("county", period=YEAR)
         for name in (cast.BACK_FILLING, cast.PLACEHOLDING, cast.PAPER):
             year.measure(name, organization=year.branches[name].code, period=YEAR)
-
-
-def _draft_report(office: User, kind: str, period: str) -> Page:
-    return office.open(f"/reports/new/?kind={kind}").press("生成报告", period=period)

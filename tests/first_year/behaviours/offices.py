@@ -21,10 +21,10 @@ def review(township: str, clerk: User) -> None:
         work.review(clerk)
 
 
-def waive_month(clerk: User, branch: Branch) -> None:
+def waive_month(clerk: User, branch: Branch, because: str = "党员大多外出务工，支部申请免办。") -> None:
     """Waive every duty of this month that a branch has not met."""
     for duty in api.list_items(clerk, "duties", organization=branch.code, state="undone"):
-        api.act(clerk, duty["href"], "waiver", because="党员大多外出务工，支部申请免办。")
+        api.act(clerk, duty["href"], "waiver", because=because)
 
 
 def mark_visit(office: User, branch: Branch, quarter: str, mark: int) -> None:

@@ -7,7 +7,15 @@ import pytest
 
 from tests.first_year.behaviours import cast
 from tests.first_year.behaviours.expectations import EXPECTED, ORDER, Expected
-from tests.first_year.behaviours.life import FOURTH_QUARTER, THIRD_QUARTER, YEAR, HalfYear, live_half_year
+from tests.first_year.behaviours.life import (
+    CIRCULAR,
+    FOURTH_QUARTER,
+    THIRD_QUARTER,
+    YEAR,
+    YEARLY_REPORT,
+    HalfYear,
+    live_half_year,
+)
 from tests.first_year.year_end import Result
 from tests.harness import statements
 from tests.years.life import new_installation
@@ -34,22 +42,31 @@ def is_fair(result: Result, expected: Expected) -> bool:
     return result.grade in expected.grades and expected.lowest <= result.mark <= expected.highest
 
 
-def write_table(results: dict[str, Result]) -> str:
-    lines = ["", "| Behaviour | Expected | Result | Fair |", "|---|---|---|---|"]
+def write_table(year: HalfYear) -> str:
+    lines = ["", "| Behaviour | Ledger | Points | Light | Expected | Result | Fair |", "|---" * 7 + "|"]
     for name, expected in EXPECTED.items():
-        result = results[name]
+        result = year.results[str(YEAR)][name]
         marks = "–".join(str(mark) for mark in sorted({expected.lowest, expected.highest}))
         cells = (f"{marks} {'/'.join(expected.grades)}", f"{result.mark} {result.grade}")
-        lines.append(f"| {expected.behaviour} | {' | '.join(cells)} | {'yes' if is_fair(result, expected) else 'no'} |")
+        fair = "yes" if is_fair(result, expected) else "no"
+        lines.append(f"| {' | '.join((expected.behaviour, *describe_standing(year, name), *cells, fair))} |")
     return "\n".join(lines)
+
+
+def describe_standing(year: HalfYear, name: str) -> tuple[str, str, str]:
+    if name not in year.standings:
+        return "", "", ""
+    standing = year.standings[name]
+    ledger = ", ".join(f"{count} {outcome}" for outcome, count in standing.outcomes.most_common())
+    return ledger, str(standing.points), standing.light
 
 
 def read_checks(year: HalfYear, page: str) -> str:
     return year.pages[page].find(".//ul[@id='checks']").text
 
 
-def test_the_table_of_results_is_as_expected_except_for_the_overrated(results):
-    print(write_table(results))
+def test_the_table_of_results_is_as_expected_except_for_the_overrated(year, results):
+    print(write_table(year))
     assert {name for name, expected in EXPECTED.items() if not is_fair(results[name], expected)} == OVERRATED
 
 
@@ -85,7 +102,7 @@ def test_the_api_counts_the_duties_of_july_to_october_as_entered_late(year, name
 
 def test_the_yearly_report_states_the_late_entries(year):
     assert year.measures["county"]["entered_late"]["value"] == 28
-    assert re.search(r"逾期补录28项，占已完成任务的3\.9%", year.pages["report"].text)
+    assert re.search(r"逾期补录28项，占已完成任务的3\.9%", year.documents[YEARLY_REPORT, str(YEAR)])
 
 
 def test_the_closing_page_names_open_anomalies_and_who_lacks_which_part(year):
@@ -106,5 +123,5 @@ def test_the_closing_page_names_the_branch_whose_duties_were_waived(year):
 def test_the_circular_of_a_quarter_counts_as_of_its_publication(year):
     then, now = (year.measures[moment]["met"]["value"] for moment in ("at the publication", "third quarter"))
     assert now == then + 22  # of the two branches that caught up in December
-    assert f"已完成{then}项" in year.pages["circular"].text
-    assert "以上数据截至2026年11月6日" in year.pages["circular"].text
+    assert f"已完成{then}项" in year.documents[CIRCULAR, THIRD_QUARTER]
+    assert "以上数据截至2026年11月6日" in year.documents[CIRCULAR, THIRD_QUARTER]
