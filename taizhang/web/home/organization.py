@@ -21,8 +21,8 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import award_gatherings, load_gatherings
 from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail, LightDetail
+from taizhang.web.duties.ledger.grid.months import build_year
 from taizhang.web.home.duty_lines import list_duties
-from taizhang.web.home.months import build_year
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.records.calendar.views.next_month import find_cached_card
 from taizhang.web.ui.desk import Desk, may_record

@@ -15,7 +15,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.ledger.grid.marks import Mark
-from taizhang.web.home.months import Cell, lay_out
+from taizhang.web.duties.ledger.grid.months import Cell, lay_out
 from taizhang.web.orgs.acts import build_phone_url
 from taizhang.web.programme.progress import shorten_names
 from tests.domain.duties.counting import completions

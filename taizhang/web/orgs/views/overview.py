@@ -45,7 +45,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import organization_page, read_lines
 from taizhang.web.duties.labels import LightDetail, describe_duty, group_backlog
-from taizhang.web.home.months import build_year
+from taizhang.web.duties.ledger.grid.months import build_year
 from taizhang.web.orgs.acts import build_phone_url, list_acts, offer_finding, select_act_columns
 from taizhang.web.orgs.context import (
     day_context,

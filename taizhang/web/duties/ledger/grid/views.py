@@ -10,11 +10,11 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.kernel.origins import Origin
 from taizhang.web.duties.ledger.grid.grid import Grid, Row, name_month
 from taizhang.web.duties.ledger.grid.marks import MEANINGS, SIGNS, Mark
+from taizhang.web.duties.ledger.grid.months import build_year_of
 from taizhang.web.duties.ledger.grid.scope import BY_REQUIREMENT, MONTHS, GridFilter
 from taizhang.web.duties.ledger.grid.summary import summarize
 from taizhang.web.duties.ledger.head import GRID, Head
 from taizhang.web.duties.lists import ALL
-from taizhang.web.home.months import build_year_of
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
