@@ -59,9 +59,9 @@ def list_veto_questions(path: str, period: Period, scheme: Scheme) -> list[VetoQ
     """List the questions below a path, decided or not; there are none if the scheme has no veto for fabrication."""
     if not has_veto(scheme):
         return []
-    named: Any = FalseRecord.objects.in_period(period).placed(period.last).under(path).exclude(org_path=path)
+    named: Any = FalseRecord.objects.in_period(period).placed(period.last).under(path)
     groups: dict[tuple[UUID, str], list[FalseRecord]] = defaultdict(list)
-    for row in named.select_related("activity__organization").order_by("org_path", "at"):
+    for row in named.exclude(org_path=path).select_related("activity__organization").order_by("org_path", "at"):
         groups[row.activity.organization_id, row.org_name].append(row)
     decisions = Mark.objects.standing().filter(measure=FABRICATION, period=str(period))
     marks = {mark.organization_id: mark for mark in decisions} if groups else {}
@@ -94,8 +94,8 @@ def find_outdated_results(assessment: Assessment, path: str) -> dict[UUID, str]:
     if assessment.published_at is None:
         return {}
     period = Period.parse(assessment.period)
-    named = FalseRecord.objects.in_period(period).placed(period.last).under(path).order_by("org_path")
-    rows = list(named.values_list("activity__organization", "org_name", "at", "ended_at"))
+    named: Any = FalseRecord.objects.in_period(period).placed(period.last).under(path)
+    rows = list(named.order_by("org_path").values_list("activity__organization", "org_name", "at", "ended_at"))
     corrections = Override.objects.filter(assessment=assessment, kind=Deviation.CORRECTION).exclude(confirmed_at=None)
     corrected = dict(corrections.order_by("confirmed_at").values_list("organization", "confirmed_at")) if rows else {}
     outdated = {}

@@ -3,6 +3,7 @@
 from collections.abc import Collection
 from datetime import date, timedelta
 from itertools import pairwise
+from typing import Any
 from uuid import UUID
 
 from django.db.models import OuterRef, QuerySet, Subquery
@@ -37,9 +38,10 @@ def find_objection_day(assessment: Assessment, organization_id: UUID, on: date) 
         scheme = load_scheme_file(assessment.scheme).scheme
         frozen = FrozenFacts.objects.filter(assessment=assessment, revision=OuterRef("revision"))
         results = Result.objects.filter(assessment=assessment, organization=organization_id).order_by("revision")
+        shown: list[Any] = list(results.annotate(shown_on=Subquery(frozen.values("on"))))
         days += [
             add_objection_days(assessment.scheme, new.shown_on)
-            for old, new in pairwise(results.annotate(shown_on=Subquery(frozen.values("on"))))
+            for old, new in pairwise(shown)
             if new.shown_on and is_lowered(scheme, (old.units, new.units), (old.grade, new.grade))
         ]
     return max((day for day in days if day >= on), default=None)

@@ -133,7 +133,8 @@ def _list_unusual_rosters(on: date) -> list[UUID]:
 
 def _count_rosters(members: QuerySet[Any], on: date) -> QuerySet[Any, Any]:
     rosters = members.values("organization").annotate(exempt=Count("pk", filter=is_exempt(on)), members=Count("pk"))
-    return rosters.alias(expected=F("members") - F("exempt"))
+    counted: QuerySet[Any, Any] = rosters.alias(expected=F("members") - F("exempt"))
+    return counted
 
 
 def _select_unconfirmed(on: date) -> Case:

@@ -94,7 +94,8 @@ def select_waiting(decider: Decider) -> QuerySet[Any]:
     else:
         is_asked &= ~_is_refused_by_district(on)
     places = find_latest_places(on).filter(is_below, may_be_waiting(on), is_asked).select_related("organization")
-    return find_waiting_shares(places, on).annotate(accepted=select_decided("accepted", on))
+    shares: QuerySet[Any, Any] = find_waiting_shares(places, on).annotate(accepted=select_decided("accepted", on))
+    return shares
 
 
 def _is_refused_by_district(on: date) -> Q:

@@ -39,7 +39,7 @@ def browse_approvals(request: PageRequest) -> QuerySet[Any, Any]:
 
 
 def _with_since(records: QuerySet[Any, Any]) -> QuerySet[Any, Any]:
-    rows = records.annotate(since=Coalesce("submission__decided_at", "recorded_at"))
+    rows: QuerySet[Any, Any] = records.annotate(since=Coalesce("submission__decided_at", "recorded_at"))
     return rows.order_by().values("pk", "since", "cause")
 
 

@@ -46,7 +46,7 @@ def waiver_decision(request: PageRequest) -> HttpResponse:
 def select_waiting(decider: Decider) -> QuerySet[Any, Any]:
     """Select the requests, which only the district decides."""
     requests = find_open_requests(decider.on).order_by().values("source_id").annotate(since=Min("at"))
-    return requests if decider.is_district else requests.filter(source_id=None)
+    return requests if decider.is_district else requests.filter(source_id__isnull=True)
 
 
 def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Decision]:

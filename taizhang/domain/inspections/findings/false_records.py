@@ -24,9 +24,10 @@ def find_false_record_findings(path: str, period: Period | Span, on: date) -> Fi
     each names, which may be zero.
     """
     end = end_of_day(on)
-    named = FalseRecord.objects.standing(on).order_by().values("finding_id")
-    count = named.filter(finding_id=OuterRef("pk")).annotate(count=Count("pk")).values("count")
-    concerns_period = Q(seen_on__range=(period.first, period.last)) | Q(pk__in=named.in_period(period))
+    named = FalseRecord.objects.standing(on).order_by()
+    count = named.filter(finding_id=OuterRef("pk")).values("finding_id").annotate(count=Count("pk")).values("count")
+    of_period = named.in_period(period).values("finding_id")
+    concerns_period = Q(seen_on__range=(period.first, period.last)) | Q(pk__in=of_period)
     findings = Finding.objects.filter(concerns_period, shortfall=Shortfall.NOT_TRUE, raised_at__lt=end)
     findings = findings.exclude(withdrawn_at__lt=end).annotate(record_count=Coalesce(Subquery(count), 0))
     return findings.placed(F("seen_on")).under(path)

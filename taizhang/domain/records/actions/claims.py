@@ -105,7 +105,9 @@ def _judge(duty_ids: Collection[UUID], doubted: set[tuple[UUID, UUID]], by: Acto
     added = defaultdict(list)
     for duty, record in doubted.difference(standing):
         added[record].append(duty)
-    reasons = {activity: describe_unshown(activity.doubts) for activity in Activity.objects.filter(pk__in=added)}
+    reasons: dict[Activity, str] = {
+        activity: describe_unshown(activity.doubts) for activity in Activity.objects.filter(pk__in=added)
+    }
     for activity, because in reasons.items():
         judge_duties(
             duty_ids=added[activity.pk], kind=JudgementKind.DOUBTED, source_id=activity.pk, because=because, by=by

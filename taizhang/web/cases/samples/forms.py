@@ -7,6 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.cases.actions.peer_review import MAX_REMARK_LENGTH
 from taizhang.domain.cases.models import Verdict
+from taizhang.web.ui.periods import PeriodField
 
 YES_NO = [("1", _("Yes")), ("0", _("No"))]
 QUESTIONS = {
@@ -51,7 +52,7 @@ class QuarterVerdictForm(forms.Form):
     """A verdict on a quarter, with its reason."""
 
     verdict = forms.ChoiceField(label=_("Verdict of the second look"), choices=Verdict.choices)
-    period = forms.CharField(label=_("Period"))
+    period = PeriodField(label=_("Period"))
     because = forms.CharField(label=_("Reason"))
 
 

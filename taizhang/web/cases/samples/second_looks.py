@@ -15,7 +15,6 @@ from taizhang.domain.cases.models import Verdict
 from taizhang.domain.cases.queries import find_offices
 from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.domain.records.models import Activity
-from taizhang.kernel.period_words import read_period
 from taizhang.web.cases.forms import clean_form
 from taizhang.web.cases.samples.forms import ObjectionAnswerForm, QuarterVerdictForm, VerdictForm
 from taizhang.web.cases.samples.lists import (
@@ -101,7 +100,7 @@ def quarter_verdict(request: PageRequest, code: str) -> HttpResponse:
     values = clean_form(QuarterVerdictForm(request.POST))
     look = judge_quarter(
         organization_id=organization_id,
-        quarter=read_period(values["period"]),
+        quarter=values["period"],
         verdict=Verdict(values["verdict"]),
         reason=values["because"],
         by=request.by,

@@ -1,5 +1,6 @@
 """Show and change the records that a finding names as false, and take the objections to that."""
 
+from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
@@ -112,7 +113,7 @@ def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
     return redirect_back(request, reverse("findings:finding", args=[key]))
 
 
-def _list_published(finding: Finding, records: list[Activity]) -> list[Assessment]:
+def _list_published(finding: Finding, records: Sequence[Activity]) -> list[Assessment]:
     assessments = list_assessments_of(finding.organization_id, (record.held_on for record in records))
     return [assessment for assessment in assessments if assessment.published_at]
 
