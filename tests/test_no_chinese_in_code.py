@@ -68,6 +68,7 @@ DATA = {
     "domain/reports/finding_notices.py": "official documents are in Chinese, whoever reads them",
     "web/years/self_reports.py": "official documents are in Chinese, whoever reads them",
     "domain/reports/letterheads.py": "how the names of committees end, and what their numbers begin with",
+    "domain/reports/zero_parts.py": "how the clauses of a document begin and end",
     "domain/reports/wording.py": "how headings and tables are typed",
     "domain/reports/statistics": "the yearly return is a Chinese form, whoever reads it",
     "domain/reports/typesetting": "official documents are in Chinese, whoever reads them",

@@ -339,6 +339,7 @@ VERBS: Mapping[str, StrPromise] = {
     "records.correct-roll": _("corrected the roll, because a person's record was merged, withdrawn or restored"),
     "records.revise": _("changed a record"),
     "records.withdraw": _("withdrew a record"),
+    "records.repost": _("posted the points of a record again"),
     "records.approve": _("approved a record"),
     "records.return": _("returned a record"),
     "records.recall": _("revoked the return of a record"),
