@@ -60,5 +60,12 @@ def excuse_lateness(branch: Branch, year: str, office: User, colleague: User) ->
 def issue_report(author: User, signer: User, kind: str, period: str) -> str:
     """Draft a document, have it signed and issued unchanged, and return its text."""
     draft: Page = author.open(f"/reports/new/?kind={kind}").press("生成报告", period=period).press("核稿")
-    signer.open(draft.address).press("签发")
-    return api.read(author, api.ROOT + draft.address.strip("/"))["text"]
+    checking = signer.open(draft.address)
+    if checking.offers("签发并印发"):
+        checking.press("签发并印发")
+    else:  # A leader only signs.
+        checking.press("核稿并签发")
+        author.open(draft.address).find(".//form[@class='tz-report-issuing']").press("印发")
+    report = api.read(author, api.ROOT + draft.address.strip("/"))
+    assert report["state"] == "issued"
+    return report["text"]
