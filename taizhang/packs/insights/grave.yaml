@@ -5,6 +5,8 @@ thresholds:
 
 phrases:
   of_last_year: {zh: "上年{name}", en: "{name} of last year"}
+  from_on: {zh: "{first}以来", en: "since {first}"}
+  from_to: {zh: "{first}至{last}", en: "from {first} to {last}"}
   own_level: {zh: "{office}本级", en: "{office} itself"}
   of_unit: {zh: "{name}的{count}个党组织", en: "{count} organisations of {name}"}
   in_unit: {zh: "{name}{count}个", en: "{count} in {name}"}
@@ -25,8 +27,8 @@ kinds:
     heading: {zh: "{some}连续{run}个月未登记", en: "No record for {run} months"}
     brief: &silence "{some}连续数月未登记"
     text:
-      zh: "{who}{since}以来应完成的{missing}项任务均未登记。"
-      en: "{who}: none of the {missing} duties since {since} has a record."
+      zh: "[{as_of}]{who}{months}应完成的{missing}项任务均未登记。"
+      en: "[{as_of}]{who}: none of the {missing} duties {months} has a record."
     request: &end_silence "解决连续未登记问题。连续未登记的党组织要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
     advice: &keep_recording 防止长期不登记。各党组织要按期开展活动、及时登记，上级党组织要按月督促。
     matter: &of_silence 通报的连续未登记任务
@@ -34,11 +36,20 @@ kinds:
     heading: {zh: *silence, en: No record for months}
     brief: *silence
     text:
-      zh: "{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；{since}以来共有{missing}项任务未登记。"
-      en: "{who}: nothing is recorded for at least two months, and in {longest} of them for {run}; {missing} duties since {since} have no record."
+      zh: "[{as_of}]{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；{months}共有{missing}项任务未登记。"
+      en: "[{as_of}]{who}: nothing is recorded for at least two months, and in {longest} of them for {run}; {missing} duties {months} have no record."
     request: *end_silence
     advice: *keep_recording
     matter: *of_silence
+  other_gaps:
+    heading: {zh: "{some}任务登记不全", en: Other organisations lack records too}
+    brief: "{some}任务登记不全"
+    text:
+      zh: "[{as_of}]除连续未登记的党组织外，{who}{period}还有{missing}项任务未登记。"
+      en: "[{as_of}]{who}: {missing} further duties of {period} have no record."
+    request: "补齐其他任务记录。登记不全的党组织要于{due}前逐项核实、补齐{period}未登记的任务。"
+    advice: 按期完成任务。登记不全的党组织要对照任务清单逐项落实，避免遗漏。
+    matter: 通报的其他未登记任务
   doubted:
     heading: {zh: "{some}记录存疑", en: Duties are in doubt}
     brief: "{some}记录存疑"

@@ -36,6 +36,16 @@ def test_a_township_names_its_silent_branches_and_the_county_counts_them(office)
     )
 
 
+def test_the_duties_of_silent_branches_are_not_told_again_among_the_unrecorded(office):
+    office.add_streets(A=10)
+    office.live("A", APRIL, missing=2)
+    office.live("A", MAY, missing=5)
+    survey = office.survey()
+    silence, rest = omit_told_gaps(survey, list_insights(survey, PROBLEMS))
+    assert [survey.counter.count(problem.main_cell) for problem in (silence, rest)] == [12, 9]
+    assert rest.words["who"] == "A的3个党组织"
+
+
 def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
     office.add_streets(A=5, B=5, C=5, E=5, F=1)
     office.live("ABF")

@@ -19,6 +19,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 
 SILENT = "silent"  # Each code is followed by a colon and some days.
+NOT_SILENT = "not_silent"
 AT_ONCE = "at_once"
 MONTHS_AT_ONCE = 3
 DUTIES_AT_ONCE = 6
@@ -32,6 +33,9 @@ def _parse(code: str) -> Condition | None:
         if name == SILENT:
             label = _("of organisations without a record for months")
             return Condition(code, label, partial(_match_silent, parse_days(days)))
+        if name == NOT_SILENT:
+            label = _("of organisations other than those without a record for months")
+            return Condition(code, label, partial(_match_not_silent, parse_days(days)))
         if name == AT_ONCE:
             label = _("of organisations that entered several months at once")
             return Condition(code, label, partial(_match_entered_at_once, parse_days(days)))
@@ -58,6 +62,10 @@ def _match_silent(days: Days, extent: Extent) -> Q:
         )
     )
     return Q(organization__in=groups.filter(first__lt=F("last"), entered=0).values("organization"))
+
+
+def _match_not_silent(days: Days, extent: Extent) -> Q:
+    return ~_match_silent(days, extent)
 
 
 def _match_entered_at_once(days: Days, extent: Extent) -> Q:

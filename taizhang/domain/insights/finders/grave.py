@@ -6,13 +6,13 @@ from dataclasses import replace
 from datetime import date
 
 from taizhang.core.days import LockedDay
-from taizhang.domain.duties.indicators.runs import AT_ONCE, SILENT
+from taizhang.domain.duties.indicators.runs import AT_ONCE, NOT_SILENT, SILENT
 from taizhang.domain.indicators.query import format_days
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import WHO, Insight, Request
 from taizhang.domain.insights.patterns import get_thresholds, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
-from taizhang.domain.insights.words import join_names, name_days, spell_count
+from taizhang.domain.insights.words import join_names, name_day, name_days, spell_count
 from taizhang.domain.inspections.indicators.finding_conditions import FALSE_IN
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -52,7 +52,7 @@ def build_false_findings_cell(survey: Survey) -> Cell:
 
 
 def omit_told_gaps(survey: Survey, problems: list[Insight]) -> list[Insight]:
-    """Leave out the gaps of the period that a long silence among the same problems explains."""
+    """Leave out the gaps of the period that a long silence among the same problems explains, wholly or in part."""
     silence = next((problem for problem in problems if problem.key == "long_silence"), None)
     if silence is None:
         return problems
@@ -64,7 +64,24 @@ def omit_told_gaps(survey: Survey, problems: list[Insight]) -> list[Insight]:
         rows = survey.counter.list_keys(problem.cells["missing"])
         return len(rows & told) >= get_thresholds().told_share * len(rows)
 
-    return [problem for problem in problems if not is_told(problem)]
+    kept = (problem for problem in problems if not is_told(problem))
+    narrowed = (_describe_rest(survey, gap, silence) if gap.kind == "widespread" else gap for gap in kept)
+    return list(filter(None, narrowed))
+
+
+def _describe_rest(survey: Survey, gap: Insight, silence: Insight) -> Insight | None:
+    """Narrow all unrecorded duties of the period to those of the organisations that are not silent."""
+    cell = replace(silence.main_cell, code=silence.main_cell.code.replace(SILENT, NOT_SILENT), days=survey.judged)
+    if not survey.counter.count(cell):
+        return None
+    words = _name_day_of_counting(cell) | {"period": name_days(survey.judged or survey.period)}
+    rest = _describe(survey, "other_gaps", {"missing": cell}, words)
+    return replace(rest, weight=gap.weight, fixed_key=gap.key, request=silence.request)
+
+
+def _name_day_of_counting(cell: Cell) -> dict[str, str]:
+    """Name the day of a cell that is counted later than the locked numbers around it."""
+    return {"as_of": say("as_of", day=name_day(cell.known_on))} if cell.known_on else {}
 
 
 def find_false_records(survey: Survey) -> Iterator[Insight]:
@@ -95,7 +112,8 @@ def _find_long_silence(survey: Survey, last: Period) -> Iterator[Insight]:
         return
     first = min(starts)
     run = (last.year - first.year) * 12 + last.number - first.month + 1
-    words = {"run": spell_count(run), "since": _name_month(survey, first)}
+    words = {"run": spell_count(run), "since": _name_month(survey, first)} | _name_day_of_counting(missing)
+    words["months"] = say("from_to" if survey.is_locked else "from_on", first=words["since"], last=name_days(last))
     missing = replace(missing, days=Span(first, last.last))
     insight = _describe(survey, "long_silence", {"missing": missing}, words)
     if starts.count(first) < len(starts):
@@ -157,7 +175,7 @@ def _describe(survey: Survey, kind: str, cells: dict[str, Cell], words: dict[str
     some = say("few" if len(paths) <= MOST_FEW else "several", unit=say("organization"))
     words = survey.words | words | {WHO: _name_organizations(survey, paths), "some": some}
     units = survey.list_units([path for path in survey.units if path in counts])
-    return Insight(kind, "", WEIGHTS[kind], cells, words, units, is_grave=True)
+    return Insight(kind, "", WEIGHTS.get(kind, 0), cells, words, units, is_grave=kind in WEIGHTS)
 
 
 def _count_by_unit(survey: Survey, paths: Iterable[str]) -> Counter[str]:

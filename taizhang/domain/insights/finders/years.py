@@ -26,6 +26,7 @@ PLANS = {
     "silent": "plan_units",
     "behind": "plan_units",
     "widespread": "plan_records",
+    "other_gaps": "plan_records",
     "long_silence": "plan_silence",
     "uneven_silence": "plan_silence",
 }

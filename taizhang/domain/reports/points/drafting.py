@@ -94,8 +94,10 @@ class Drafter:
 
     def _require(self, problems: Sequence[Insight], stated: Sequence[Point]) -> Iterator[Point]:
         section = Section.REQUIREMENTS
-        drafts = [*filter(None, map(self._writer.require, problems))]
-        drafts += [self._writer.state(insight, section) for insight in self._find(section)]
+        plans = self._find(section)
+        planned = {plan.key for plan in plans}
+        drafts = [*filter(None, (self._writer.require(problem) for problem in problems if problem.key not in planned))]
+        drafts += [self._writer.state(plan, section) for plan in plans]
         statements = {point.key: point for point in stated}
         for point in self._choose(section, drafts):
             problem = statements.get(point.key)

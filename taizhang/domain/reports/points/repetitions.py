@@ -20,11 +20,12 @@ class RepetitionWriter:
     def __init__(self, kind: str, scope: Scope) -> None:
         self._kind = kind
         self._scope = scope
+        self._written: set[str] = set()
 
     def write(self, watch: str, overdue: Sequence[OpenDemand], unit: str, *, is_all: bool) -> str:
         """Write a sentence about all units of a demand, or about some of them. `unit` is the word for one."""
         days = {demand.due_on for demand in overdue}
-        return say(
+        sentence = say(
             "repeated",
             who=say("all_repeated" if is_all else "some_repeated", count=len(overdue), unit=unit),
             fault=get_watches()[watch].fault,
@@ -32,6 +33,10 @@ class RepetitionWriter:
             state=say("partly_corrected" if any(demand.has_progress for demand in overdue) else "not_corrected"),
             day=say("first_days" if len(days) > 1 else "first_day", day=name_day(min(days))),
         )
+        if is_all and sentence in self._written:
+            return say("briefly_repeated", times=self.name_times(overdue))
+        self._written.add(sentence)
+        return sentence
 
     def name_times(self, overdue: Sequence[OpenDemand]) -> str:
         """Count the issues in a row, including this one, or else all documents that have made the demands."""
