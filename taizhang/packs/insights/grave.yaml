@@ -18,9 +18,9 @@ kinds:
     heading: {zh: "{some}记录失实", en: False records were found}
     brief: "{some}记录失实"
     text:
-      zh: "{who}被查出记录与事实不符的问题{found}个[，已整改销号{closed}个][；{period}有{count}项任务因记录失实不计为完成]。"
-      en: "{who}: {found} findings say that records are false[, and {closed} are corrected][; {count} duties of {period} are therefore not met]."
-    request: "整改失实记录。记录失实的任务累计尚有{all}项未整改，有关党组织要于{due}前补开活动、如实登记，其上级党组织要严格审核把关。"
+      zh: "{who}被查出记录与事实不符的问题{found}个[，涉及记录{records}条][，已整改销号{closed}个][；{period}有{count}项任务因记录失实不计为完成][，连同此前的累计{total}项][；其中涉及{period}任务{later}项，因查出在后，前述完成数尚未扣除]。"
+      en: "{who}: {found} findings say that records are false[, naming {records}][, and {closed} are corrected][; {count} duties of {period} are therefore not met][, and {total} with earlier ones][; {later} duties of {period} were found too late for the numbers above]."
+    request: "整改失实记录。对记录失实、尚未补上的{all}项任务，有关党组织要于{due}前补开活动、如实登记，其上级党组织要严格审核把关。"
     advice: 如实登记组织生活。各党组织要引以为戒，确保记录与事实相符；负责审核的党组织要严格把关。
     matter: 通报的记录失实任务
   long_silence:
@@ -54,8 +54,8 @@ kinds:
     heading: {zh: "{some}记录存疑", en: Duties are in doubt}
     brief: "{some}记录存疑"
     text:
-      zh: "{who}[{when}]有{count}项任务的记录不足以证明已经开展，暂不计为完成。"
-      en: "{who}: the records of {count} duties[ of {when}] do not show them, so they are not met."
+      zh: "{who}[{when}]有{count}项任务的记录不足以证明已经开展，暂不计为完成[；连同此前尚未整改的，累计{all}项]。"
+      en: "{who}: the records of {count} duties[ of {when}] do not show them, so they are not met[; with earlier ones, {all} are in doubt]."
     request: "补充完善存疑记录。有关党组织要于{due}前逐项核实存疑的任务，已经开展的补全记录，尚未开展的抓紧补上。"
     advice: 规范填写记录。各党组织要完整记载活动内容；负责审核的党组织要严格把关。
     matter: 通报的存疑任务

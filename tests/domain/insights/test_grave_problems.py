@@ -60,6 +60,9 @@ def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
     ]
     assert office.tell(Section.ACHIEVEMENTS) == {"complete": "共有3个单位完成了全部任务，其中B完成15项。"}
     assert office.tell(Section.COMMENTS)["comment:A"] == "完成率100.0%；查出记录与事实不符的问题1个。"
+    office.live("C", APRIL, missing={COMMITTEE: 1})
+    judgement(Duty.objects.get(organization__code="C0", institution=COMMITTEE, due_on=APRIL.last))
+    assert office.tell(PROBLEMS)["doubted"].endswith("；连同此前尚未整改的，累计3项。")
 
 
 def test_months_that_are_entered_at_once_are_told_and_a_single_late_month_is_not(office):

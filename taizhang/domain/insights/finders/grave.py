@@ -14,6 +14,7 @@ from taizhang.domain.insights.patterns import get_thresholds, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
 from taizhang.domain.insights.words import join_names, name_day, name_days, spell_count
 from taizhang.domain.inspections.indicators.finding_conditions import FALSE_IN
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -95,9 +96,21 @@ def find_false_records(survey: Survey) -> Iterator[Insight]:
         "count": Cell("duties.false_record", survey.period),
         "all": Cell("duties.false_record", survey.backlog_days, known_on=survey.viewer.today),
     }
+    if survey.is_locked and not survey.counter.count(cells["count"]):
+        cells["later"] = replace(cells["count"], known_on=survey.viewer.today)
     survey.counter.load(cells.values())
     cells = {name: cell for name, cell in cells.items() if survey.counter.count(cell)}
-    insight = _describe(survey, "false_records", cells, {"period": name_days(survey.period)})
+    if "all" in cells:
+        cells.pop("closed", None)  # A closed finding is not called corrected while its duties are unmet.
+        if "count" in cells and survey.counter.count(cells["all"]) > survey.counter.count(cells["count"]):
+            cells["total"] = cells["all"]
+    words = {"period": name_days(survey.period)}
+    named = FalseRecord.objects.standing(found.known_on or survey.on).filter(
+        finding_id__in=survey.counter.list_keys(found)
+    )
+    if records := named.values("activity").distinct().count():
+        words["records"] = str(records)
+    insight = _describe(survey, "false_records", cells, words)
     yield replace(insight, request=Request("false_records", "all") if "all" in cells else None)
 
 
@@ -145,8 +158,12 @@ def _find_first_silent_months(survey: Survey, missing: Cell) -> list[date]:
 def _find_doubted(survey: Survey) -> Iterator[Insight]:
     cell = survey.find_cell("duties.doubted")
     if count := survey.counter.count(cell):
-        insight = _describe(survey, "doubted", {"count": cell}, {})
-        request = None if survey.is_locked else Request("doubts", "count")
+        cells = {"count": cell}
+        backlog = replace(cell, days=Span(survey.backlog_days.first, (survey.judged or survey.period).last))
+        if not survey.is_locked and survey.counter.count(backlog) > count:
+            cells["all"] = backlog
+        insight = _describe(survey, "doubted", cells, {})
+        request = None if survey.is_locked else Request("doubts", "all" if "all" in cells else "count")
         is_rare = count < get_thresholds().least_rows and count < get_thresholds().change * survey.parts.total.owed
         yield replace(insight, request=request, is_minor=is_rare, weight=0 if is_rare else insight.weight)
 
