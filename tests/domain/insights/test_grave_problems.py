@@ -58,7 +58,7 @@ def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
         "A的1个党组织被查出记录与事实不符的问题1个，已整改销号1个。",
         "C的2个党组织有2项任务的记录不足以证明已经开展，暂不计为完成。",
     ]
-    assert office.tell(Section.ACHIEVEMENTS) == {"complete": "共有3个单位完成了全部任务，其中B完成15项。"}
+    assert office.tell(Section.ACHIEVEMENTS) == {"complete": "B、F应完成的18项任务已全部完成。"}
     assert office.tell(Section.COMMENTS)["comment:A"] == "完成率100.0%；查出记录与事实不符的问题1个。"
     office.live("C", APRIL, missing={COMMITTEE: 1})
     judgement(Duty.objects.get(organization__code="C0", institution=COMMITTEE, due_on=APRIL.last))

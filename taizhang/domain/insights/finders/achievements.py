@@ -66,17 +66,21 @@ def find_units_ahead(survey: Survey) -> Iterator[Insight]:
         if path in survey.units and progress.owed >= least_owed
     }
     rivals = list(rates.values())
-    rates = {path: rates[path] for path in _omit_blamed(survey, rates)}
+    complete = [path for path in survey.units if (own := survey.parts.by_child.get(path)) and 0 < own.owed == own.done]
+    blameless = _omit_blamed(survey, {*rates, *complete}) if rates else []
+    rates = {path: rate for path, rate in rates.items() if path in blameless}
     best = max(rates.values(), default=0)
     least_rate = 1 if best == 1 else max(least_rate, best - limits.change)
     paths = [path for path in survey.units if rates.get(path, 0) >= least_rate]
     is_rare = sum(rate >= least_rate for rate in rivals) <= len(survey.parts.by_child) / 2
     if paths and is_rare and total.done < total.owed:
-        yield _describe_ahead(survey, paths, is_complete=best == 1)
+        if best == 1 and len(complete) <= limits.most_names:  # So few are named, however small they are.
+            paths = complete = [path for path in complete if path in blameless]
+        yield _describe_ahead(survey, paths, len(complete), is_complete=best == 1)
 
 
-def _describe_ahead(survey: Survey, paths: list[str], *, is_complete: bool) -> Insight:
-    """Name the largest few. The only count is that of all units which the annex shows as complete."""
+def _describe_ahead(survey: Survey, paths: list[str], count: int, *, is_complete: bool) -> Insight:
+    """Name the largest few. `count` is the number of the units that have met every duty."""
     by_child = survey.parts.by_child
     largest = sorted(paths, key=lambda path: -by_child[path].done)[: get_thresholds().most_names]
     named = [path for path in paths if path in largest]
@@ -84,7 +88,6 @@ def _describe_ahead(survey: Survey, paths: list[str], *, is_complete: bool) -> I
     words = survey.name_units(named)
     kind = "complete" if is_complete else "ahead"
     insight = Insight(kind, "", WEIGHTS["ahead"], cells, words, survey.list_units(named))
-    count = sum(0 < own.owed == own.done for path, own in by_child.items() if path in survey.units)
     if is_complete and count > len(named):
         return replace(insight, kind="among_complete", fixed_key=kind, words=words | {"count": str(count)})
     return insight
