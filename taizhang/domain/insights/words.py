@@ -10,9 +10,10 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, month_name
 
 
-def name_day(day: date) -> str:
-    """Name a day without its year."""
-    return say("day", month=day.month, day=day.day, name=month_name(day.month))
+def name_day(day: date, *context: date) -> str:
+    """Name a day. It has its year only if one of the days that its reader has in mind lies in another."""
+    name = say("day", month=day.month, day=day.day, name=month_name(day.month))
+    return name if all(other.year == day.year for other in context) else say("in_year", day=name, year=day.year)
 
 
 def name_days(days: Days) -> str:

@@ -27,7 +27,7 @@ text: |
   （如有）{{counted.roster_days}}共发现问题{{findings.found}}个，已整改销号{{findings.closed}}个，尚未销号{{findings.open}}个。
   二、党组织和党员队伍
   截至{{period.until}}，{{office.short}}下辖党组织{{organizations.all}}个，其中党支部{{organizations.branches}}个，党总支{{organizations.general}}个，党委{{organizations.committees}}个。共有党员{{membership.all}}名，其中正式党员{{membership.formal}}名、预备党员{{membership.probationary}}名。
-  （如有）{{counted.roster_days}}新建或划入党组织{{organizations.added}}个，撤并或划出{{organizations.gone}}个。
+  （如有）{{counted.roster_days}}新建或划入党组织{{organizations.added}}个，撤并或划出党组织{{organizations.gone}}个。
   （如有）本年发展党员{{movements.recruited}}名，转入{{movements.moved_in}}名，恢复党籍{{movements.restored}}名，转出{{movements.moved_out}}名，去世{{movements.died}}名，出党{{movements.left_party}}名，停止党籍{{movements.suspended}}名，其他原因减少{{movements.unstated}}名。
   （如有）另有{{movements.entered}}名原有党员于本年录入系统，不计为转入。
   （如有）有年度学时要求的党员{{study.expected}}名，已达到要求的{{study.met}}名，达标率{{study.rate}}。

@@ -85,6 +85,6 @@ kinds:
   plan_elections:
     heading: {zh: 做好下一年换届, en: Hold the elections}
     text:
-      zh: "{next}有{count}个党组织任期届满，各有关{unit}要逐个提醒、按期换届，最迟于{next}{due}前完成。"
+      zh: "{next}有{count}个党组织任期届满，各有关{unit}要逐个提醒、按期换届，最迟于{due}前完成。"
       en: "The terms of {count} organisations end in {next}, by {due}."
     matter: 安排换届的党组织

@@ -75,14 +75,14 @@ def _describe_rest(survey: Survey, gap: Insight, silence: Insight) -> Insight | 
     cell = replace(silence.main_cell, code=silence.main_cell.code.replace(SILENT, NOT_SILENT), days=survey.judged)
     if not survey.counter.count(cell):
         return None
-    words = _name_day_of_counting(cell) | {"period": name_days(survey.judged or survey.period)}
+    words = _name_day_of_counting(survey, cell) | {"period": name_days(survey.judged or survey.period)}
     rest = _describe(survey, "other_gaps", {"missing": cell}, words)
     return replace(rest, weight=gap.weight, fixed_key=gap.key, request=silence.request)
 
 
-def _name_day_of_counting(cell: Cell) -> dict[str, str]:
+def _name_day_of_counting(survey: Survey, cell: Cell) -> dict[str, str]:
     """Name the day of a cell that is counted later than the locked numbers around it."""
-    return {"as_of": say("as_of", day=name_day(cell.known_on))} if cell.known_on else {}
+    return {"as_of": say("as_of", day=name_day(cell.known_on, survey.until))} if cell.known_on else {}
 
 
 def find_false_records(survey: Survey) -> Iterator[Insight]:
@@ -125,7 +125,7 @@ def _find_long_silence(survey: Survey, last: Period) -> Iterator[Insight]:
         return
     first = min(starts)
     run = (last.year - first.year) * 12 + last.number - first.month + 1
-    words = {"run": spell_count(run), "since": _name_month(survey, first)} | _name_day_of_counting(missing)
+    words = {"run": spell_count(run), "since": _name_month(survey, first)} | _name_day_of_counting(survey, missing)
     words["months"] = say("from_to" if survey.is_locked else "from_on", first=words["since"], last=name_days(last))
     missing = replace(missing, days=Span(first, last.last))
     insight = _describe(survey, "long_silence", {"missing": missing}, words)

@@ -176,7 +176,7 @@ def plan_elections(survey: Survey) -> Iterator[Insight]:
     coming = survey.period.next
     cell = Cell(f"elections.pending+{format_due_from(coming.first)}", Span(survey.until, coming.last))
     if survey.viewer.today <= coming.last and survey.counter.has(cell.code) and survey.counter.count(cell):
-        words = survey.words | {"next": name_days(coming), "due": name_day(coming.last)}
+        words = survey.words | {"next": name_days(coming), "due": name_day(coming.last, survey.period.last)}
         request = Request("terms", "count", due_on=coming.last, is_assigned=False)
         yield Insight("plan_elections", "", 1, {"count": cell}, words, request=request)
 

@@ -51,7 +51,7 @@ def _follow_older(
     if days := [demand.due_on for demand in demands if not demand.open_rows.isdisjoint(rows)]:
         point = Point(Section.FOLLOW_UP, f"older:{watch}", text="", label="", remembered={"open": remembered})
         is_rest = len(rows) < len(values.select(replace(remembered, without=())).rows)
-        day = say("first_days", day=name_day(min(days)))
+        day = say("first_days", day=name_day(min(days), today, scope.period.last))
         yield fill_sentence(
             point, get_watches()[watch].older, {"day": day, "besides": say("besides" if is_rest else "still")}
         )
@@ -122,4 +122,4 @@ def _name_issue(period: Period, scope: Scope) -> str:
     """Name the previous issue. A document whose other numbers are of an earlier day says that these are today's."""
     name = say("last_issue") if period.kind is Kind.WEEK else name_days(period)
     today = scope.viewer.today
-    return name if scope.on == today else say("as_of", day=name_day(today)) + name
+    return name if scope.on == today else say("as_of", day=name_day(today, scope.period.last)) + name

@@ -31,7 +31,10 @@ class RepetitionWriter:
             fault=get_watches()[watch].fault,
             times=self.name_times(overdue),
             state=say("partly_corrected" if any(demand.has_progress for demand in overdue) else "not_corrected"),
-            day=say("first_days" if len(days) > 1 else "first_day", day=name_day(min(days))),
+            day=say(
+                "first_days" if len(days) > 1 else "first_day",
+                day=name_day(min(days), self._scope.viewer.today, self._scope.period.last),
+            ),
         )
         if is_all and sentence in self._written:
             return say("briefly_repeated", times=self.name_times(overdue))

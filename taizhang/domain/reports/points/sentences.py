@@ -27,6 +27,7 @@ class PointWriter:
         self._today = scope.viewer.today
         self._calendar = load_calendar(self._today, self._today + LONGEST_TERM)
         self._office = scope.place.organization
+        self._period = scope.period
         self._values = values
         self._repetitions = RepetitionWriter(kind, scope)
 
@@ -55,7 +56,7 @@ class PointWriter:
         if request:
             earlier = self._find_earlier(insight, request)
             demand = self._build_demand(insight, request, earlier)
-            words[DUE] = name_day(demand.due_on)
+            words[DUE] = name_day(demand.due_on, self._today, self._period.last)
             sentence = self._add_repetition(sentence, insight, request, earlier, section)
         point = Point(
             section,
