@@ -4,12 +4,14 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
-from taizhang.domain.records.actions.reviews import recall_record, send_back_record
+from taizhang.domain.records.actions.reviews import approve_records, recall_record, send_back_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.registers.actions.meetings import correct_meeting
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
@@ -19,7 +21,9 @@ from taizhang.domain.registers.meetings.choices import Occasion, RecordChoice
 from taizhang.domain.registers.meetings.facts import MeetingCount, find_failure, read_count
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused as refused_with
 from tests.domain.registers.offices import acting, standing
+from tests.factories.inspections import untrue_finding
 from tests.factories.orgs import DAY
 from tests.factories.step_meetings import MATTERS, proposed_matter
 from tests.refusals.speech import refused_in_chinese
@@ -116,6 +120,23 @@ def test_a_confirmed_step_takes_over_a_corrected_record_only_through_its_office(
     confirm_step(step=correct_meeting(step=taken, choice=village.choose(), by=village.secretary), by=village.officer)
     assert village.read() == (later, 5, True)
     assert village.find_change() == (None, False)
+
+
+def test_a_false_record_supports_no_step(town, village):
+    taken = village.review()
+    approve_records(
+        submission_ids=[village.record.submission_id], answer=DoubtAnswer("已电话核实。"), by=village.officer
+    )
+    finding = untrue_finding(town.street, village.record, village.officer)
+    assert village.find_change() == ("false", True)
+    office = browser_of(town.street_officer)
+    address = reverse("registers:entry", args=[village.matter.pk])
+    assert "tz-step-is-false" in office.get(address).text
+    assert f'{address}">村级事项 · 村道硬化工程 · 审议' in office.get(f"/findings/{finding.pk}/").text
+    with refused_with("records.false"):
+        confirm_step(step=taken, by=village.officer)
+    with refused_with("registers.meeting.unfit"):
+        correct_meeting(step=taken, choice=village.choose(), by=village.secretary)
 
 
 def test_the_keeper_is_told_as_long_as_the_record_does_not_support_the_step(village):

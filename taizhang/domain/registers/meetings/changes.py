@@ -10,6 +10,7 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.inputs import list_labels
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Activity, Ballot
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.steps import MeetingDefinition
@@ -25,6 +26,7 @@ SENTENCES = {
     "corrected": N_("The record of the meeting was corrected after this step."),
     "returned": N_("The record of the meeting was returned."),
     "withdrawn": N_("The record of the meeting was withdrawn or deleted."),
+    "false": N_("The record of the meeting was found to be false, so this step has no basis."),
     "unfit": N_("The record no longer has this vote, or is now of another kind."),
 }
 
@@ -36,6 +38,7 @@ class RecordChange(StrEnum):
     RETURNED = "returned"
     WITHDRAWN = "withdrawn"
     UNFIT = "unfit"
+    FALSE = "false"
 
     @property
     def sentence(self) -> str:
@@ -72,7 +75,8 @@ def load_meetings(states: Iterable[EntryState], today: date) -> dict[UUID, Linke
     steps = [(state, taken, rule) for state in states for taken, rule in _list_steps(state)]
     stored = StepMeeting.objects.in_bulk([taken.meeting_id for _state, taken, _rule in steps])
     keys = [meeting.record_id for meeting in stored.values() if meeting.record_id]
-    records = Activity.objects.select_related("submission").prefetch_related("ballots").in_bulk(keys)
+    marked = Activity.objects.annotate(is_false=is_false())
+    records = marked.select_related("submission").prefetch_related("ballots").in_bulk(keys)
     meetings = {}
     for state, taken, rule in steps:
         facts = stored[taken.meeting_id]
@@ -91,6 +95,8 @@ def _list_steps(state: EntryState) -> Iterator[tuple[StepTaken, MeetingDefinitio
 
 
 def _compare(rule: MeetingDefinition, facts: StepMeeting, record: Activity | None) -> LinkedMeeting:
+    if getattr(record, "is_false", False):
+        return LinkedMeeting(facts, RecordChange.FALSE)
     if record and record.submission.state == State.RETURNED:
         return LinkedMeeting(facts, RecordChange.RETURNED)
     if record is None or record.submission.state not in STANDING_STATES:

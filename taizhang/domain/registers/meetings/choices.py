@@ -12,6 +12,7 @@ from django.db.models import Exists, OuterRef, Q
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Placement, Post
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Ballot
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.steps import MeetingDefinition, StepDefinition
@@ -69,7 +70,7 @@ def find_records(state: EntryState, step: StepDefinition) -> ActivityQuerySet:
         posts = Post.objects.filter(Q(ends_on=None) | Q(ends_on__gte=day), starts_on__lte=day, kind__in=COMMISSIONERS)
         has_committee = Exists(posts.filter(organization=OuterRef("organization")))
         fits |= Q(~has_committee, institutions__overlap=list(rule.without_committee))
-    records = Activity.objects.standing().filter(is_own, fits)
+    records = Activity.objects.standing().filter(is_own, fits, ~is_false())
     return records.filter(expected__gt=0) if rule.quorum else records
 
 

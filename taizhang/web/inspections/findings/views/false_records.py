@@ -1,6 +1,6 @@
 """Show and change the records that a finding names as false, and take the objections to that."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.false_records import find_outdated_results, list_assessments_of
 from taizhang.domain.assessments.models import Assessment
@@ -17,6 +18,8 @@ from taizhang.domain.inspections.findings.actions.false_records import clear_fal
 from taizhang.domain.inspections.findings.false_records import find_nameable_records, find_named
 from taizhang.domain.inspections.models import Finding, Shortfall
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.cases.forms import clean_form
 from taizhang.web.duties.labels import duty_name
@@ -32,7 +35,7 @@ from taizhang.web.inspections.findings.lookups import (
 )
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
-from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.pages import PageRequest, page, within
 
 ANSWER = Permission.SCORES_ANSWER  # The office that answers objections to results answers these too.
 
@@ -48,6 +51,7 @@ def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, 
     return {
         "name_duties": _name_duties,
         "named": named,
+        "steps": list(_list_dependent_steps(request, named)),
         "offered": offered,
         "outdated": [
             row for row in _list_published(finding, named) if finding.organization_id in find_outdated_results(row, "/")
@@ -111,6 +115,20 @@ def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
     objections.answer_finding_objection(finding=finding, upheld=upheld, because=answer["because"], by=request.by)
     show_message(request, gettext("Finding withdrawn") if upheld else gettext("Finding maintained"))
     return redirect_back(request, reverse("findings:finding", args=[key]))
+
+
+def _list_dependent_steps(request: PageRequest, records: Sequence[Activity]) -> Iterator[tuple[str, str]]:
+    """Yield the words and address of each step that rests on some records. A sealed entry has no name or address."""
+    keys = [record.pk for record in records]
+    steps = StepTaken.objects.standing().filter(meeting__record_id__in=keys, entry__in=Entry.objects.standing())
+    entries = Entry.objects.filter(pk__in=steps.values("entry")).exclude(register__in=list(find_sealed_versions()))
+    names = dict(within(request, entries, Permission.REGISTERS_VIEW).values_list("pk", "name"))
+    for taken in steps.select_related("entry__register"):
+        definition = taken.entry.register.readable
+        if definition and taken.step in definition.steps:
+            name = names.get(taken.entry_id)
+            words = (in_words(definition.title), name, in_words(definition.steps[taken.step].label))
+            yield " · ".join(filter(None, words)), reverse("registers:entry", args=[taken.entry_id]) if name else ""
 
 
 def _list_published(finding: Finding, records: Sequence[Activity]) -> list[Assessment]:
