@@ -5,8 +5,11 @@ from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
-from taizhang.core.statements import bind_keys, prepare_all
+from django.db.models import QuerySet
+
+from taizhang.core.statements import bind_keys, prepare, prepare_all
 from taizhang.domain.orgs.queries import NAME_COLUMNS
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, Mention
 
 BY_NAME = ("person__sort_key", "person_id")
@@ -27,7 +30,7 @@ class GatheringRows:
 def load_gathering_rows(activity_ids: Collection[UUID]) -> dict[UUID, GatheringRows]:
     """Load some records, by their identifiers."""
     keys = bind_keys(activity_ids)
-    activities = prepare_all(Activity).filter(pk__in=keys).select_related("chair").fetch()
+    activities = prepare(_select_activities).filter(pk__in=keys).select_related("chair").fetch()
     gatherings = {activity.pk: GatheringRows(activity) for activity in activities}
     roll = prepare_all(Attendance).filter(activity__in=keys).order_by(*BY_NAME)
     mentions = prepare_all(Mention).filter(activity__in=keys).order_by(*BY_NAME)
@@ -44,3 +47,7 @@ def load_gathering_rows(activity_ids: Collection[UUID]) -> dict[UUID, GatheringR
     for decision in decisions.select_related("owner").fetch():
         gatherings[decision.activity_id].decisions.append(decision)
     return gatherings
+
+
+def _select_activities() -> QuerySet[Activity]:
+    return Activity.objects.annotate(is_false=is_false())

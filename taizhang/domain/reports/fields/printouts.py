@@ -88,7 +88,7 @@ def read_meeting(scope: Scope) -> FieldValues:
     chair = person_names.get(activity.chair.pk, activity.chair.name) if activity.chair else ""
     where = f"在{activity.place}" if activity.place else ""
     return {
-        "title": activity.title,
+        "title": f"【记录失实】{activity.title}" if getattr(activity, "is_false", False) else activity.title,
         "kinds": SEPARATOR.join(names.get(code, code) for code in activity.institutions),
         "day": format_day(activity.held_on),
         "time": "—".join(hours),

@@ -73,6 +73,7 @@ class ActivityLine(DoubtFields):
     expected: Number
     present: Number
     late: bool
+    found_false: bool = Field(description="Whether a finding names it as false, so that it counts nowhere")
     theme: str = Field(description="A code of the pack's themes; empty if none was chosen")
     served: int | None = Field(description="How many residents were served")
     href: str
@@ -214,6 +215,7 @@ def build_activity(request: PageRequest, key: UUID) -> Activity:
     where = api_address(f"activities/{key}/attendances")
     return Activity(
         **_fields(found),
+        found_false=getattr(found, "false_finding_id", None) is not None,
         **load_doubt_fields([found])[found.pk],
         starts_at=f"{found.starts_at:%H:%M}" if found.starts_at else None,
         ends_at=f"{found.ends_at:%H:%M}" if found.ends_at else None,
@@ -272,7 +274,7 @@ def _outcome(request: PageRequest, found: Any) -> dict[str, Any]:
 def _lines(found: Iterable[Any]) -> list[ActivityLine]:
     rows = list(found)
     doubts = load_doubt_fields(rows)
-    return [ActivityLine(**_fields(row), **doubts[row.pk]) for row in rows]
+    return [ActivityLine(**_fields(row), **doubts[row.pk], found_false=row.is_false) for row in rows]
 
 
 def _fields(row: Any) -> dict[str, Any]:

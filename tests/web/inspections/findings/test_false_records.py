@@ -1,6 +1,8 @@
 """A finding names false records: what follows, what cannot erase it, and what undoes it."""
 
 from datetime import UTC, date, datetime
+from io import BytesIO
+from zipfile import ZipFile
 
 import pytest
 
@@ -74,6 +76,15 @@ def test_the_office_is_asked_and_only_clearing_restores_the_duty(town, office, r
         undo_approvals(submission_ids=[record.submission_id], because=WHY, by=actor(town.street_officer))
     office.post(address + "records/withdrawal/", {"records": record.pk, "because": WHY})
     assert (read_outcome(record), has_points(record)) == (Outcome.ON_TIME, True)
+
+
+def test_a_false_record_is_marked_or_left_out_wherever_it_is_read(town, office, record):
+    untrue_finding(town.district, record, actor(town.district_officer, FOUND))
+    program = program_of(town.district_officer)
+    assert program.get(f"activities/{record.pk}").json()["found_false"]
+    assert program.get("activities").json()["items"][0]["found_false"]
+    minutes = office.get(f"/records/{record.pk}/printouts/minutes.docx").getvalue()
+    assert "记录失实" in ZipFile(BytesIO(minutes)).read("word/document.xml").decode()
 
 
 def test_revoking_the_approval_first_hides_neither_the_record_nor_its_approver(town, record):
