@@ -17,6 +17,7 @@ from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Pers
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Ground, Registration
 from taizhang.domain.points.balances import person_balances
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Attendance, Presence
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
@@ -117,6 +118,7 @@ def find_counted_attendances(people: Collection[UUID], period: Period, on: date)
     """Find the lines of approved gatherings. One at which a member need not have been counts only if they came."""
     return Attendance.objects.filter(
         Q(counts=True) | Q(presence=Presence.PRESENT),
+        ~is_false(on, "activity"),
         person__in=people,
         activity__held_on__range=(period.first, min(period.last, on)),
         activity__submission__state=State.APPROVED,

@@ -10,6 +10,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 
 from taizhang.core.language import active_language, in_words
 from taizhang.domain.orgs.models import Membership
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, Attendance
 from taizhang.domain.records.talks import OWED_A_TALK, select_talk_status
 from taizhang.kernel.periods import Period
@@ -45,7 +46,7 @@ def find_ungraded_gatherings(organization_id: UUID, on: date) -> QuerySet[Activi
     recent = Activity.objects.standing().filter(organization=organization_id, held_on__range=(on - GRADED_WITHIN, on))
     sheets = Appraisal.objects.standing().filter(organization=organization_id)
     is_graded = Exists(sheets.filter(announced_at__date__gte=OuterRef("held_on")))
-    return recent.filter(~is_graded, institutions__overlap=list(find_appraisal_shares(on)))
+    return recent.filter(~is_graded, ~is_false(on), institutions__overlap=list(find_appraisal_shares(on)))
 
 
 def explain(

@@ -22,6 +22,7 @@ from taizhang.domain.indicators.starts import find_roster_start
 from taizhang.domain.indicators.unit import Amount
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.past_places import choose_nearest
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity
 from taizhang.kernel import trees
 from taizhang.kernel.dues.amounts import ZERO
@@ -225,6 +226,7 @@ def _list_declared(path: str, first: date, on: date) -> Iterator[tuple[UUID, dat
     is_within = Q(organization__in=select_organizations(path))
     records = Activity.objects.standing_on(on).filter(
         is_within,
+        ~is_false(on),
         ~Exists(Collection.objects.filter(pk=OuterRef("pk"))),  # A roll submits its record under its own identifier.
         ~Exists(Collection.objects.standing_on(on).filter(activity=OuterRef("pk"))),
         dues_paid__isnull=False,

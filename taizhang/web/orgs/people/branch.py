@@ -30,6 +30,7 @@ from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.attendance import ROLL
 from taizhang.domain.records.exemptions import is_often_sick
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.records.talks import OWED_A_TALK, list_talk_codes, select_talk_status
 from taizhang.web.orgs.people.columns import list_module_columns, read_module_cells
@@ -49,7 +50,10 @@ CONCERNS = ((NO_TALK, _("No talk recorded this year")), (MISSED, _("Missed the l
 def annotate_members(memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
     """Add to memberships the year's attendance, the last talk, and the concerns."""
     lines = Attendance.objects.filter(
-        person=OuterRef("person"), activity__submission__state__in=STANDING_STATES, activity__held_on__lte=on
+        ~is_false(on, "activity"),
+        person=OuterRef("person"),
+        activity__submission__state__in=STANDING_STATES,
+        activity__held_on__lte=on,
     )
     expected = lines.filter(counts=True, activity__held_on__gte=date(on.year, 1, 1))
     talks = select_talk_status(on)

@@ -20,11 +20,14 @@ from taizhang.domain.inspections.findings.actions.findings import withdraw_findi
 from taizhang.domain.inspections.findings.false_records import find_false_record_findings
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations
+from taizhang.domain.orgs.models import Membership
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, undo_approvals
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.scheme import FALSE_RECORDS, FALSE_RECORDS_MARK, OVERTURNED
+from taizhang.modules.appraisal.facts import find_counted_attendances
+from taizhang.web.orgs.people.branch import annotate_members
 from tests.domain.refusals import refused
 from tests.factories.inspections import closed, untrue_finding
 from tests.factories.schemes import published
@@ -85,6 +88,9 @@ def test_a_false_record_is_marked_or_left_out_wherever_it_is_read(town, office, 
     assert program.get("activities").json()["items"][0]["found_false"]
     minutes = office.get(f"/records/{record.pk}/printouts/minutes.docx").getvalue()
     assert "记录失实" in ZipFile(BytesIO(minutes)).read("word/document.xml").decode()
+    members = annotate_members(Membership.objects.filter(organization=town.first), TODAY)
+    assert {len(member.presences) for member in members} == {0}
+    assert not find_counted_attendances([member.person_id for member in members], YEAR, TODAY)
 
 
 def test_revoking_the_approval_first_hides_neither_the_record_nor_its_approver(town, record):
