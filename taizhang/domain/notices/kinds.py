@@ -71,6 +71,7 @@ class Kind(StrEnum):
     VETO_DECIDED = "veto-decided"
     FINDING_RAISED = "finding-raised"
     FINDING_WITHDRAWN = "finding-withdrawn"
+    FINDING_REDUCED = "finding-reduced"
     FINDING_MAINTAINED = "finding-maintained"
     RECORDS_FALSE = "records-false"
     RECORDS_CLEARED = "records-cleared"

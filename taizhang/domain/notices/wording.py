@@ -179,6 +179,10 @@ RULES: Mapping[Kind, Rule] = {
     Kind.VETO_DECIDED: Rule(N_("Veto for false records"), N_("{outcome} in the assessment of {about}: {because}")),
     Kind.FINDING_RAISED: Rule(N_("Finding to correct"), N_("Correct by {due_on}: {about}")),
     Kind.FINDING_WITHDRAWN: Rule(N_("Finding withdrawn"), N_("Withdrawn: {about}. {because}")),
+    Kind.FINDING_REDUCED: Rule(
+        N_("Objection upheld in part"),
+        N_("The objection to “{about}” was upheld for {count} records, and not for the others: {because}"),
+    ),
     Kind.FINDING_MAINTAINED: Rule(N_("Finding maintained"), N_("The objection to “{about}” was not upheld: {because}")),
     Kind.RECORDS_FALSE: Rule(
         N_("Records found false"),

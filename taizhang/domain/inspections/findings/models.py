@@ -353,6 +353,15 @@ class FindingObjection(BaseModel):
     def __str__(self) -> str:
         return self.words
 
+    def count_cleared(self) -> int:
+        """Count the records that were cleared while it waited. With any, a maintained finding upholds it in part."""
+        rows = FalseRecord.objects.filter(finding_id=self.finding_id)
+        remaining = rows.standing()
+        if self.answered_at:
+            remaining = rows.filter(at__lte=self.answered_at).exclude(ended_at__lte=self.answered_at)
+        disputed = rows.filter(at__lte=self.at, ended_at__gte=self.at)
+        return disputed.exclude(activity__in=remaining.values("activity")).count()
+
 
 class LetterQuerySet(PlacedQuerySet["Letter"]):
     """Sets of letters; their place in the tree is that of the organisation they are addressed to."""

@@ -222,4 +222,6 @@ def _list_objections(finding: Finding) -> Iterator[Event]:
         yield Event(objection.at, objection.by_name, gettext("objected to a finding"), objection.words)
         if objection.answered_at:
             what = gettext("Uphold the objection") if objection.upheld else gettext("Maintain the finding")
+            if not objection.upheld and objection.count_cleared():
+                what = gettext("Objection upheld in part")
             yield Event(objection.answered_at, objection.answered_by_name, what, objection.answer)

@@ -6,6 +6,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results, publish_second_preview
 from taizhang.domain.assessments.actions.false_records import decide_veto
@@ -17,6 +18,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.outcomes import Outcome, with_outcome
 from taizhang.domain.inspections.findings.actions.false_records import name_false_records
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
+from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection, object_to_finding
 from taizhang.domain.inspections.findings.false_records import find_false_record_findings
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations
@@ -29,6 +31,7 @@ from taizhang.kernel.scoring.scheme import FALSE_RECORDS, FALSE_RECORDS_MARK, OV
 from taizhang.modules.appraisal.facts import find_counted_attendances
 from taizhang.web.orgs.people.branch import annotate_members
 from tests.domain.refusals import refused
+from tests.factories.access import grant
 from tests.factories.inspections import closed, untrue_finding
 from tests.factories.schemes import published
 from tests.web.api.programs import new, program_of
@@ -154,6 +157,23 @@ def test_the_district_decides_an_objection_for_good(town, office, branch, record
     assert not finding.objections.waiting().exists()
     with refused("findings.state" if verdict == "uphold" else "access.decided-above"):
         withdraw_finding(finding=finding, because=WHY, by=street)
+
+
+def test_a_colleague_upholds_an_objection_in_part(town, office, record):
+    district = actor(town.district_officer, FOUND)
+    finding = untrue_finding(town.district, record, district)
+    name_false_records(finding=finding, record_ids=[gathering(town, "L01").pk], by=district)
+    object_to_finding(finding=finding, words=WHY, by=actor(town.secretary, FOUND))
+    address = f"/findings/{finding.pk}/"
+    assert address + "objection/answer/" in office.get("/reviews/?kind=finding-objections").text
+    colleague = grant(role=Role.DISTRICT_OFFICE, over=town.district).person.account
+    assert "须由其他同事答复" in office.get("/reviews/?kind=finding-objections").text
+    with refused("findings.own-naming"):
+        answer_finding_objection(finding=finding, upheld=False, because=WHY, by=district)
+    office.post(address + "records/withdrawal/", {"records": record.pk, "because": WHY})
+    browser_of(colleague).post(address + "objection/answer/", {"verdict": "maintain", "because": WHY})
+    assert "异议部分成立" in office.get(address).text
+    assert Notice.objects.filter(kind="finding-reduced", person=town.secretary.person_id).exists()
 
 
 def test_the_veto_is_decided_before_closing_and_again_after_each_change(town, record, settings):

@@ -1,10 +1,15 @@
 """Object to a finding that names false records, and decide the objection."""
 
+from collections.abc import Collection
+from datetime import date
+from uuid import UUID
+
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
@@ -21,11 +26,23 @@ from taizhang.domain.inspections.texts import MAX_TEXT_LENGTH
 from taizhang.domain.notices.kinds import Kind
 from taizhang.kernel.errors import N_, Refused
 
+OWN_NAMING = N_("You named these records as false, so a colleague must answer the objection.")
+
 
 def may_object(finding: Finding) -> bool:
     """Check whether a finding names a record about which no objection has been decided."""
     latest = find_named(finding).last()
     return latest is not None and not finding.objections.filter(answered_at__gte=latest.at).exists()
+
+
+def list_answerers(on: date) -> list[set[UUID]]:
+    """List, for each office, the people who answer objections."""
+    return [set(people) for people in holders_below(Permission.SCORES_ANSWER, path="/", on=on).values()]
+
+
+def needs_colleague(person_id: UUID | None, namers: Collection[UUID | None], answerers: list[set[UUID]]) -> bool:
+    """Check whether a person has named the records, and somebody else of the same office has not."""
+    return person_id in namers and any(person_id in people and people.difference(namers) for people in answerers)
 
 
 @action
@@ -59,6 +76,10 @@ def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by
     because = require_reason(because)
     finding = lock_finding(finding, *STANDING_STATES)
     Authority(by, Permission.FINDINGS_RAISE).require(finding.organization_id)
+    objection = finding.objections.waiting().first()
+    namers = set(find_named(finding).values_list("by_id", flat=True))
+    if objection and needs_colleague(by.person_id, namers, list_answerers(by.on)):
+        raise Refused(OWN_NAMING, N_("Ask a colleague to answer it."), code="findings.own-naming")
     answer = {"upheld": upheld, "answer": because, "answered_at": by.at, "answered_by_name": by.name}
     if not finding.objections.waiting().update(**answer):
         raise Refused(
@@ -69,5 +90,7 @@ def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by
     note(build_finding_note(ANSWER_VERB, finding, by, upheld=upheld, because=because))
     if upheld:
         withdraw_finding(finding=finding, because=because, by=by)
+    elif objection and (count := objection.count_cleared()):
+        notify_organization(finding, Kind.FINDING_REDUCED, by, count=count, because=because)
     else:
         notify_organization(finding, Kind.FINDING_MAINTAINED, by, because=because)

@@ -113,7 +113,9 @@ def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
     answer = clean_form(ObjectionAnswerForm(request.POST))
     upheld = answer["verdict"] == "uphold"
     objections.answer_finding_objection(finding=finding, upheld=upheld, because=answer["because"], by=request.by)
-    show_message(request, gettext("Finding withdrawn") if upheld else gettext("Finding maintained"))
+    is_partial = finding.objections.latest("at", "id").count_cleared() > 0
+    maintained = gettext("Objection upheld in part") if is_partial else gettext("Finding maintained")
+    show_message(request, gettext("Finding withdrawn") if upheld else maintained)
     return redirect_back(request, reverse("findings:finding", args=[key]))
 
 
