@@ -163,7 +163,7 @@ def _describe_rejected(record_id: UUID, details: Sequence[DutyDetail], code: str
     first = details[0]
     if first.outcome is Outcome.FALSE:
         what = gettext("False record: {duties}")
-        note = gettext("Not met. Make up for it and record that, or object to the finding.")
+        note = gettext("Not met. Make up for it and record that.")
     else:
         what = gettext("Record in doubt: {duties}")
         note = gettext("Not met: {because}").format(because=shorten_reason(first.news))

@@ -82,6 +82,7 @@ def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_
     find_false(cast, record)
     client = signed_in("secretary")
     assert "记录失实：主题党日" in read_to_do(client)
+    assert "可提出异议" not in read_to_do(client)
     assert "所填日期在认定失实之前" in client.post("/records/preview/", typed()).text
     assert approve(cast, gathering(cast)).doubts == ["records.backdated"]
     assert (read_light(cast).light, read_light(cast).count_to_green(2)) == (Light.YELLOW, 1)

@@ -70,6 +70,7 @@ def test_the_office_is_asked_and_only_clearing_restores_the_duty(town, office, r
     address = f"/findings/{finding.pk}/"
     assert address in read_to_do(office)
     assert f'name="records" value="{record.pk}"' in office.get(address).text
+    assert f'value="{record.pk}" checked' in office.get(address, {"record": record.pk}).text
     office.post(address + "records/", {"records": record.pk})
     closed(finding)
     assert (read_outcome(record), has_points(record)) == (Outcome.FALSE, False)

@@ -52,6 +52,7 @@ def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, 
         "name_duties": _name_duties,
         "named": named,
         "steps": list(_list_dependent_steps(request, named)),
+        "ticked": set(read_identifiers(request.GET.getlist("record"))),
         "offered": offered,
         "outdated": [
             row for row in _list_published(finding, named) if finding.organization_id in find_outdated_results(row, "/")

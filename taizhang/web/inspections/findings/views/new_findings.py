@@ -211,7 +211,8 @@ def _render_form(request: PageRequest, form: Any, case: Case | None) -> HttpResp
         with catch_refusal(form):
             finding = _raise_and_store(request, form, case)
             show_message(request, gettext("Finding %(number)s has been raised.") % {"number": finding.number})
-            return see_other(reverse("findings:finding", args=[finding.pk]))
+            ticked = request.GET.getlist("record") if finding.shortfall == Shortfall.NOT_TRUE else []
+            return see_other(reverse("findings:finding", args=[finding.pk], query={"record": ticked}))
     return render_form(
         request, "inspections/findings/new.html", form, {"case": case, "own": not isinstance(form, AccountForm)}
     )
