@@ -39,6 +39,7 @@ class MarkPair:
     node: Node
     now: int | None
     before: int | None
+    is_deduction: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,7 +95,8 @@ def pair_parts(now: Score, before: Score) -> list[MarkPair]:
         if isinstance(now.node, Adjusted) and part and earlier and isinstance(part.node, Weighted):
             pairs += pair_parts(part, earlier)
         else:
-            pairs.append(MarkPair(difference.node, _get_mark(part), _get_mark(earlier)))
+            is_deduction = any(score and score.effect is Effect.DEDUCTION for score in (part, earlier))
+            pairs.append(MarkPair(difference.node, _get_mark(part), _get_mark(earlier), is_deduction))
     return pairs
 
 

@@ -15,7 +15,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Label
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, UNCHECKED
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FALSE_RECORDS, UNCHECKED
 
 # These two stand for duties whose outcome does not show why the frozen facts gave them less.
 UNMET = "unmet"
@@ -31,7 +31,7 @@ VETO = "veto"
 CORRECTION = "correction"
 SHARE = "share"
 FEW_POINTS = "few_points"  # under a scheme in which points only grow
-# How each kind is told of one organisation, and then without numbers, of several.
+# How each kind or code is told of one organisation, and then without numbers, of several.
 WORDS: dict[str, tuple[str, ...]] = {
     Outcome.UNRECORDED: (N_("{count} without a record"), N_("unrecorded duties")),
     Outcome.WAITING: (N_("{count} not yet reviewed"), N_("records that await review")),
@@ -46,6 +46,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     SLOW_REVIEWS: (N_("{missing} not reviewed in time"), N_("late reviews")),
     LOW_RATE: (N_("{name} marked at {rate}"), N_("points lost on “{name}”")),
     EVENTS: (N_("{name}: {events} in all"), N_("a deduction for “{name}”")),
+    f"{EVENTS}:{FALSE_RECORDS}": (N_("a further deduction for {events} false records"), N_("a deduction for “{name}”")),
     LOW_PART: (N_("points lost on “{name}”"),),
     UNCHECKED: (N_("entered in the last days, and not upheld since"),),
     NO_DATA: (N_("no data for “{name}”"),),
@@ -89,12 +90,12 @@ class Cause:
     @property
     def heading(self) -> str:
         """Its words without period and numbers."""
-        return self._fill(WORDS[self.kind][-1])
+        return self._fill(WORDS.get(self.code, WORDS[self.kind])[-1])
 
     @property
     def text(self) -> str:
         """Its words with its numbers."""
-        words = self._fill(WORDS[self.kind][0])
+        words = self._fill(WORDS.get(self.code, WORDS[self.kind])[0])
         return join_unit(_name_period(self.period), words) if self.names_period else words
 
     def _fill(self, pattern: str) -> str:

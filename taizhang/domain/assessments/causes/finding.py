@@ -18,7 +18,6 @@ from taizhang.domain.assessments.causes.cause import Cause, CostlyDuty
 from taizhang.domain.assessments.causes.duties import divide_by_duty, load_costly_duties
 from taizhang.domain.assessments.models import Assessment, Deviation, FrozenFacts, Override, Result
 from taizhang.domain.assessments.scores import OrganizationScore, open_result
-from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -27,7 +26,7 @@ from taizhang.kernel.scoring import ByCount, ByLine, ByRate, Effect, Leaf, Score
 from taizhang.kernel.scoring.grading import alone, capped, vetoed
 from taizhang.kernel.scoring.losses import list_losses
 from taizhang.kernel.scoring.nodes import PUBLISHED
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FALSE_RECORDS, OWN_DUTIES, REVIEWING, UNCHECKED
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES, REVIEWING, UNCHECKED
 
 RATES = {"attendance": kinds.ABSENCES, REVIEWING: kinds.SLOW_REVIEWS, "mark": kinds.LOW_RATE}
 
@@ -144,9 +143,7 @@ def _merge(causes: Iterable[Cause]) -> list[Cause]:
 
 
 def _includes(wider: Cause, cause: Cause) -> bool:
-    """Check whether one cause tells another. Duties with false records also stand for the deduction for these."""
-    if cause.measure == FALSE_RECORDS and wider.kind == Outcome.FALSE:
-        return any(cause.period.contains(duty.month) for duty in wider.duties)
+    """Check whether one cause tells another."""
     is_within = cause.duties <= wider.duties if cause.duties else wider.period.contains(cause.period)
     return wider.code == cause.code and is_within
 

@@ -99,7 +99,9 @@ def _describe_changes(pairs: Sequence[MarkPair]) -> Iterator[str]:
     compared = [pair for pair in changed if pair.now is not None and pair.before is not None]
     compared.sort(key=lambda pair: -abs((pair.now or 0) - (pair.before or 0)))
     for pair in compared[:MOST_PARTS]:
-        if (pair.now or 0) > (pair.before or 0):
+        if pair.is_deduction:
+            sentence = gettext("The deduction for “{name}” was {before}, and is now {now}.")
+        elif (pair.now or 0) > (pair.before or 0):
             sentence = gettext("“{name}” rose from {before} to {now}.")
         else:
             sentence = gettext("“{name}” fell from {before} to {now}.")

@@ -115,6 +115,6 @@ def test_a_correction_is_a_cause_and_leaves_those_of_other_results_as_they_were(
 def test_a_running_score_says_what_would_be_lost(cast, published):
     browser = browser_of(cast.district_officer)
     page = browser.get("/scores/ways/?organization=HJ2&kind=year").text
-    lost, left = map(float, re.search(r"项未到期，如不完成将失([\d.]+)分，降至([\d.]+)分", page).groups())
+    lost, left = map(float, re.search(r"项任务未到期，如不完成将失([\d.]+)分，降至([\d.]+)分", page).groups())
     now = html.fromstring(browser.get("/scores/HJ2/2018/").text).find_class("tz-score-result")[0].findtext("b")
     assert lost + left == pytest.approx(float(now))

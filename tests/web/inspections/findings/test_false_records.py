@@ -95,6 +95,10 @@ def test_a_false_record_is_marked_or_left_out_wherever_it_is_read(town, office, 
     members = annotate_members(Membership.objects.filter(organization=town.first), TODAY)
     assert {len(member.presences) for member in members} == {0}
     assert not find_counted_attendances([member.person_id for member in members], YEAR, TODAY)
+    published("default-quarter")
+    score = office.get("/scores/HJ1/2018-Q2/").text
+    assert "失实记录1条另行扣分" in score
+    assert "上期扣0.00分，本期扣15.00分" in score
 
 
 def test_revoking_the_approval_first_hides_neither_the_record_nor_its_approver(town, record):
