@@ -40,7 +40,7 @@ from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.quorum import Tally
 from taizhang.kernel.share import Share
-from taizhang.kernel.workflow import Move, State
+from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail
 from taizhang.web.duties.lookups import describe_current_duties
 from taizhang.web.records import labels
@@ -362,7 +362,7 @@ class RecordDetail:
     @property
     def timeline(self) -> list[dict[str, Any]]:
         """Everything that happened to it, the latest first."""
-        moves = [_event(step) for step in self.steps]
+        moves = labels.describe_steps(self.steps)
         changes = [
             {
                 "at": at,
@@ -404,13 +404,6 @@ def _verdicts(ballot: Ballot) -> tuple[Any, Any]:
     counts = {name: getattr(ballot, name) for name in ("yes", "no", "abstain", "spoilt", "written_yes", "written_no")}
     tally = Tally(ballot.entitled, ballot.present, **counts)
     return tally.present(Share.parse(ballot.quorum)), tally.passed(Share.parse(ballot.passing))
-
-
-def _event(step: Step) -> dict[str, Any]:
-    word, kind = labels.MOVES.get(step.move, (step.move, "plain"))
-    if step.move == Move.SUBMIT and step.before:
-        word = gettext("Submitted again")
-    return {"at": step.at, "by": step.by_name, "what": str(word), "note": step.because, "kind": kind}
 
 
 @dataclass(frozen=True)

@@ -1,6 +1,6 @@
 """Labels of records: why a person does not count, the state of a record, when a duty is due."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import Any
 
@@ -8,7 +8,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
-from taizhang.core.language import in_words
+from taizhang.core.language import in_site_language, in_words
 from taizhang.domain.assessments.deadlines import find_missed_assessment
 from taizhang.domain.assessments.models import Stage
 from taizhang.domain.duties.late_changes import Effect, LateChange
@@ -17,6 +17,7 @@ from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.results import ResultSource, find_result_source
 from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.duties.timeliness import find_recording_deadline
+from taizhang.domain.records.actions.completion import COMPLETION_REASON
 from taizhang.domain.records.attendance import (
     BIRTHDAYS,
     DUES,
@@ -31,6 +32,7 @@ from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import ABSENCE_REASONS, ABSENT_CODE, OTHER_CODE, Absence, get_absence_code
 from taizhang.domain.records.models import Activity, Presence
 from taizhang.domain.records.returns import find_correction_day
+from taizhang.domain.reviews.models import Step
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -249,3 +251,17 @@ def describe_lock(path: str | None, held_on: date, duties: Iterable[Duty] = ()) 
         if path and (seal := find_seal(path, Span(day, day))):
             return LateChange(Effect.KEPT, [seal.period]).sentence(gettext)
     return ""
+
+
+def describe_steps(steps: Sequence[Step]) -> Iterator[dict[str, Any]]:
+    """Describe the moves of a record for its history. The three that complete a doubted record are told as one."""
+    completions = {
+        step.at for step in steps if step.move == Move.REOPEN and step.because == in_site_language(COMPLETION_REASON)
+    }
+    for step in steps:
+        is_completion = step.at in completions
+        word, kind = MOVES.get(step.move, (step.move, "plain"))
+        if step.move == Move.SUBMIT and step.before:
+            word = gettext("Completed and submitted again") if is_completion else gettext("Submitted again")
+        if not (is_completion and step.move in (Move.REOPEN, Move.WITHDRAW)):
+            yield {"at": step.at, "by": step.by_name, "what": str(word), "note": step.because, "kind": kind}

@@ -23,6 +23,7 @@ from taizhang.domain.records.actions.reviews import (
     send_back_record,
     undo_approvals,
 )
+from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.plan import find_stored_remarks
 from taizhang.domain.records.queries import find_duplicates, preview_approvals
@@ -112,7 +113,11 @@ def approval(request: PageRequest, key: UUID) -> HttpResponse:
     answer = DoubtAnswer(request.POST.get("answer", ""), accepts_all_kinds=request.POST.get("kinds") == "all")
     approve_records(submission_ids=[key], answer=answer, by=request.by)
     undoing = reverse("reviews:reversal", args=[batch_number(request.by.at)])
-    show_message(request, gettext("Approved: %(title)s.") % {"title": activity.title}, undo=undoing)
+    message = gettext("Approved: %(title)s.") % {"title": activity.title}
+    if request.POST.get("answer") and (count := activity.claims.filter(IN_DOUBT, MAY_COUNT, declined=False).count()):
+        doubted = gettext("Duties that stay in doubt, and do not count as met: {count}.")
+        message = join_sentences(message, doubted.format(count=count))
+    show_message(request, message, undo=undoing)
     return _onward(request, activity)
 
 

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.queries import calculate_light, calculate_lights_of, list_current_duties
@@ -62,6 +63,8 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
     assert read_light(cast).unfinished == 3
     assert client.post(address, typed(record.pk, institutions=kinds)).status_code == 303
     assert address not in read_to_do(client)
+    history = client.get(f"/records/{record.pk}/").text
+    assert "补全后重新提交" in history and "已撤销通过" not in history
     assert approve(cast, record).doubts == []
     assert Fulfilment.objects.standing().filter(source_id=record.pk).count() == 3
     assert PointEntry.objects.standing().of_organizations().filter(source_id=record.pk).count() == 3
@@ -69,7 +72,10 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
 
 
 def test_kinds_that_cannot_be_combined_need_records_of_their_own(signed_in, cast):
-    record = approve(cast, gathering(cast, "L02", "L05"))
+    record = gathering(cast, "L02", "L05")
+    approval = reverse("reviews:approval", args=[record.submission_id])
+    answer = {"answer": "已电话核实。", "kinds": "all"}
+    assert "1项任务仍存疑" in signed_in("street_officer").post(approval, answer, follow=True).text
     client = signed_in("secretary")
     address = f"/records/{record.pk}/revision/"
     assert f"duty={record.claims.get(doubted=True).duty_id}" in client.get(address, follow=True).text
@@ -79,7 +85,7 @@ def test_kinds_that_cannot_be_combined_need_records_of_their_own(signed_in, cast
 def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_in, cast):
     record = approve(cast, gathering(cast))
     Duty.objects.filter(organization=cast.first, claims=None).delete()
-    find_false(cast, record)
+    finding = find_false(cast, record)
     client = signed_in("secretary")
     assert "记录失实：主题党日" in read_to_do(client)
     assert "可提出异议" not in read_to_do(client)
@@ -88,6 +94,9 @@ def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_
     assert (read_light(cast).light, read_light(cast).count_to_green(2)) == (Light.YELLOW, 1)
     approve(cast, gathering(cast, held_on=TODAY))
     assert read_light(cast).light is Light.GREEN
+    for address in (f"/records/{record.pk}/", f"/findings/{finding.pk}/"):
+        page = client.get(address).text
+        assert "另有依据" in page and "已随审核通过生效" not in page
 
 
 def test_a_cleared_record_takes_its_place_back_from_the_gathering_that_made_up_for_it(cast):

@@ -11,6 +11,8 @@ from taizhang.domain.reviews.actions.transitions import withdraw_approved
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 
+COMPLETION_REASON = N_("The organisation is completing this doubted record.")
+
 
 def is_completable(activity: Activity) -> bool:
     """Check whether an approved record lacks its content or amount, and is neither confirmed nor false."""
@@ -22,7 +24,7 @@ def reopen_if_completable(activity: Activity, submission: Submission, by: Actor)
     if not is_completable(activity):
         return set()
     gaps = set(activity.doubts) & GAPS
-    because = in_site_language(N_("The organisation is completing this doubted record."))
+    because = in_site_language(COMPLETION_REASON)
     withdraw_approved(submission=submission, because=because, by=by)
     undo_effects(load_gatherings([submission.pk]), because, by)
     activity.refresh_from_db(fields=["doubts", "doubt_answer", "declined_institutions"])

@@ -45,7 +45,7 @@ def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, 
     if finding.shortfall != Shortfall.NOT_TRUE or finding.withdrawn_at:
         return None
     keys = find_named(finding).values("activity")
-    named = list(Activity.objects.filter(pk__in=keys).prefetch_related("duties"))
+    named = list(Activity.objects.filter(pk__in=keys).prefetch_related("duties__fulfilment"))
     others = find_nameable_records(finding).exclude(pk__in=keys).prefetch_related("duties")
     offered = list(others) if is_responsible_office(request, finding) else []
     return {
@@ -146,6 +146,10 @@ def _show_count(request: PageRequest, finding: Finding) -> HttpResponse:
     return see_other(reverse("findings:finding", args=[finding.pk]))
 
 
-def _name_duties(record: Activity) -> str:
+def _name_duties(record: Activity, is_named: bool) -> str:
     pack = find_pack(record.held_on)
-    return gettext(", ").join(duty_name(duty, pack) for duty in record.duties.all())
+    met = gettext("{duty} (met without this record)")
+    return gettext(", ").join(
+        met.format(duty=duty_name(duty, pack)) if is_named and hasattr(duty, "fulfilment") else duty_name(duty, pack)
+        for duty in record.duties.all()
+    )
