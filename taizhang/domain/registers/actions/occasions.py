@@ -4,9 +4,10 @@ from collections.abc import Iterator
 from datetime import date
 
 from taizhang.core.doubts import Doubt
+from taizhang.domain.records.false_records import is_false
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.meetings.changes import SENTENCES, RecordChange, load_meetings
+from taizhang.domain.registers.meetings.changes import SENTENCES, load_meetings
 from taizhang.domain.registers.meetings.choices import Occasion, read_choice
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.meetings import StepMeeting
@@ -24,19 +25,23 @@ def store_occasion(state: EntryState, step: StepDefinition, when: date | Occasio
 
 
 def find_meeting_doubts(state: EntryState, *steps: StepTaken) -> Iterator[Doubt]:
-    """Doubt the confirmation of steps whose records no longer say the same. Refuse it after a false meeting."""
+    """Doubt the confirmation of steps whose records no longer say the same."""
     meetings = load_meetings([state], state.on)
-    corrects = any(taken.proposes for taken in steps)  # Several false meetings are replaced one at a time.
-    for taken in steps if corrects else state.steps:
-        if taken.pk in meetings and meetings[taken.pk].change is RecordChange.FALSE:
-            raise Refused(
-                N_("“{step}” rests on a record that was found to be false."),
-                N_("Name another meeting for that step, or undo it."),
-                code="records.false",
-                step=state.definition.steps[taken.step].label,
-            )
     remedy = N_("Compare the step with the record before you confirm it.")
     for taken in steps:
         if (meeting := meetings.get(taken.pk)) and meeting.change:
             differences = str(meeting.differences)
             yield Doubt(SENTENCES[meeting.change], remedy, code="registers.meeting.changed", differences=differences)
+
+
+def refuse_false_meetings(state: EntryState, *steps: StepTaken) -> None:
+    """Refuse a confirmation if one of some steps rests on a false record."""
+    known = state.definition.steps
+    codes = {taken.meeting_id: taken.step for taken in steps if taken.meeting_id and taken.step in known}
+    if codes and (meeting := StepMeeting.objects.filter(is_false(None, "record_id"), pk__in=codes).first()):
+        raise Refused(
+            N_("“{step}” rests on a record that was found to be false."),
+            N_("Name another meeting for that step, or undo it."),
+            code="records.false",
+            step=known[codes[meeting.pk]].label,
+        )

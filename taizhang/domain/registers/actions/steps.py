@@ -18,7 +18,7 @@ from taizhang.domain.registers.actions.entries import lock_entry, refuse_entries
 from taizhang.domain.registers.actions.events import StepState, report_step
 from taizhang.domain.registers.actions.grouping import join_group
 from taizhang.domain.registers.actions.membership import change_membership, require_membership
-from taizhang.domain.registers.actions.occasions import find_meeting_doubts, store_occasion
+from taizhang.domain.registers.actions.occasions import find_meeting_doubts, refuse_false_meetings, store_occasion
 from taizhang.domain.registers.actions.progressing import (
     follow_steps,
     load_state,
@@ -87,6 +87,7 @@ def take_step(
     require_membership(state, definition, day)
     report_doubts(find_day_doubts(state, definition, day))
     if definition.owner and definition.review:
+        refuse_false_meetings(state, *state.steps)
         report_doubts(find_meeting_doubts(state, *state.steps))
     taken = _add_step(state, definition, day, words, by, meeting)
     keep_paper = partial(keep, organization=found.organization, draft_id=None, label=str(found), by=by)
@@ -145,6 +146,7 @@ def confirm_step(*, step: StepTaken, on: date | None = None, by: Actor) -> None:
     decide(taken, Move.APPROVE, by)
     require_second_person(state, taken, by)
     if taken.proposes in ("", Proposal.CORRECTION):
+        refuse_false_meetings(state, *([taken] if taken.proposes else state.steps))
         report_doubts(find_meeting_doubts(state, taken))
     taken.confirmed_for_id = office_id
     taken.confirmed_by_name = by.name
