@@ -11,11 +11,15 @@ from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results, publish_second_preview
 from taizhang.domain.assessments.actions.false_records import decide_veto
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
+from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.calculation import load_frozen_calculation
 from taizhang.domain.assessments.false_records import FABRICATION, find_outdated_results
+from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.outcomes import Outcome, with_outcome
+from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.inspections.findings.actions.false_records import name_false_records
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection, object_to_finding
@@ -31,9 +35,10 @@ from taizhang.kernel.scoring.scheme import FALSE_RECORDS, FALSE_RECORDS_MARK, OV
 from taizhang.modules.appraisal.facts import find_counted_attendances
 from taizhang.web.orgs.people.branch import annotate_members
 from tests.domain.refusals import refused
+from tests.factories import duties
 from tests.factories.access import grant
 from tests.factories.inspections import closed, untrue_finding
-from tests.factories.schemes import published
+from tests.factories.schemes import FOLDER, OFFICER, published
 from tests.web.api.programs import new, program_of
 from tests.web.district import actor, browser_of, gathering, read_to_do
 
@@ -95,7 +100,9 @@ def test_a_false_record_is_marked_or_left_out_wherever_it_is_read(town, office, 
     members = annotate_members(Membership.objects.filter(organization=town.first), TODAY)
     assert {len(member.presences) for member in members} == {0}
     assert not find_counted_attendances([member.person_id for member in members], YEAR, TODAY)
-    published("default-quarter")
+    publish_scheme(scheme_file=load_scheme(FOLDER / "default-quarter.yaml", rules=find_pack_or_first), by=OFFICER)
+    rest = Duty.objects.filter(organization=town.first, claims=None, due_on__lte=TODAY).unfinished()
+    fulfil(claims=[duties.claimed(duty) for duty in rest], by=actor(town.street_officer))
     score = office.get("/scores/HJ1/2018-Q2/").text
     assert "失实记录1条另行扣分" in score
     assert "上期扣0.00分，本期扣15.00分" in score
