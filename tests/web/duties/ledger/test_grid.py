@@ -54,6 +54,7 @@ def test_each_month_has_its_mark_and_opens_its_duty(office, cast):
     may = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
     assert cells[cast.first.code][4][1] == f"/duties/{may.pk}/"
     assert cast.unit_branch.code not in cells
+    assert "街道本级</a>" in office.get("/ledger/").text
 
 
 @pytest.mark.parametrize("query", ["?institution=all", "?month=5"])
@@ -113,7 +114,7 @@ def test_the_ledger_of_a_branch_is_the_grid_of_its_home_page(office, cast):
     page = secretary.get("/ledger/?month=5").text
     squares = re.compile(r'tz-square-([\w-]+)" style="--months: (\d+)"[^>]*>([^<]*)')
     assert squares.findall(page) == squares.findall(secretary.get("/").text)
-    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日")} <= set(squares.findall(page))
+    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日前")} <= set(squares.findall(page))
     assert "tz-grid-table" not in page
     address = unescape(re.search(r'href="(\?[^"]*format=xlsx[^"]*)"', page)[1])
     rows = openpyxl.load_workbook(BytesIO(secretary.get(f"/ledger/{address}").getvalue())).active.values
@@ -124,13 +125,16 @@ def test_the_ledger_of_a_branch_is_the_grid_of_its_home_page(office, cast):
     ("counts", "figure", "look"),
     [
         ({"done": 999, "owed": 1}, "99%", "done"),
-        ({"done": 999, "false": 1}, "99%", "false"),
-        ({"done": 80, "owed": 20}, "80%", "usual"),
-        ({"done": 79, "owed": 1, "waiting": 20}, "79%", "waiting"),
-        ({"done": 9, "owed": 1, "waived": 10}, "90%", "owed"),
+        ({"done": 999, "false": 1}, "99%", "done"),
+        ({"done": 80, "owed": 20}, "80%", "fair"),
+        ({"done": 79, "owed": 1, "waiting": 20}, "79%", "poor"),
+        ({"done": 1, "open": 9}, "10%", "running"),
+        ({"done": 9, "owed": 1, "waived": 10}, "90%", "done"),
         ({"done": 3, "made-up": 1}, "✓", "done"),
     ],
 )
 def test_a_cell_has_one_figure_and_one_colour(counts, figure, look):
-    cell = describe_cell(Counter({Mark(mark): count for mark, count in counts.items()}))
+    marks = Counter({Mark(mark): count for mark, count in counts.items()})
+    assert describe_cell(marks, is_due=False, has_begun=False)[:2] == ("later", "")
+    cell = describe_cell(marks)
     assert (cell.figure, cell.look) == (figure, look)

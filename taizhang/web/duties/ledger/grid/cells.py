@@ -18,10 +18,8 @@ from taizhang.kernel import trees
 from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, MARKS, MEANINGS, MET, SIGNS, Mark
 
 DUE_MONTH = "month"
-MANY = 20  # Among so many duties nearly always one is missing, so their rate gives the colour.
 GOOD_RATE = 90
-USUAL_RATE = 80
-USUAL = "usual"  # the look of a cell between these rates
+FAIR_RATE = 80
 
 
 @dataclass(slots=True)
@@ -45,7 +43,7 @@ class Tally:
 class Cell(NamedTuple):
     """A cell as it is shown; it opens its duty, or the list of its duties."""
 
-    look: str  # a mark, or USUAL
+    look: str  # a mark, or the colour of a rate
     figure: str  # on a screen
     sign: str  # in a file
     meaning: str
@@ -54,7 +52,7 @@ class Cell(NamedTuple):
 
 
 def describe_cell(counts: Counter[Mark], *, is_due: bool = True, has_begun: bool = True) -> Cell:
-    """Describe some duties. Those that are not due by the end of the running month recede, unless they were judged."""
+    """Describe some duties. Those that are not due by the end of the running month recede."""
     marks = [mark for mark in BY_URGENCY if mark in counts] or [Mark.NOT_APPLICABLE if is_due else Mark.NOT_YET]
     owed = counts.total() - counts[Mark.WAIVED]
     mark = marks[0]
@@ -62,7 +60,7 @@ def describe_cell(counts: Counter[Mark], *, is_due: bool = True, has_begun: bool
         cell = Cell(mark, str(SIGNS[mark]), str(SIGNS[mark]), str(MEANINGS[mark]))
     else:
         cell = _describe_share(counts, marks, owed)
-    if is_due or mark is Mark.FALSE or (mark is Mark.DOUBTED and owed < MANY):
+    if is_due:
         return cell
     if not has_begun:
         return cell._replace(look=Mark.NOT_YET, figure="")
@@ -89,16 +87,16 @@ def _describe_share(counts: Counter[Mark], marks: list[Mark], owed: int) -> Cell
         mark = max((mark for mark in marks if mark in MET), key=counts.__getitem__)
         return Cell(mark, str(SIGNS[mark]), f"{done}/{owed}", meaning)
     rate = min(99, max(bool(done), int(100 * done / owed + 0.5)))  # Rounding must claim neither all nor nothing.
-    return Cell(_choose_look(counts, marks, owed, rate), f"{rate:d}%", f"{done}/{owed}", meaning)
+    return Cell(_choose_look(counts, owed - done, rate), f"{rate:d}%", f"{done}/{owed}", meaning)
 
 
-def _choose_look(counts: Counter[Mark], marks: list[Mark], owed: int, rate: int) -> str:
-    """Colour a few duties by the most urgent one, and many by their rate or else by the main reason for it."""
-    if owed < MANY or marks[0] is Mark.FALSE:
-        return marks[0]
-    if rate >= USUAL_RATE:
-        return Mark.DONE if rate >= GOOD_RATE else USUAL
-    return max((mark for mark in marks if mark not in (*MET, Mark.WAIVED)), key=counts.__getitem__)
+def _choose_look(counts: Counter[Mark], unmet: int, rate: int) -> str:
+    """Colour a rate by its size. A low one is no warning while most of the unmet duties are still in time."""
+    if rate >= GOOD_RATE:
+        return Mark.DONE
+    if 2 * (counts[Mark.OPEN] + counts[Mark.NOT_YET]) > unmet:
+        return "running"
+    return "fair" if rate >= FAIR_RATE else "poor"
 
 
 def _select_cells(duties: DutyQuerySet, on: date, row: str, column: str) -> QuerySet[Any, Any]:

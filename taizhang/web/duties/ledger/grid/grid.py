@@ -167,7 +167,9 @@ class Grid(GridScope):
             url = self.filter.query_string(organization=code)
         else:
             url = reverse("organization", args=[code]) + keep_place_day(self.request, place)
-        return Row(place.short_name, url, self._fill(self._read(key), self.headings, code, own=is_own), above)
+        name = gettext("{name} itself").format(name=place.short_name) if is_own else place.short_name
+        cells = self._fill(self._read(key), self.headings, code, own=is_own)
+        return Row(place.short_name if self.is_file else name, url, cells, above)
 
     def _read(self, key: object) -> list[Tally]:
         return [self._counted.get((key, heading.key), NO_DUTIES) for heading in self.headings]

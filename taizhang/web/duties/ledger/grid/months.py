@@ -185,9 +185,6 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
         return Square(mark, months, str(day.day), "", words)
     if months < QUARTER or not day:
         return Square(mark, months, sign, "", words)
-    if not sign and months == QUARTER:  # A phone has room for the day alone.
-        before, short, after = detail.partition(format_day(day, "short"))
-        return Square(mark, months, before + short, after, words)
     if mark is Mark.DONE or not sign:
         return Square(mark, months, detail, "", words)
     return Square(mark, months, sign, f" {detail}", words)
