@@ -92,6 +92,13 @@ def test_the_indicators_equal_naive_counts_and_the_numbers_of_the_ledger(cast, d
     assert shown["应完成"] == sum(map(shown.get, ("已完成", "待审核", "免办待确认", "存疑", "记录失实", "未登记")))
     assert shown["未登记"] == shown["逾期"] + shown["未逾期"] == counts["unrecorded"]
     assert "已说明" not in shown
+    early = Duty.objects.get(organization=cast.first, institution="L04", occurrence="2018-Q2")
+    by = actor(cast.district_officer, morning(TODAY))
+    judge_duties(duty_ids=[early.pk], kind=JudgementKind.FALSE, source_id=uuid7(), because="未开展", by=by)
+    secretary = browser_of(cast.secretary)
+    address = re.search(r'href="([^"]+)">记录失实<b>1</b>项</a>尚未到期', secretary.get("/ledger/").text)[1]
+    assert count_rows(secretary, unescape(address)) == 1
+    assert "全部办结前，不亮绿灯" in secretary.get("/").text
 
 
 def test_the_api_keeps_its_states_and_adds_the_outcome(cast, duties):

@@ -110,11 +110,13 @@ class Grid(GridScope):
         return summarize([(tally.counts, self._is_due(heading)) for tally, heading in columns], self.build_list_url)
 
     def build_list_url(self, *, is_early: bool = False, **conditions: object) -> str:
-        """Build the address of those duties of the whole table that count so far, and meet some conditions."""
+        """Build the address of those duties of the whole table that count so far, or else are due later."""
         whole = Heading("", "", self.period, self.rule.code if self.rule else "")
         if is_early:
             conditions["since"] = max(self.period.first, Period.containing(self.request.on, Kind.MONTH).next.first)
-        return self._address(whole, self.filter.organization, counted=MONTH, **conditions)
+        else:
+            conditions["counted"] = MONTH
+        return self._address(whole, self.filter.organization, **conditions)
 
     @cached_property
     def _sums(self) -> list[Tally]:

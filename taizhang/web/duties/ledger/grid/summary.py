@@ -1,7 +1,7 @@
 """Add up a grid as the statistics do, in parts that make the whole and that each open their duties."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from django.utils.translation import gettext, pgettext
@@ -31,6 +31,7 @@ class Summary(NamedTuple):
     owed: Part
     waived: Part
     early: Part  # owed only because they are met already
+    rejected: Sequence[Part]  # not owed yet, since their early records are false or in doubt
 
 
 def summarize(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[..., str]) -> Summary:
@@ -52,7 +53,14 @@ def summarize(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[
     met_early = sum(marks[mark] for marks, is_due in groups for mark in MET if not is_due)
     early = Part(gettext("met early"), met_early, build_url(state="done", is_early=True))
     has_rate = any(is_due and marks.total() > marks[Mark.WAIVED] for marks, is_due in groups)
-    return Summary(Measure(done, owed.number) if has_rate else None, owed, describe(Outcome.WAIVED), early)
+    rate = Measure(done, owed.number) if has_rate else None
+    return Summary(rate, owed, describe(Outcome.WAIVED), early, list(_list_rejected(groups, build_url)))
+
+
+def _list_rejected(groups: Sequence[tuple[Counter[Mark], bool]], build_url: Callable[..., str]) -> Iterator[Part]:
+    for outcome in (Outcome.FALSE, Outcome.DOUBTED):
+        if count := sum(marks[MARKS[outcome]] for marks, is_due in groups if not is_due):
+            yield Part(str(OUTCOME_LABELS[outcome]), count, build_url(outcome=outcome, is_early=True))
 
 
 def _describe_unrecorded(counts: Counter[Mark], build_url: Callable[..., str]) -> Part:
