@@ -25,7 +25,7 @@ def test_whoever_reaches_it_sees_it_and_nobody_else(signed_in, page):
 
 def test_the_branch_sees_its_light_today_and_those_above_a_day_later(signed_in):
     assert "灯色上级次日可见" not in signed_in("secretary").get(HJ1).content.decode()
-    assert "截至5月30日（灯色上级次日可见）" in signed_in("street_officer").get(HJ1).content.decode()
+    assert "截至5月30日（灯色上级次日可见）" in signed_in("street_officer").get(HJ1).text.split("tz-light-more")[0]
 
 
 def test_light_list_and_number_are_one(signed_in):
