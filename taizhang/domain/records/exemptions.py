@@ -108,6 +108,17 @@ def find_waiting_shares(places: QuerySet[Placement], on: date) -> QuerySet[Any]:
     return places.annotate(**numbers, since=Greatest(since, select_decided("at", on))).filter(exempt__isnull=False)
 
 
+def find_unconfirmed_roster(person_id: UUID, on: date) -> QuerySet[Any, Any]:
+    """Count the `exempt` of a member's branch, if they lack a confirmation: it `is_waiting`, or was refused."""
+    members = Membership.objects.on(on).order_by()
+    rosters = _count_rosters(
+        members.filter(organization__in=members.filter(person=person_id).values("organization")), on
+    )
+    rosters = rosters.filter(SEVERAL_EXEMPT & (UNUSUALLY_EXEMPT | _is_refused(on)) & _exceeds_ceiling(on))
+    found: QuerySet[Any, Any] = rosters.annotate(is_waiting=_is_undecided(on), because=select_decided("because", on))
+    return found
+
+
 def find_sick_leaves() -> QuerySet[Attendance]:
     """Find the lines of rolls on which an expected member was on sick leave."""
     lines = Attendance.objects.filter(counts=True, presence=Presence.LEAVE)

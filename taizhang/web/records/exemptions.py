@@ -25,11 +25,10 @@ from taizhang.domain.records.exemptions import (
     is_often_sick,
 )
 from taizhang.domain.records.models import LEAST_EXEMPT, Activity
-from taizhang.kernel.errors import N_
 from taizhang.web.additions import Addition, AssessedPeriod, Lookup, ToDo
+from taizhang.web.orgs.people.exemptions import EFFECT
 from taizhang.web.ui.pages import PageRequest
 
-EFFECT = N_("The branch's attendance counts unconfirmed members as expected. They lose nothing themselves.")
 MOST_NAMED = 12  # organisations
 
 

@@ -146,12 +146,17 @@ def test_lifting_exemptions_hides_nothing_and_a_refused_part_gains_nothing():
 
 
 def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signed_in):
-    exempt(Person.objects.filter(memberships__organization=cast.first, posts=None)[:4])
+    *others, last = Person.objects.filter(memberships__organization=cast.first, posts=None)[:4]
+    exempt(others)
+    secretary = signed_in("secretary")
+    saved = secretary.post(f"/people/{last.pk}/exemptions/", {"ground": Ground.ARTICLE_23, "on": MAY_DAY}, follow=True)
+    assert "已保存。本支部可不参加的党员已有4名，须经上级确认" in saved.text
     street = signed_in("street_officer")
     assert "尚未获上级确认" in street.get(f"/records/{gathering(cast, 'L05').pk}/").text
     assert "名党员中4人不计入应到" in street.get("/reviews/?kind=exemptions").text
     street.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗", "exempt": "4"})
     assert Notice.objects.filter(person=cast.secretary.person_id, kind="exemptions-refused").exists()
+    assert "上级不予确认（均在岗）" in secretary.get(f"/people/{last.pk}/").text
     assert (
         'action="/reviews/exemptions/HJ1/withdrawal/' in signed_in("district_officer").get("/organizations/HJ1/").text
     )

@@ -10,6 +10,7 @@ from django.conf import settings
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.endings import amend_person
@@ -32,6 +33,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.forms import FormPage, handle_form
 from taizhang.web.orgs.merges.questions import ask_about_duplicates, offer_merge, with_answer
+from taizhang.web.orgs.people.exemptions import describe_unconfirmed
 from taizhang.web.orgs.people.forms import (
     GROUPS,
     PROTECTED_CHOICES,
@@ -160,6 +162,8 @@ def exemptions(request: PageRequest, key: UUID) -> HttpResponse:
     def act(said: FormData) -> str:
         ground = Ground(said["ground"])
         exempt_person(person=person, ground=ground, starts_on=said["on"], ends_on=said["ends_on"], by=request.by)
+        if warning := describe_unconfirmed(person.pk, max(said["on"], request.today)):
+            return join_sentences(gettext("Saved."), warning)
         return gettext("%(name)s does not have to attend and is not counted as absent.") % {"name": person.name}
 
     lead = gettext("Enter only the reason listed in the rules and who approved it. Do not enter any health details.")

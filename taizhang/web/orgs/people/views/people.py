@@ -25,6 +25,7 @@ from taizhang.web.orgs.merges.lookups import find_successor_address, list_alike
 from taizhang.web.orgs.people.additions import member_page
 from taizhang.web.orgs.people.calls import may_call
 from taizhang.web.orgs.people.endings import describe_ending, format_registration
+from taizhang.web.orgs.people.exemptions import describe_unconfirmed
 from taizhang.web.orgs.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS, list_with_details
 from taizhang.web.orgs.people.lookups import find_person, permissions_over
 from taizhang.web.orgs.people.procedures import find_letter_form, list_procedures
@@ -59,6 +60,7 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
         Membership.objects.filter(person=found).annotate(has_scheme=select_any_scheme()), request
     )
     exemptions = _as_then(Exemption.objects.filter(person=found).order_by("-starts_on"), request)
+    is_exempt = any(row.holds(request.on) for row in exemptions)
     now = next((row for row in memberships if row.holds(request.on)), None)
     heading = person_heading(request, found, "overview")
     score = find_score(request, found.pk, request.on.year) if any(row.has_scheme for row in memberships) else None
@@ -75,6 +77,7 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
         "memberships": [(row, STANDING_LABELS[Standing(row.standing)]) for row in memberships],
         "posts": _list_placed(Post.objects.filter(person=found), request),
         "exemptions": [(row, SHORT_GROUND_LABELS[Ground(row.ground)], row.holds(request.on)) for row in exemptions],
+        "unconfirmed": describe_unconfirmed(found.pk, request.on) if is_exempt else "",
         "entries": list_personal_entries(request, found),
         "procedures": procedures,
         "letter_form": find_letter_form(request, now) if may_issue else "",

@@ -1,0 +1,21 @@
+"""Say what an exemption is worth while the branch's share of exempt members is not confirmed."""
+
+from datetime import date
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import join_sentences
+from taizhang.domain.records.exemptions import find_unconfirmed_roster
+from taizhang.kernel.errors import N_
+
+EFFECT = N_("The branch's attendance counts unconfirmed members as expected. They lose nothing themselves.")
+WAITING = N_("The branch's {exempt} exempt members need the confirmation of the office above.")
+REFUSED = N_("The office above refused to confirm the branch's {exempt} exempt members ({because}).")
+
+
+def describe_unconfirmed(person_id: UUID, on: date) -> str:
+    """Say that the share of a member's branch awaits the office or was refused; empty if neither is so."""
+    for roster in find_unconfirmed_roster(person_id, on):
+        return join_sentences(gettext(WAITING if roster["is_waiting"] else REFUSED).format(**roster), gettext(EFFECT))
+    return ""
