@@ -10,10 +10,13 @@ from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Pack, Standard
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+
+MOST_NAMED = 3  # duties in a notice about a request
 
 
 def notify_waived(duties: Sequence[Duty], because: str, by: Actor) -> int:
@@ -104,11 +107,21 @@ def _notify(duties: Sequence[Duty], kind: Kind, because: str, by: Actor) -> int:
 
 def _notify_requesters(requests: Sequence[Judgement], kind: Kind, because: str, by: Actor) -> None:
     for source_id, request in {request.source_id: request for request in requests}.items():
-        count = sum(other.source_id == source_id for other in requests)
-        values = {"count": count, "name": by.name} | ({"because": because} if because else {})
-        about = About("duty", request.duty_id, request.because)
+        duties = [other.duty for other in requests if other.source_id == source_id]
+        values = {"count": len(duties), "name": by.name} | ({"because": because} if because else {})
+        about = About("duty", request.duty_id, _name_first(duties, by))
         people = [request.by_person_id] if request.by_person_id else []
         notify(people=people, kind=kind, about=about, link=f"/duties/{request.duty_id}/", values=values, by=by)
+
+
+def _name_first(duties: Sequence[Duty], by: Actor) -> str:
+    """Name the first of some duties, each with its organisation."""
+    first = duties[:MOST_NAMED]
+    names = _names(duty.standard_id for duty in first)
+    rows = Placement.objects.filter(organization__in=[duty.organization_id for duty in first], starts_on__lte=by.on)
+    places = dict(rows.order_by("starts_on").values_list("organization_id", "name"))
+    labels = [f"{places[duty.organization_id]} {_label(duty, names)}" for duty in first]
+    return " · ".join(labels) + ("…" if duties[MOST_NAMED:] else "")
 
 
 def _all(duties: Sequence[Duty], names: dict[UUID, str]) -> About:

@@ -1,5 +1,6 @@
 """Say what a user can do about the waiver of a duty, and what waiving has come to."""
 
+from django.db.models import Q
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.language import join_sentences
@@ -8,6 +9,7 @@ from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import WaivableDuties
 from taizhang.domain.duties.givers import find_false_duties, find_overruled_waivers, find_required_rows
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.duties.waiver_requests import (
     find_confirmation_grounds,
@@ -43,6 +45,18 @@ def describe_waiving(request: PageRequest, duty: Duty, waiver: Waiver | None, *,
         context["waiver_warning"] = ground and describe_ground(ground)
         context["may_confirm"] = is_district_office(authority)
     return context | {"is_of_other_office": obstacle is not None, "waiver_obstacle": obstacle}
+
+
+def describe_ending(judgement: Judgement) -> str:
+    """Say how a judgement ended, with the placeholders `at` and `name`."""
+    if judgement.kind == JudgementKind.WAIVER_PENDING:
+        key = judgement.duty_id
+        at_end = Q(at=judgement.ended_at)
+        if find_refusals(key).filter(at_end, details__because=judgement.ended_because).exists():
+            return gettext("{name} refused the waiver on {at}.")
+        if Waiver.objects.filter(at_end, Q(duty=key) | Q(was_of=key), requested_at=judgement.at).exists():
+            return gettext("{name} confirmed the waiver on {at}.")
+    return gettext("Ended on {at} by {name}.")
 
 
 def describe_ground(ground: str) -> str:

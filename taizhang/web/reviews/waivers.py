@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Min, QuerySet
+from django.db.models import Min, OuterRef, QuerySet, Subquery
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -16,7 +16,7 @@ from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import leave_out_sealed
-from taizhang.domain.duties.waiver_requests import find_open_requests, get_branch_quarter
+from taizhang.domain.duties.waiver_requests import find_open_requests, find_refusals, get_branch_quarter
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.formats import format_period
@@ -87,12 +87,15 @@ def _label_duties(request: PageRequest, duties: Sequence[Duty]) -> dict[UUID, st
     """Name each duty, with what the district should know about it."""
     rules = find_pack(request.today)
     unsealed = set(leave_out_sealed(duties))
-    doubted = set(Duty.objects.filter(judged(None, JudgementKind.DOUBTED), pk__in=[duty.pk for duty in duties]))
+    rows = Duty.objects.filter(pk__in=[duty.pk for duty in duties])
+    doubted = set(rows.filter(judged(None, JudgementKind.DOUBTED)))
+    refusals = dict(rows.values_list("pk", Subquery(find_refusals(OuterRef("pk")).values("details__because")[:1])))
     labels = {}
     for duty in duties:
         marks = {
             gettext("essential requirement"): rules and duty.institution in rules.essential,
             gettext("its record is in doubt"): duty in doubted,
+            gettext("refused before: {because}").format(because=refusals[duty.pk]): refusals[duty.pk],
             gettext("the period must be unlocked before confirming"): duty not in unsealed,
         }
         labels[duty.pk] = " · ".join(

@@ -53,6 +53,7 @@ def test_the_office_above_is_told_once_and_its_answer_reaches_the_branch(cast, l
         == 2
     )
     assert told(cast.secretary).count("explanation-answered") == 1
+    assert Notice.objects.filter(values__because="仍需完成。六月一并补开").exists()
     assert explain_duties(duty=owed, words="六月也不行", by=actor(cast.secretary)) != said
 
 

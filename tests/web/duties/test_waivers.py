@@ -34,6 +34,8 @@ def test_nothing_is_waived_by_looking(signed_in, two):
     page = signed_in("district_officer").get(WAIVERS, {"id": two}).content.decode()
     assert page.count('<input type="hidden" name="id"') == 2
     assert "免办这2项" in page
+    unticked = signed_in("district_officer").get(WAIVERS, {"institution": "L05"}).text
+    assert re.search(r'href="/ledger/[^"]*institution=L05', unticked)
     assert not Waiver.objects.standing().exists()
 
 

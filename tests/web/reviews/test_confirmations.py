@@ -78,11 +78,15 @@ def test_the_district_decides_one_request_for_several_branches_in_parts(cast, si
     district.post(DECISION, {"id": owed[1].pk, "verdict": "refuse", "because": "未受灾"})
     waiver = Waiver.objects.get(confirmed_at__isnull=False, requested_at__isnull=False)
     assert (waiver.duty, waiver.because, list_pending()) == (owed[0], "洪灾", {owed[2]})
-    assert "未受灾" in signed_in("other_secretary").get(f"/duties/{owed[1].pk}/").text
+    assert "确认免办。" in street.get(f"/duties/{owed[0].pk}/").text
+    assert "免办待区委党建办确认" in street.get(f"/duties/{owed[2].pk}/").text
+    assert "不同意免办。未受灾" in signed_in("other_secretary").get(f"/duties/{owed[1].pk}/").text
     told = Notice.objects.filter(person=cast.street_officer.person_id, kind__startswith="waivers")
     assert {notice.kind for notice in told} == {"waivers-confirmed", "waivers-refused"}
+    assert all("支部 " in notice.about_label and "党员大会" in notice.about_label for notice in told)
 
     street.post(f"/duties/{owed[1].pk}/waiver/", {"because": "洪灾"})
+    assert "此前未获同意：未受灾" in district.get("/reviews/?kind=waivers").text
     street.post(f"/duties/{owed[1].pk}/waiver/withdrawal/", {"because": "有误", "whole": "1"})
     assert not list_pending()
 

@@ -21,6 +21,7 @@ from taizhang.domain.duties.waiver_requests import (
     get_branch_quarter,
     is_district_office,
 )
+from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -53,9 +54,10 @@ def _lock_requests(duty_ids: Collection[UUID], by: Actor) -> list[Judgement]:
     authority = Authority(by, Permission.DUTIES_WAIVE)
     if authority.held and not is_district_office(authority):
         raise Refused(
-            N_("Only the responsible office at the top can confirm or refuse this waiver."),
+            N_("Only the {district} office can confirm or refuse this waiver."),
             N_("Ask that office."),
             code="duties.waiver-not-district",
+            district=DistrictWord(),
         )
     lock_duties(duty_ids)
     requests = list(find_open_requests(by.on).filter(duty__in=duty_ids).select_related("duty"))

@@ -234,7 +234,7 @@ def grant_waivers(duties: Sequence[Duty], because: str, by: Actor, remark: str =
     ]
     insert_many(Waiver, rows)
     if requested:
-        notify_waivers_confirmed(list(requests), remark, by)
+        notify_waivers_confirmed(list(requests.select_related("duty")), remark, by)
         end_judgements(judgements=requests, because=remark, by=by)
     Explanation.objects.filter(duty__in=duties).answer(because, by)
     notify_waived(duties, because, by)
@@ -325,7 +325,8 @@ def answer_explanations(*, duties: Collection[UUID], words: str, noted: bool = F
     for duty in waiting:
         authority.require(duty.organization_id)
     Explanation.objects.filter(duty__in=waiting).answer(words, by, noted=noted)
-    notify_answered(waiting, words, by)
+    verdict = N_("Recorded as not done. {words}") if noted else N_("Still to be done. {words}")
+    notify_answered(waiting, in_site_language(verdict).format(words=words), by)
     _note("duties.answer", waiting, words, by, noted=noted)
     return len(waiting)
 

@@ -32,7 +32,7 @@ from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import describe_duty, find_institution
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.views.explanations import build_explanation_panel
-from taizhang.web.duties.waiving import describe_waiving
+from taizhang.web.duties.waiving import describe_ending, describe_waiving
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
 
@@ -104,11 +104,11 @@ def _describe_assignment(request: PageRequest, duty: Duty, fulfilment: Fulfilmen
     }
 
 
-def _list_judgements(request: PageRequest, duty: Duty) -> list[tuple[str, Judgement]]:
-    """List the judgements that had ended by the day of the page, each with the label of the outcome that it gave."""
+def _list_judgements(request: PageRequest, duty: Duty) -> list[tuple[str, Judgement, str]]:
+    """List the judgements that had ended by the day of the page, each with its outcome and how it ended."""
     labels = {kind.value: str(OUTCOME_LABELS[outcome]) for outcome, kind in JUDGED_KINDS.items()}
     ended = duty.judgements.filter(ended_at__lt=end_of_day(request.on))
-    return [(labels[judgement.kind], judgement) for judgement in ended]
+    return [(labels[judgement.kind], judgement, describe_ending(judgement)) for judgement in ended]
 
 
 def _describe_claims(request: PageRequest, found: Duty) -> dict[str, object]:

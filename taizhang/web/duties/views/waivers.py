@@ -1,5 +1,6 @@
 """Waive duties and withdraw waivers, one or many at once."""
 
+from http import HTTPStatus
 from typing import Any
 from uuid import UUID
 
@@ -29,7 +30,7 @@ from taizhang.web.duties.lists import DutyFilter, find_chosen_duties
 from taizhang.web.duties.lookups import find_duty
 from taizhang.web.duties.waiving import describe_ground, describe_pending, describe_waived
 from taizhang.web.ui.batch_numbers import batch_moment, batch_number
-from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 
@@ -62,7 +63,7 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WAIVE, methods=("GET", "POST"))
 def waivers(request: PageRequest) -> HttpResponse:
     """Show which of the chosen duties can be waived; then waive them, with a reason."""
-    rows = _chosen(request)
+    rows = _chosen(request) if request.method == "POST" or Selection.of(request.GET) else []
     if request.method == "POST":
         return _waive(request, [duty.pk for duty in rows])
     duties = find_waivable(rows, request.by)
@@ -71,7 +72,7 @@ def waivers(request: PageRequest) -> HttpResponse:
     context: dict[str, Any] = {"found": duties, "skipped": skipped, "name": duty_name, "rules": rules}
     context |= {"conditions": DutyFilter.carried(request.GET), "back": DutyFilter.from_query(request.GET).build_url()}
     context["grounds"] = {key: describe_ground(ground) for key, ground in duties.pending.items()}
-    return render_page(request, "duties/waivers.html", context)
+    return render_page(request, "duties/waivers.html", context, status=HTTPStatus.OK if rows else UNPROCESSABLE)
 
 
 @page(WAIVE, methods=("POST",))
