@@ -76,7 +76,9 @@ def test_the_district_reverses_with_a_reason_and_both_stay(signed_in, entry):
     assert f"/points/{made.counter_id}/" in page
     counter = read(office, f"/points/{made.counter_id}/")
     assert f"/points/{entry.pk}/" in counter
-    assert "共0分" in read(signed_in("secretary"))
+    listed = read(signed_in("secretary"))
+    assert "共0分" in listed
+    assert listed.count(" · 重复登记</small>") == 2
 
 
 def test_a_reversal_without_a_reason_or_twice_is_refused(signed_in, cast, entry):
