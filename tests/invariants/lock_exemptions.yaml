@@ -20,7 +20,7 @@ counted: >-
 read but not counted:
   It says who is signed in and what they may see: access.Account access.Grant policies.LegalBasis sessions.Session
   It only grows, and gives the moments of changes: audit.AuditDigest audit.AuditEntry audit.AuditSubject
-  It bears the moments at which it was taken and withdrawn: orgs.ExemptionDecision
+  It bears the moments at which it was taken and withdrawn: duties.Judgement orgs.ExemptionDecision
   It arranges a printout: duties.ProgrammeRevision preferences.SavedFilter reports.Template
   A version is never changed, and a result names its own: assessments.SchemeVersion
   It says what a result was used for, which follows the lock: assessments.Use

@@ -171,8 +171,7 @@ def everything() -> Everything:
 
 
 def other_bodies(cast, waits):
-    essential = Duty.objects.filter(organization=cast.second, institution="L01").earliest("due_on")
-    waive_duty(duty=essential, because=BECAUSE, by=actor(cast.street_officer))
+    essential = request_waivers(cast)
     probationer = member(cast.joint, standing="probationary", joined_on=THEN, starts_on=TODAY)
     return (
         course_bodies(cast)
@@ -201,6 +200,14 @@ def word_form_bodies(cast: Cast) -> dict[str, Any]:
     """A Word form to upload, and one to fill."""
     form = registers.word_form("investment-projects", cast.district)
     return {"register_form_upload": registers.word_file(), "register_documents": {"id": new(), "form": str(form.pk)}}
+
+
+def request_waivers(cast: Cast) -> Duty:
+    """Let the waivers of two duties await the district, and return one of these."""
+    for code in ("L04", "L01"):
+        essential = Duty.objects.filter(organization=cast.second, institution=code).earliest("due_on")
+        waive_duty(duty=essential, because=BECAUSE, by=actor(cast.street_officer))
+    return essential
 
 
 def judged(cast: Cast) -> dict[str, dict[str, Any]]:

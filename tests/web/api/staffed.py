@@ -25,6 +25,7 @@ def staffed(cast: Cast) -> dict[str, dict[str, Any]]:
     group = {"code": "HJ1", "key": str(orgs.group(cast.first).pk)}
     street = {"code": cast.street.code, "key": str(Office.objects.get(organization=cast.street).pk)}
     exempt = orgs.exemption(cast.member.person)
+    orgs.exempt_branch(cast.community)  # This one still waits after the decision.
     return {
         "organization_post_release": {"code": "HJ1", "key": str(Post.objects.get(person=cast.secretary.person).pk)},
         **{f"organization_group_{noun}": group for noun in ("members", "dissolution")},
