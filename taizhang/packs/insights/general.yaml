@@ -153,6 +153,8 @@ phrases:
   some_repeated: {zh: "其中{count}个{unit}的", en: "In {count} {unit}, "}
   in_a_row: {zh: "已连续{count}期通报", en: "reported in {count} issues in a row"}
   in_all: {zh: "已先后{count}次通报", en: "reported {count} times"}
+  with_total: {zh: "{times}（连同其他文件累计{count}次）", en: "{times} ({count} times with other documents)"}
+  but: {zh: "但{concerns}", en: "but {concerns}"}
   at_most: {zh: "此前已经通报，有的{times}", en: "reported before, and partly {times}"}
   not_corrected: {zh: 仍未整改, en: not corrected}
   partly_corrected: {zh: 仍未整改到位, en: not fully corrected}
@@ -398,7 +400,7 @@ kinds:
   upcoming:
     heading: {zh: 按期完成到期任务, en: Duties fall due}
     text:
-      zh: "各有关党组织要于{due}前完成{names}，目前尚有{count}项待完成。"
+      zh: "各有关党组织要于{due}前完成{names}，届时到期的这些任务目前尚有{count}项待完成。"
       en: "{count} duties are due by {due}: {names}."
     matter: 提示的到期任务
 

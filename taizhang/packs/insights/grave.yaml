@@ -7,6 +7,7 @@ phrases:
   of_last_year: {zh: "上年{name}", en: "{name} of last year"}
   from_on: {zh: "{first}以来", en: "since {first}"}
   from_to: {zh: "{first}至{last}", en: "from {first} to {last}"}
+  regraded: {zh: 有关等次以按程序更正后的为准, en: the grades are subject to correction}
   own_level: {zh: "{office}本级", en: "{office} itself"}
   of_unit: {zh: "{name}的{count}个党组织", en: "{count} organisations of {name}"}
   in_unit: {zh: "{name}{count}个", en: "{count} in {name}"}
@@ -18,8 +19,8 @@ kinds:
     heading: {zh: "{some}记录失实", en: False records were found}
     brief: "{some}记录失实"
     text:
-      zh: "{who}被查出记录与事实不符的问题{found}个[，涉及记录{records}条][，已整改销号{closed}个][；{period}有{count}项任务因记录失实不计为完成][，连同此前的累计{total}项][；其中涉及{period}任务{later}项，因查出在后，前述完成数尚未扣除]。"
-      en: "{who}: {found} findings say that records are false[, naming {records}][, and {closed} are corrected][; {count} duties of {period} are therefore not met][, and {total} with earlier ones][; {later} duties of {period} were found too late for the numbers above]."
+      zh: "经查，{who}存在记录与事实不符的情况，涉及问题{found}个[、记录{records}条][，{closed}个问题已整改销号][；{period}有{count}项任务因记录失实不计为完成][，连同此前的累计{total}项][；{period}有{later}项任务记录失实，因查出在后，前述完成数尚未扣除][，{regraded}]。"
+      en: "{who}: {found} findings say that records are false[, naming {records}][, and {closed} are corrected][; {count} duties of {period} are therefore not met][, and {total} with earlier ones][; {later} duties of {period} were found too late for the numbers above][, and {regraded}]."
     request: "整改失实记录。对记录失实、尚未补上的{all}项任务，有关党组织要于{due}前补开活动、如实登记，其上级党组织要严格审核把关。"
     advice: 如实登记组织生活。各党组织要引以为戒，确保记录与事实相符；负责审核的党组织要严格把关。
     matter: 通报的记录失实任务
@@ -31,12 +32,12 @@ kinds:
       en: "[{as_of}]{who}: none of the {missing} duties {months} has a record."
     request: &end_silence "解决连续未登记问题。连续未登记的党组织要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
     advice: &keep_recording 防止长期不登记。各党组织要按期开展活动、及时登记，上级党组织要按月督促。
-    matter: &of_silence 通报的连续未登记任务
+    matter: &of_silence 通报的连续未登记任务（按当期名单）
   uneven_silence:
     heading: {zh: *silence, en: No record for months}
     brief: *silence
     text:
-      zh: "[{as_of}]{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；{months}共有{missing}项任务未登记。"
+      zh: "[{as_of}]{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；这些党组织{months}共有{missing}项任务未登记。"
       en: "[{as_of}]{who}: nothing is recorded for at least two months, and in {longest} of them for {run}; {missing} duties {months} have no record."
     request: *end_silence
     advice: *keep_recording

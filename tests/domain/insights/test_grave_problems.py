@@ -32,7 +32,8 @@ def test_a_township_names_its_silent_branches_and_the_county_counts_them(office)
     [first_month] = find_untold_shortfall(office.survey(JANUARY, of=office.streets["A"]), [])
     assert (first_month.heading, first_month.words["who"]) == ("个别党组织登记滞后", "A0、A1")
     assert next(iter(office.tell(PROBLEMS).values())) == (
-        "3个党组织（A2个、B1个）已至少连续两个月没有登记任何任务，其中2个连续五个月未登记；1月以来共有36项任务未登记。"
+        "3个党组织（A2个、B1个）已至少连续两个月没有登记任何任务，其中2个连续五个月未登记；"
+        "这些党组织1月以来共有36项任务未登记。"
     )
 
 
@@ -55,7 +56,7 @@ def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
     for duty in Duty.objects.filter(organization__code__in=["C0", "C1"], institution=COMMITTEE):
         judgement(duty)
     assert list(office.tell(PROBLEMS).values())[:2] == [
-        "A的1个党组织被查出记录与事实不符的问题1个，已整改销号1个。",
+        "经查，A的1个党组织存在记录与事实不符的情况，涉及问题1个，1个问题已整改销号。",
         "C的2个党组织有2项任务的记录不足以证明已经开展，暂不计为完成。",
     ]
     assert office.tell(Section.ACHIEVEMENTS) == {"complete": "B、F应完成的18项任务已全部完成。"}

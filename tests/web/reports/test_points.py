@@ -179,7 +179,9 @@ def test_signed_points_are_frozen_and_the_next_issue_counts_their_rows_again(tow
     assert ("3", "1") in [(number.then, number.today) for number in find_differences(may, JULY.date())]
     june = write(town, "2018-M06", JULY)
     assert f"5月通报的{STREET}积压记录共3条，已处理2条，仍有1条未审核。" in read_text(june)
-    assert f"5月通报的连续未登记任务共{missing.count}项，免办1项，仍有{missing.count - 1}项未登记。" in read_text(june)
+    assert f"连续未登记任务（按当期名单）共{missing.count}项，免办1项，仍有{missing.count - 1}项未登记。" in read_text(
+        june
+    )
     still_open = june.citations.get(key=find(june, Section.FOLLOW_UP, "slow_review").build_field("open"))
     assert still_open.keys == [records[2].pk]
     assert "学习16" in browser_of(town.district_officer).get(f"/reports/numbers/{still_open.pk}/").text

@@ -251,7 +251,9 @@ def find_problems(survey: Survey) -> Iterator[Insight]:
         for band in results.low_bands[-1:]
         for path in results.list_units(results.match(band), LEVELS["branches"])
     ]
-    for insight in omit_told_gaps(survey, [*find_grave_problems(survey), *gaps.find_gaps(survey)]):
+    for problem in omit_told_gaps(survey, [*find_grave_problems(survey), *gaps.find_gaps(survey)]):
+        caveat = {"regraded": say("regraded")} if "later" in problem.cells and Results.find(survey) else {}
+        insight = replace(problem, words={**problem.words, **caveat})
         if any(unit in lowest for unit in insight.units):
             yield replace(insight, words={**insight.words, WHO: say("concerned", **survey.words)}, units=())
         else:

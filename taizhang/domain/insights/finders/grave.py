@@ -14,6 +14,7 @@ from taizhang.domain.insights.patterns import get_thresholds, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
 from taizhang.domain.insights.words import join_names, name_day, name_days, spell_count
 from taizhang.domain.inspections.indicators.finding_conditions import FALSE_IN
+from taizhang.domain.inspections.models import Finding
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -105,13 +106,14 @@ def find_false_records(survey: Survey) -> Iterator[Insight]:
         if "count" in cells and survey.counter.count(cells["all"]) > survey.counter.count(cells["count"]):
             cells["total"] = cells["all"]
     words = {"period": name_days(survey.period)}
-    named = FalseRecord.objects.standing(found.known_on or survey.on).filter(
-        finding_id__in=survey.counter.list_keys(found)
-    )
+    keys = survey.counter.list_keys(found)
+    named = FalseRecord.objects.standing(found.known_on or survey.on).filter(finding_id__in=keys)
     if records := named.values("activity").distinct().count():
         words["records"] = str(records)
     insight = _describe(survey, "false_records", cells, words)
-    yield replace(insight, request=Request("false_records", "all") if "all" in cells else None)
+    running = Finding.objects.filter(pk__in=keys, rectification__due_on__gt=survey.viewer.today)
+    due_on = max(running.values_list("rectification__due_on", flat=True), default=None)
+    yield replace(insight, request=Request("false_records", "all", due_on) if "all" in cells else None)
 
 
 def _find_long_silence(survey: Survey, last: Period) -> Iterator[Insight]:

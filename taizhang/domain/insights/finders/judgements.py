@@ -15,6 +15,7 @@ from taizhang.kernel.periods import Period, Span
 
 MOST_CONCERNS = 5
 CONTENT = ("good", "normal", "active_week")  # the judgements after which it is worth saying that nothing stands out
+FAVOURABLE = ("good", "normal", "results_good")
 LONG_RHYTHMS = (Kind.QUARTER, Kind.HALF, Kind.YEAR)
 
 
@@ -49,6 +50,8 @@ def conclude(judgement: Insight, problems: Sequence[Insight], kept: Sequence[Ins
     if names:
         phrase = "concerns" if names[1:] else "one_concern"
         words["concerns"] = say(phrase, names=join_names(names), count=spell_count(len(names)))
+        if judgement.kind in FAVOURABLE:
+            words["concerns"] = say("but", concerns=words["concerns"])
     elif kept:
         words["concerns"] = say("minor_concern")
     elif not problems and judgement.kind in CONTENT:

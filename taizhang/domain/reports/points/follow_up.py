@@ -70,10 +70,11 @@ def _follow_issue(previous: Report, scope: Scope, values: PointValues) -> Iterat
         for (_watch, matter), alike in matters.items()
         for group in ([[asked] for asked in alike] if f"{{{WHO}}}" in matter else [alike])
     ]
-    for group in groups:
+    for position, group in enumerate(groups):
         point, demand, _citation = group[0]
         draft = _begin_point(point, demand, [citation for *_asked, citation in group], scope)
-        yield _describe_result(draft, demand, values, _name_issue(Period.parse(previous.period), scope))
+        issue = _name_issue(Period.parse(previous.period), scope, is_first=not position)
+        yield _describe_result(draft, demand, values, issue)
 
 
 def _begin_point(asked: Point, demand: Demand, citations: Sequence[UUID], scope: Scope) -> Point:
@@ -118,8 +119,8 @@ def _describe_result(point: Point, demand: Demand, values: PointValues, issue: s
     return fill_sentence(replace(point, remembered=counted), sentence.replace("{matter}", demand.matter), words)
 
 
-def _name_issue(period: Period, scope: Scope) -> str:
+def _name_issue(period: Period, scope: Scope, *, is_first: bool) -> str:
     """Name the previous issue. A document whose other numbers are of an earlier day says that these are today's."""
     name = say("last_issue") if period.kind is Kind.WEEK else name_days(period)
     today = scope.viewer.today
-    return name if scope.on == today else say("as_of", day=name_day(today, scope.period.last)) + name
+    return name if scope.on == today or not is_first else say("as_of", day=name_day(today, scope.period.last)) + name

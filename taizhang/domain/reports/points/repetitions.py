@@ -49,6 +49,8 @@ class RepetitionWriter:
             counts = {len(demand.report_ids) for demand in overdue}
             phrase = "in_all"
         times = say(phrase, count=spell_count(max(counts) + 1))
+        if (total := max(len(demand.report_ids) for demand in overdue)) > max(counts):
+            times = say("with_total", times=times, count=spell_count(total + 1))
         return say("at_most", times=times) if len(counts) > 1 else times
 
     @cached_property
