@@ -105,6 +105,8 @@ def live_half_year() -> HalfYear:
         year.publish(THIRD_QUARTER)
         year.measure("at the publication", period=THIRD_QUARTER)
     _live_month(year, NOVEMBER)
+    with working_day(date(YEAR, NOVEMBER, 23)):
+        _catch_branch(year)
     _issue_month(DECEMBER)
     _live_month(year, DECEMBER)
     with working_day(date(YEAR, DECEMBER, 28)):
@@ -147,10 +149,6 @@ def _live_month(year: HalfYear, month: int) -> None:
             _inspect_branches(year)
         elif month == SEPTEMBER:
             offices.remedy_finding(year.branches[cast.REMEDYING], year.findings[cast.REMEDYING], year.office)
-        elif month == NOVEMBER:
-            caught = year.branches[cast.CAUGHT]
-            year.findings[cast.CAUGHT] = decisions.find_records_false(year.office, caught, date(YEAR, DECEMBER, 10))
-            offices.remedy_finding(caught, year.findings[cast.CAUGHT], year.office)
         elif month == DECEMBER:
             _do_work_of_townships(year)
 
@@ -174,6 +172,12 @@ def _inspect_branches(year: HalfYear) -> None:
         offices.mark_visit(year.office, year.branches[name], THIRD_QUARTER, mark)
     for name in (cast.REMEDYING, cast.IGNORING):
         year.findings[name] = offices.raise_finding(year.office, year.branches[name], date(YEAR, SEPTEMBER, 30))
+
+
+def _catch_branch(year: HalfYear) -> None:
+    caught = year.branches[cast.CAUGHT]
+    year.findings[cast.CAUGHT] = decisions.find_records_false(year.office, caught, date(YEAR, DECEMBER, 25))
+    offices.remedy_finding(caught, year.findings[cast.CAUGHT], year.office)
 
 
 def _do_work_of_townships(year: HalfYear) -> None:
