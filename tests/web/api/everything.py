@@ -107,6 +107,7 @@ ASSIGNING: dict[str, Any] = {
     "assignment_answer": {},
     "assignment_answer_withdrawal": {},
 }
+ENDINGS = ("organization_closure", "organization_merger")
 JUDGING: dict[str, Any] = {
     "second_look_verdict": {"round": 1, "verdict": "upheld", "because": "已核实"},
     "quarter_verdict": {"period": "2018-Q1", "verdict": "upheld", "because": "已核实"},
@@ -304,7 +305,7 @@ def places(cast: Cast, waits: Activity, done: Activity, more: dict[str, Any]) ->
     packs = {"code": "erqi-2018", "version": 1, "institution": "L05"}
     kept = registers.entry(organization=cast.street)
     below = {"organizations": {"code": "HJ1"}, "organization_children": {"code": "410103010005"}}
-    below |= {"organization_closure": {"code": branch(cast.community).code}} | judged(cast)
+    below |= {name: {"code": branch(cast.community).code} for name in ENDINGS} | judged(cast)
     return {**named, **below, "packs": packs, "registers": {"code": kept.register.code, "key": str(kept.pk)}}
 
 
