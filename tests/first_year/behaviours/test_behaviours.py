@@ -167,6 +167,10 @@ def test_a_confirmed_waiver_costs_nothing_and_a_refused_one_leaves_the_duty_open
     assert year.standings[cast.SPARED].outcomes["unrecorded"] == 6
 
 
+def test_a_township_is_not_praised_for_a_month_that_its_waivers_completed(year):
+    assert "。柏香镇、紫陵镇应完成的18项任务已全部完成。" in read_bulletin(year, 11)
+
+
 def test_excused_lateness_reaches_the_ledger_the_points_and_the_year(year, results):
     standing = year.standings[cast.ILL_SECRETARY]
     assert (standing.outcomes["excused"], standing.points) == (3, year.standings[cast.DILIGENT].points)

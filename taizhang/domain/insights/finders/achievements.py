@@ -74,8 +74,10 @@ def find_units_ahead(survey: Survey) -> Iterator[Insight]:
     paths = [path for path in survey.units if rates.get(path, 0) >= least_rate]
     is_rare = sum(rate >= least_rate for rate in rivals) <= len(survey.parts.by_child) / 2
     if paths and is_rare and total.done < total.owed:
-        if best == 1 and len(complete) <= limits.most_names:  # So few are named, however small they are.
-            paths = complete = [path for path in complete if path in blameless]
+        if best == 1 and len(complete) <= limits.most_names and not survey.is_brief:
+            # So few are all named, except for a small one that may owe its result to waivers.
+            worthy = {*blameless} - survey.count_units(survey.find_cell("duties.waived")).keys()
+            paths = complete = [path for path in complete if path in paths or path in worthy]
         yield _describe_ahead(survey, paths, len(complete), is_complete=best == 1)
 
 
