@@ -400,8 +400,8 @@ kinds:
   upcoming:
     heading: {zh: 按期完成到期任务, en: Duties fall due}
     text:
-      zh: "各有关党组织要于{due}前完成{names}，届时到期的这些任务目前尚有{count}项待完成。"
-      en: "{count} duties are due by {due}: {names}."
+      zh: "各有关党组织要于{due}前完成{names}，{month}到期的此类任务尚有{count}项待完成。"
+      en: "{names}: {count} duties of {month} are still to be done by {due}."
     matter: 提示的到期任务
 
   # Comments on single units, for the regular meeting

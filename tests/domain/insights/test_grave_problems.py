@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.insights.finders.gaps import find_untold_shortfall
 from taizhang.domain.insights.finders.grave import omit_told_gaps
@@ -64,6 +65,15 @@ def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
     office.live("C", APRIL, missing={COMMITTEE: 1})
     judgement(Duty.objects.get(organization__code="C0", institution=COMMITTEE, due_on=APRIL.last))
     assert office.tell(PROBLEMS)["doubted"].endswith("；连同此前尚未整改的，累计3项。")
+
+
+def test_the_demand_about_false_records_has_the_last_day_of_their_open_finding(office):
+    office.add_streets(A=1)
+    office.live("A", missing=1)
+    add_finding(office.branches["A"][0], office.place, date(2018, 7, 30), days=70)
+    Finding.objects.update(shortfall=Shortfall.NOT_TRUE)
+    judgement(Duty.objects.get(institution=COMMITTEE), JudgementKind.FALSE)
+    assert list_insights(office.survey(), PROBLEMS)[0].request.due_on == date(2018, 7, 30)
 
 
 def test_months_that_are_entered_at_once_are_told_and_a_single_late_month_is_not(office):

@@ -158,7 +158,7 @@ def test_false_records_count_nowhere_lead_the_documents_and_bar_praise(year):
         praise, _rest = text.partition("成效")[2].split("（一）个别党组织记录失实。经查，木楼镇")
         assert "柏香镇" in praise and "木楼镇" not in praise
     assert "涉及问题1个、记录11条；11月有3项任务因记录失实不计为完成，连同此前的累计17项。" in november
-    assert "17项任务，有关党组织要于12月25日前补开" in november
+    assert "17项任务，有关党组织要于2027年1月18日前补开" in november
     assert "11项任务记录失实，因查出在后，前述完成数尚未扣除，有关等次以按程序更正后的为准" in circular
 
 
@@ -198,6 +198,7 @@ def test_bulletins_count_the_silent_months_and_keep_the_first_day_of_their_deman
 def test_bulletins_count_each_duty_once_and_their_parts_add_up(year):
     assert f"{cast.ORDINARY}、{cast.ORDINARY_PRAISED}8月还有6项任务未登记" in read_bulletin(year, 8, cast.PLAIN)
     assert "8月通报的其他未登记任务共6项" in read_bulletin(year, 9, cast.PLAIN)
+    assert "12月到期的此类任务尚有134项待完成" in read_bulletin(year, 11)
     assert "9月通报的存疑任务共18项" in read_bulletin(year, 10)
     assert "共134项，已登记68项，仍有57项未登记，另有9项因党组织撤并" in read_bulletin(year, 12)
     assert "总体正常，但个别党组织" in read_bulletin(year, 12, cast.PLAIN)

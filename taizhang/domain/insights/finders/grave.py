@@ -13,8 +13,8 @@ from taizhang.domain.insights.insight import WHO, Insight, Request
 from taizhang.domain.insights.patterns import get_thresholds, say
 from taizhang.domain.insights.survey import MOST_FEW, Survey
 from taizhang.domain.insights.words import join_names, name_day, name_days, spell_count
+from taizhang.domain.inspections.findings.models import OPEN_STATES, Finding
 from taizhang.domain.inspections.indicators.finding_conditions import FALSE_IN
-from taizhang.domain.inspections.models import Finding
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -111,7 +111,7 @@ def find_false_records(survey: Survey) -> Iterator[Insight]:
     if records := named.values("activity").distinct().count():
         words["records"] = str(records)
     insight = _describe(survey, "false_records", cells, words)
-    running = Finding.objects.filter(pk__in=keys, rectification__due_on__gt=survey.viewer.today)
+    running = Finding.objects.in_state(*OPEN_STATES).filter(pk__in=keys, rectification__due_on__gt=survey.viewer.today)
     due_on = max(running.values_list("rectification__due_on", flat=True), default=None)
     yield replace(insight, request=Request("false_records", "all", due_on) if "all" in cells else None)
 

@@ -80,6 +80,6 @@ def find_upcoming(survey: Survey) -> Iterator[Insight]:
     codes = [code for code, cell in cells.items() if survey.counter.count(cell)]  # in the order of the pack
     if codes:
         names = join_first_names(list(map(survey.name_requirement, codes)))
-        words = survey.words | {"names": names, "due": name_day(month.last)}
+        words = survey.words | {"names": names, "month": name_days(month), "due": name_day(month.last)}
         request = Request("duties", "count", due_on=month.last, is_assigned=False)
         yield Insight("upcoming", "", 0, {"count": find_cell(EITHER.join(sorted(codes)))}, words, request=request)
