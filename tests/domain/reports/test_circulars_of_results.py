@@ -151,7 +151,7 @@ def test_false_records_lead_both_yearly_documents_and_bar_the_praise(county):
     Finding.objects.filter(pk=finding.pk).update(organization=list(county)[1], shortfall=Shortfall.NOT_TRUE)
     for kind in ("yearly-report", "yearly-assessment-circular"):
         text = read(write(orgs.district(), kind))
-        assert "问题个别党组织记录失实。柏香镇的1个党组织" in text and "如实登记组织生活" in text
+        assert "问题个别党组织记录失实。经查，柏香镇的1个党组织" in text and "如实登记组织生活" in text
         assert "柏香镇本级" not in text
 
 
