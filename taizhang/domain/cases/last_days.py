@@ -73,7 +73,7 @@ def _group(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> QueryS
         late=Count("pk", filter=is_last & is_late & ~judged(on, JudgementKind.EXCUSED)),
     )
     earlier = F("total") - F("count")
-    return groups.filter(count__gte=FEWEST_DUTIES, count__gt=earlier, late__gt=0, late__gte=earlier)
+    return groups.filter(count__gte=FEWEST_DUTIES, count__gt=earlier, late__gt=earlier)
 
 
 def _has_late_entry(quarters: Sequence[Period]) -> Func:

@@ -174,7 +174,10 @@ def test_a_township_is_not_praised_for_a_month_that_its_waivers_completed(year):
 def test_excused_lateness_reaches_the_ledger_the_points_and_the_year(year, results):
     standing = year.standings[cast.ILL_SECRETARY]
     assert (standing.outcomes["excused"], standing.points) == (3, year.standings[cast.DILIGENT].points)
-    assert year.results[FOURTH_QUARTER][cast.ILL_SECRETARY].mark < results[cast.ILL_SECRETARY].mark == 100
+    quarter = year.results[FOURTH_QUARTER]
+    assert (
+        quarter[cast.MISSING_OCTOBER].mark < quarter[cast.ILL_SECRETARY].mark < results[cast.ILL_SECRETARY].mark == 100
+    )
 
 
 def test_a_quarter_entered_at_its_end_is_below_one_that_lacks_a_month_and_is_no_improvement(year):
