@@ -21,6 +21,9 @@
 - reason: Scores freeze their own facts, and wait for the duties that may still change them.
   functions:
     - domain.assessments.facts.adjustments:count_waived
+    - domain.assessments.facts.below:count_below
+    - domain.assessments.facts.false_records:sum_false_records
+    - domain.assessments.scores:_completion_rates
     - domain.assessments.facts.queries:count_attendance
     - domain.assessments.deadlines:count_pending_duties
     - domain.assessments.deadlines:count_unreviewed_duties
@@ -87,3 +90,9 @@
 - reason: Slips expire by the hour and without an action, so the members who can sign in are no indicator.
   functions:
     - domain.access.member_accounts:describe_sign_ins
+
+- reason: These are conditions for a decision of an office, and no statistics.
+  functions:
+    - domain.assessments.actions.excuses:excuse_lateness
+    - domain.records.exemptions:_count_rosters
+    - domain.records.exemptions:is_often_sick

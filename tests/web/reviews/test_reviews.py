@@ -222,5 +222,5 @@ def test_the_queue_and_a_record_cost_a_fixed_number_of_queries(signed_in, cast, 
     with django_assert_max_num_queries(15):
         assert client.get("/reviews/").content.decode().count("四月第") == 13
     keys = list(Submission.objects.values_list("pk", flat=True))
-    with django_assert_max_num_queries(15):
+    with django_assert_max_num_queries(17):  # Late records add their duties and the schemes.
         client.get("/reviews/approvals/", {"id": keys})
