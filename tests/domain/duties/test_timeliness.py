@@ -89,7 +89,7 @@ def test_a_returned_record_keeps_the_day_of_its_first_submission():
 
 def test_an_empty_record_keeps_no_place_in_time_for_content_that_comes_later():
     theme_day = ThemeDay()
-    activity = theme_day.submit(records.DAY)
+    activity = theme_day.submit(records.DAY, topics=())
     entry = theme_day.branch.entry("L05", id=activity.pk, topics=("学习党章",))
     revise_record(entry=entry, by=theme_day.recorder(AUGUST))
     theme_day.approve(activity)

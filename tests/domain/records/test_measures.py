@@ -33,7 +33,7 @@ def theme_day(branch, month, day=16, away=0, title="学习宪法"):
     """A theme day of a month, recorded the same evening."""
     absences = {member.pk: ("leave", "") for member in branch.members[:away]}
     held_on = date(2018, month, day)
-    entry = branch.entry("L05", held_on=held_on, absences=absences, title=title)
+    entry = branch.entry("L05", held_on=held_on, absences=absences, title=title, topics=())
     return submit_record(entry=entry, by=branch.recorder.later(EVENING + (held_on - DAY)))
 
 
