@@ -284,7 +284,8 @@ def compose_document(kind: DocumentKind, wording: Wording, scope: Scope) -> tupl
     written_on = scope.written_on or scope.on
     if kind.nothing and not DataCheck(scope.place, written_on).keep_with_data(kind.needs, [scope.period]):
         brief = fill_wording(state_nothing(wording, kind.wording, kind.nothing), reader)
-        filled = replace(brief, citations=filled.citations | brief.citations)  # a later change of any still shows
+        citations = filled.citations | brief.citations  # a later change of any still shows
+        filled = replace(brief, citations=citations, written=filled.written)
     blocks = (*filled.blocks, Paragraph((filled.coverage,))) if filled.coverage else filled.blocks
     name = scope.place.name
     if scope.of is Subject.OFFICE:  # an office signs with its present name
