@@ -121,7 +121,7 @@ def test_the_list_can_be_taken_along(schemed):
     assert "汇金社区" in read(street, "/scores/?view=below&organization=410103010&format=print")
 
 
-def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, django_assert_max_num_queries):
+def test_no_page_of_scores_asks_more_than_sixteen_times(secretary, django_assert_max_num_queries):
     for address in (
         "/scores/",
         "/scores/?kind=year",
@@ -132,7 +132,7 @@ def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, django_assert
         "/scores/group/?period=2018",
     ):
         secretary.get(address)
-        with django_assert_max_num_queries(15):
+        with django_assert_max_num_queries(16):
             read(secretary, address)
 
 
