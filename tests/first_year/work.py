@@ -70,12 +70,17 @@ def try_tasks(user: User) -> None:
     for task in user.list_tasks():
         link = task.select(".//a[@class='tz-item-title'] | .//*[@class='tz-line']/a")[-1]
         kind = IDENTIFIER.sub("", link.element.get("href"))
-        is_requirement = kind == "/duties//" and "自动办结" in link.follow().text  # Its page lists what is open.
-        assert is_requirement or not kind.startswith("/duties//"), f"{user.username} cannot act on {task}"
+        is_demand = kind == "/duties//" and _can_be_settled(link.follow())
+        assert is_demand or not kind.startswith("/duties//"), f"{user.username} cannot act on {task}"
         if kind not in tried:
             tried.add(kind)
             page = _open_form(link) if "duty=" in kind else link.follow()
             assert "duty=" not in kind or page.offers("提交审核") or page.offers("补录"), page
+
+
+def _can_be_settled(demand: Page) -> bool:
+    """Check whether a demand ends with the matters that it lists, or can be answered."""
+    return "自动办结" in demand.text or bool(demand.select(".//*[@id='close']//form"))
 
 
 def _open_form(button: Page) -> Page:

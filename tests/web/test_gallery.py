@@ -85,6 +85,7 @@ def test_the_light_says_that_it_is_no_mark() -> None:
 # Drawn by the frame around every page, or of a list with its own filter, columns and rows: those pages are walked.
 ELSEWHERE = {"frame_parts.html", "browser.html", "menu.html", "nav.html", "bell.html", "list.html", "kept.html"}
 INSIDE = {
+    "judged_parts",
     "kept_query",
     "frame",
     "baseline",
