@@ -2,6 +2,7 @@
 
 import re
 from datetime import UTC, date, datetime
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -16,7 +17,7 @@ from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.domain.records.entry import BallotEntry, RecordEntry
+from taizhang.domain.records.entry import BallotEntry, Dues, RecordEntry
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Attendance, Evidence
 from taizhang.kernel.ids import uuid7
@@ -36,7 +37,8 @@ CODES = tuple(f"L{number:02d}" for number in range(1, 20))
 @pytest.mark.parametrize("code", CODES)
 def test_every_institution_is_recorded_approved_and_met_without_any_file(cast, code):
     owed = Duty.objects.filter(institution=code, first_on__lte=DAY, last_on__gte=DAY, organization=cast.first).first()
-    entry = RecordEntry(organization_id=cast.first.pk, institutions=(code,), title="会议", held_on=DAY)
+    content = {"topics": ("学习党章",), "dues": Dues(Decimal(80), Decimal(80)) if code == "L14" else Dues()}
+    entry = RecordEntry(organization_id=cast.first.pk, institutions=(code,), title="会议", held_on=DAY, **content)
     activity = submit_record(entry=entry, by=actor(cast.secretary))
     approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer))
     assert not Evidence.objects.exists()
