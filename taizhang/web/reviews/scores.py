@@ -7,10 +7,11 @@ from django.db.models import F, QuerySet
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.models import Objection, Override
-from taizhang.domain.assessments.rules import name_assessment
 from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.periods import Period
 from taizhang.web.reviews.decisions import Decider, Decision, find_full_names
+from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -38,7 +39,7 @@ def describe_requests(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
         is_objection = isinstance(row, Objection)
         yield Decision(
             who=names[row.organization_id] if row.organization_id else "",
-            what=name_assessment(row.assessment),
+            what=format_period(Period.parse(row.assessment.period)),
             url=f"/scores/objections/{row.pk}/" if is_objection else f"/scores/assessments/{row.assessment_id}/",
             text=row.words,
             effect="",
