@@ -64,6 +64,7 @@ STYLE_SHEETS = (
     "effect",
     "seat",
     "ledger",
+    "decisions",
     "dues",
     "home",
     "to-do",
