@@ -43,7 +43,7 @@ def _first_quarter() -> Cast:
     cast = assemble()
     duties.pack()
     for month in Q1.split(Kind.MONTH):
-        issue_duties(period=month, on=month.first, by=duties.actor())
+        issue_duties(period=month, on=month.first, by=duties.actor(at=datetime(2018, month.number, 1, tzinfo=UTC)))
     published()
     evening = datetime(2018, 3, 15, 12, tzinfo=UTC)
     held = gathering(cast, "L05", "L04", title=TITLE, held_on=HELD, at=evening)

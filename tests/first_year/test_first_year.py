@@ -107,8 +107,8 @@ def test_the_circular_names_the_parts_that_had_no_data(year):
 
 
 def test_the_report_counts_the_organisations_that_fell_behind(year):
-    """They are two branches, and the three offices that held no review meeting."""
-    assert re.search(r"(\d+)\s*个党组织共有", year.pages["report"].text)[1] == "5"
+    """Each problem is told once, so the two silent branches are not counted again as overdue."""
+    assert re.findall(r"(\d+)个党组织[^。]*任务均?(?:逾期)?未登记", year.pages["report"].text) == ["2"]
 
 
 def test_the_report_says_how_many_of_the_yearly_accounts_were_given_at_a_meeting(year):

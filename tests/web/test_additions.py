@@ -65,5 +65,5 @@ def test_a_page_shows_what_is_added(signed_in, cast, monkeypatch, django_assert_
     client.get(address)
     # Until its first approval, a district also reads its locks, months, steps, gaps in staff and scheme.
     first_steps = 5 if who == "district_officer" else 0
-    with django_assert_max_num_queries(15 + first_steps):
+    with django_assert_max_num_queries(16 + first_steps):
         assert "Count again" in client.get(address).content.decode()

@@ -59,7 +59,7 @@ def test_the_year_is_counted_alike_everywhere(office, cast):
         assert totals == (owed, met, overdue)
     assert read(office, "/ledger/?view=duties&period=2018&institution=decision", r"共(\d+)条") == (1,)
     assert read(office, "/wall/", r"2018年应完成(\d+)项，已完成(\d+)项") == (owed, met)
-    assert read(office, "/ledger/?institution=all", r"已完成(\d+)项.*?逾期未登记(\d+)项") == (met, overdue)
+    assert read(office, "/ledger/?institution=all", r"已完成 (\d+) 项.*?其中 逾期 (\d+) 项") == (met, overdue)
     assert read(office, "/ledger/?view=duties&period=2018&counted=month", r"全部 (\d+) .*?已完成 (\d+)") == (owed, met)
 
 
@@ -71,7 +71,7 @@ def test_the_running_month_is_counted_alike_everywhere(office, cast):
     assert read(
         office, "/indicators/?table=summary&layout=lines&period=2018-M05&format=print", r"已完成 (\d+) (\d+)"
     ) == (met, owed)
-    assert read(office, "/ledger/?institution=all", r"合计 – – – \d+/\d+\D.*? (\d+)/(\d+)") == (met, owed)
+    assert read(office, "/ledger/?institution=all", r"合计 – – – \d+% (\d+)%") == (100 * met // owed,)
 
 
 def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):

@@ -58,7 +58,7 @@ def test_the_points_open_their_gatherings_and_name_no_other_sum(shown):
 def test_a_record_promises_members_only_points_that_count(request, db, has_scheme):
     town = request.getfixturevalue("shown").town if has_scheme else request.getfixturevalue("town")
     secretary = browser_of(town.secretary)
-    sent = {"organization": "HJ1", "institutions": "L05", "held_on": "2018-05-16"}
+    sent = {"organization": "HJ1", "institutions": "L05", "held_on": "2018-05-16", "topics": "学习党章"}
     preview = secretary.post("/records/preview/", sent).text
     record = secretary.post("/records/new/?organization=HJ1", sent, follow=True).text
     assert "+2" in preview  # The branch earns its own points in both cases.

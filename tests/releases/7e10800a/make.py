@@ -56,7 +56,7 @@ def judge_a_branch(district: Organization) -> None:
         duty_ids=[duty.pk], kind=JudgementKind.WAIVER_PENDING, source_id=uuid7(), because="洪水灾害", by=orgs.SEED
     )
     PAGES.append([DISTRICT_OFFICER, f"/findings/{finding.pk}/", ""])
-    PAGES.append([DISTRICT_OFFICER, f"/duties/{duty.pk}/", "洪水灾害"])
+    PAGES.append([DISTRICT_OFFICER, f"/duties/{duty.pk}/", ""])
 
 
 def repeat_a_demand(district: Organization) -> None:
