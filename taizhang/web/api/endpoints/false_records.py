@@ -21,7 +21,7 @@ from taizhang.web.api.schemas import Because, Sent, Word
 from taizhang.web.inspections.findings.lookups import (
     RAISE,
     RECTIFY,
-    find_finding,
+    find_finding_to_decide,
     find_office_finding,
     find_rectifiable_finding,
 )
@@ -96,7 +96,7 @@ def objection_withdrawal(request: PageRequest, key: UUID, body: Sent) -> Finding
 )
 def objection_answer(request: PageRequest, key: UUID, body: FindingAnswerSent) -> Finding | Created:
     """Answer the objection. Upholding it withdraws the finding."""
-    finding = find_finding(request, key)
+    finding = find_finding_to_decide(request, key, Permission.SCORES_ANSWER)
     act = partial(answer_finding_objection, finding=finding, upheld=body.upheld, because=body.because, by=request.by)
     return change_finding(request, finding, body, act)
 
@@ -104,7 +104,7 @@ def objection_answer(request: PageRequest, key: UUID, body: FindingAnswerSent) -
 @post("findings/{uuid:key}/veto", "finding_veto", Permission.SCORES_CLOSE, Finding, matched=True)
 def veto(request: PageRequest, key: UUID, body: VetoSent) -> Finding | Created:
     """Apply or decline the veto for the finding's organisation. The decision is stored as a mark."""
-    finding = find_finding(request, key)
+    finding = find_finding_to_decide(request, key, Permission.SCORES_CLOSE)
     act = partial(
         decide_veto,
         organization_id=finding.organization_id,

@@ -14,7 +14,7 @@ from taizhang.domain.inspections.findings.responsible_office import find_respons
 from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState, Letter, LetterQuerySet, Visit
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.inspections.findings import labels
-from taizhang.web.ui.pages import PageRequest, within, within_ended
+from taizhang.web.ui.pages import PageRequest, within, within_ended, within_or_past
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW = Permission.FINDINGS_VIEW
@@ -55,6 +55,12 @@ def find_finding(request: PageRequest, key: UUID) -> Finding:
         return finding
     of_ended = within_ended(request, Finding.objects.told().placed(F("seen_on")), VIEW).dealt(request.today)
     return first_or_refuse(of_ended.filter(pk=key), _unknown_finding())
+
+
+def find_finding_to_decide(request: PageRequest, key: UUID, permission: Permission) -> Finding:
+    """Find a finding over whose organisation the reader also holds another right; else 404."""
+    first_or_refuse(within_or_past(request, Finding.objects.filter(pk=key), permission), _unknown_finding())
+    return find_finding(request, key)
 
 
 def find_office_finding(request: PageRequest, key: UUID) -> Finding:

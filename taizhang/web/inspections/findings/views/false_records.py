@@ -27,7 +27,7 @@ from taizhang.web.inspections.findings.forms import ObjectionAnswerForm
 from taizhang.web.inspections.findings.lookups import (
     RAISE,
     RECTIFY,
-    find_finding,
+    find_finding_to_decide,
     find_office_finding,
     find_rectifiable_finding,
     is_permitted,
@@ -110,7 +110,7 @@ def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 @page(ANSWER, methods=("POST",))
 def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
     """Uphold the objection, or maintain the finding."""
-    finding = find_finding(request, key)
+    finding = find_finding_to_decide(request, key, ANSWER)
     answer = clean_form(ObjectionAnswerForm(request.POST))
     upheld = answer["verdict"] == "uphold"
     objections.answer_finding_objection(finding=finding, upheld=upheld, because=answer["because"], by=request.by)
