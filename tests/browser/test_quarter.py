@@ -202,13 +202,13 @@ def _lock(screen: Page, live: str, look) -> None:
 
 def _open(screen: Page, live: str, look) -> None:
     """From the score through its tree to the duty and to the record that met it."""
-    screen.goto(live + SCORE)
+    screen.goto(f"{live}{SCORE}?arithmetic=1")
     theme_day = screen.locator(".tz-score-leaf").filter(has_text="主题党日").first
     expect(theme_day).to_contain_text("应完成3项，已完成1项")
     theme_day.get_by_role("link", name="任务").click()
     expect(screen.locator("#list tbody tr")).to_have_count(3)
     look("duties")
-    screen.get_by_role("row").filter(has_text="已完成").locator("a").first.click()
+    screen.get_by_role("row").filter(has_text="完成").locator("a").first.click()
     look("duty")
     follow(screen, TITLE)
     expect(screen.get_by_role("heading", name=TITLE)).to_be_visible()

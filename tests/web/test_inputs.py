@@ -61,6 +61,7 @@ WIDE_ON_PURPOSE = {
     *("DecisionSent.text", "BallotSent.question", "RecordSent.minutes", "RecordSent.topics"),  # declared so
     *("LogRowCorrection.because", "QuestionSent.options", "FormPublicationSent.basis"),
     "PointSent.id",  # looked up
+    "VetoSent.period",  # parsed
     *("CourseSent.organization", "ExamSent.organization", "MemberLeftOut.ground", "ExamSheetSent.answers"),  # read
     *("SeenSent.item", "DeductionSent.clause", "BonusSent.rule", "DraftSent.kind", "DraftSent.period"),  # looked up
     *("PersonSent.id_number", "PersonSent.phone", "AmendmentSent.id_number", "AmendmentSent.phone"),  # parsed
