@@ -24,7 +24,7 @@ def cast(db):
 def test_inputs_are_counted_as_the_rows_show_them(cast):
     absent = {cast.member.person_id: ("leave", "外出")}
     gathering(cast, "L05", "L04", topics=("学报告",), absences=absent, decisions=(DecisionEntry(text="修路灯"),))
-    gathering(cast, "L02", held_on=date(2018, 5, 15))
+    gathering(cast, "L02", held_on=date(2018, 5, 15), topics=())
     work = next(one for one in burden.recorded() if one.organization_id == cast.first.pk)
     # titles 2, kinds 3, topics 1, who was away and why 2, a decision 2
     # filled: 4 each, 8 members and 3 of the committee
