@@ -38,8 +38,9 @@ def insert_indicator(page: Page, name: str) -> None:
 
 
 def add_to_first_problem(page: Page, characters: str) -> None:
-    page.locator("#problems .tz-typed").first.click()
-    page.keyboard.press("Control+End")
+    problem = page.locator("#problems .tz-typed").first
+    problem.click()
+    problem.evaluate("element => getSelection().collapse(element, element.childNodes.length)")
     compose(page, "pinyin", characters)
 
 
