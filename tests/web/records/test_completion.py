@@ -1,4 +1,4 @@
-"""A secretary finds a doubted or false record on the to-do list and in the light, and can mend it alone."""
+"""A secretary finds a doubted or false record on the to-do list and in the light, and can correct it alone."""
 
 from datetime import date
 
