@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.db.models import F, Q, QuerySet
 
+from taizhang.core.statements import Keys
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.records.roll_kinds import UNNAMED
@@ -23,7 +24,7 @@ def pair_with_members(records: QuerySet[Activity]) -> QuerySet[Any]:
     return stays.filter(Q(left_on=None) | Q(left_on__gte=F("held_on")), joined_on__lte=F("held_on"))
 
 
-def find_unnamed_gatherings(people: Collection[UUID], days: Period | Span, on: date) -> QuerySet[Any]:
+def find_unnamed_gatherings(people: Keys, days: Period | Span, on: date) -> QuerySet[Any]:
     """Find such gatherings of some people's branches as known on a day, once for each `member` among these people."""
     return pair_with_members(find_gatherings(days, on).filter(UNNAMED)).filter(member__in=people)
 

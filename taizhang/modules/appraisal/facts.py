@@ -11,6 +11,7 @@ from uuid import UUID
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.ballots.queries import read_all_results
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.merges.survivors import map_records
@@ -124,14 +125,18 @@ def load_facts(people: Collection[UUID], scheme: Scheme, period: Period, on: dat
 def find_marks(people: Collection[UUID], period: Period, on: date) -> list[MemberMark]:
     """Find the marks that count within a period: the latest of each person, measure and period."""
     holders = map_records(people)  # marks are append-only, so they stay on a record that was merged into another
-    marks = list(MemberMark.objects.filter(person__in=holders, period__startswith=str(period.year), at__date__lte=on))
+    marks = prepare(_select_marks, bind_keys(holders), period.year, on).fetch()
     for mark in marks:
         mark.person_id = holders[mark.person_id]
     latest = {(mark.person_id, mark.measure, mark.period): mark for mark in marks}
     return [mark for mark in latest.values() if period.contains(Period.parse(mark.period))]
 
 
-def find_counted_attendances(people: Collection[UUID], period: Period, on: date) -> QuerySet[Attendance]:
+def _select_marks(people: Keys, year: int, on: date) -> QuerySet[MemberMark]:
+    return MemberMark.objects.filter(person__in=people, period__startswith=str(year), at__date__lte=on)
+
+
+def find_counted_attendances(people: Keys, period: Period, on: date) -> QuerySet[Attendance]:
     """Find the lines of approved gatherings. One at which a member need not have been counts only if they came."""
     return Attendance.objects.filter(
         Q(counts=True) | Q(presence=Presence.PRESENT),
@@ -150,7 +155,8 @@ def list_attendance_measures(institutions: Iterable[str]) -> list[str]:
 
 def _list_attendance(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:
     columns = ("person", "presence", "activity__held_on", "activity__institutions")
-    for person_id, presence, held_on, codes in find_counted_attendances(people, period, on).values_list(*columns):
+    attendances = prepare(find_counted_attendances, bind_keys(people), period, on).values_list(*columns)
+    for person_id, presence, held_on, codes in attendances.fetch_tuples():
         came = presence == Presence.PRESENT
         month = Period.containing(held_on, Kind.MONTH)
         for measure in list_attendance_measures(codes):
@@ -159,9 +165,10 @@ def _list_attendance(people: Collection[UUID], period: Period, on: date) -> Iter
 
 def _list_unnamed(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:
     """Yield what each approved gathering without names would add to the counts, which only grow. A rate omits it."""
-    gatherings = find_unnamed_gatherings(people, period, on).filter(submission__state=State.APPROVED)
+    gatherings = prepare(find_unnamed_gatherings, bind_keys(people), period, on)
+    approved = gatherings.filter(submission__state=State.APPROVED).order_by("held_on", "pk")
     columns = ("member", "pk", "organization", "institutions", "held_on")
-    for person_id, key, organization_id, codes, held_on in gatherings.order_by("held_on", "pk").values_list(*columns):
+    for person_id, key, organization_id, codes, held_on in approved.values_list(*columns).fetch_tuples():
         for measure in list_attendance_measures(codes):
             if measure.startswith("attended"):
                 yield person_id, UNNAMED + measure, Period.containing(held_on, Kind.MONTH), Measure(1, 1)
@@ -178,10 +185,10 @@ def _list_points(people: Collection[UUID], period: Period, on: date) -> Iterator
 
 def _list_grades(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:
     """Yield the grade and the votes of the year's latest appraisal; to a probationary member neither applies."""
-    lines = AppraisalLine.objects.announced().filter(person__in=people, appraisal__year=period.year)
-    lines = lines.filter(appraisal__announced_at__date__lte=on).select_related("appraisal")
-    latest = {line.person_id: line for line in lines.reverse()}
-    results = read_all_results({line.appraisal.ballot_id for line in latest.values() if line.appraisal.ballot_id})
+    lines = prepare(_select_announced_lines, bind_keys(people), period.year, on).select_related("appraisal").fetch()
+    latest = {line.person_id: line for line in reversed(lines)}
+    ballots = {line.appraisal.ballot_id for line in latest.values() if line.appraisal.ballot_id}
+    results = read_all_results(ballots) if ballots else {}
     year = Period.of_year(period.year)
     for person_id, line in latest.items():
         result = results.get(ballot_id, {}).get(str(person_id)) if (ballot_id := line.appraisal.ballot_id) else None
@@ -189,6 +196,11 @@ def _list_grades(people: Collection[UUID], period: Period, on: date) -> Iterator
             yield person_id, f"appraisal:{grade}", year, Measure(int(line.grade == grade), int(line.is_graded))
             if result and result.marks:
                 yield person_id, f"ballot:{grade}", year, Measure(result.votes(grade), result.answered)
+
+
+def _select_announced_lines(people: Keys, year: int, on: date) -> QuerySet[AppraisalLine]:
+    lines = AppraisalLine.objects.announced().filter(person__in=people, appraisal__year=year)
+    return lines.filter(appraisal__announced_at__date__lte=on)
 
 
 def _list_marks(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:

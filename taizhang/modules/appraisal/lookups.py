@@ -56,9 +56,12 @@ def find_kept_rounds(request: PageRequest) -> QuerySet[ScoreRound]:
 
 def find_own_notes(request: PageRequest) -> QuerySet[TalkNote]:
     """Find the notes of talks that the reader wrote or was given."""
-    person_id = request.account.person_id
-    notes = TalkNote.objects.filter(Q(person=person_id) | Q(author=person_id))
-    return notes.select_related("activity", "person", "author")
+    return find_notes_of(request.account.person_id).select_related("activity", "person", "author")
+
+
+def find_notes_of(person_id: UUID) -> QuerySet[TalkNote]:
+    """Find the notes of talks that a person wrote or was given."""
+    return TalkNote.objects.filter(Q(person=person_id) | Q(author=person_id))
 
 
 def keeps(request: PageRequest, organization_id: UUID | None = None) -> bool:

@@ -4,6 +4,7 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.core.cache import cached
+from taizhang.core.statements import prepare
 from taizhang.domain.assessments.member_points import is_scored
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.kernel.periods import Period
@@ -25,7 +26,7 @@ def find_shown_score(person_id: UUID, period: Period, on: date) -> MemberScore |
 def calculate_running_score(person_id: UUID, period: Period, on: date) -> MemberScore | None:
     """Calculate a score as it stands, without saving it; it has no units if the scheme does not count the member."""
     day = min(period.last, on)
-    member = find_members(day).filter(person=person_id).first()
+    member = prepare(find_members, day).filter(person=person_id).select_related("person").fetch_first()
     if member is None or period.first > on or not is_scored(period):
         return None
     scheme = load_scheme_file(require_version(period)).scheme

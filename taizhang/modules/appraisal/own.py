@@ -1,13 +1,16 @@
 """What this module adds to a person's own page and data."""
 
 from collections.abc import Iterator
+from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, Q, Subquery
+from django.db.models import Exists, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
+from taizhang.core.statements import prepare
 from taizhang.domain.assessments.member_points import find_scored_period
 from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
 from taizhang.domain.ballots.models import BallotStage
@@ -17,7 +20,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import shown
 from taizhang.modules.appraisal.actions.scores import OWN_PAGE, is_share
 from taizhang.modules.appraisal.lists import describe_grade
-from taizhang.modules.appraisal.lookups import find_own_notes, keeps
+from taizhang.modules.appraisal.lookups import find_notes_of, find_own_notes, keeps
 from taizhang.modules.appraisal.member_scores import calculate_running_score, find_shown_score
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, GradeCorrection, MemberMark, MemberScore
 from taizhang.web.assessments.scores.labels import mark
@@ -29,21 +32,9 @@ from taizhang.web.ui.pages import PageRequest
 
 def list_lines(request: PageRequest) -> Iterator[Line]:
     """Yield a running ballot, the latest grade, and earlier points while they can be objected to; one query."""
-    person_id = request.account.person_id
     day = request.on
-    latest = AppraisalLine.objects.announced().filter(
-        person=person_id, takes_part=True, appraisal__announced_at__date__lte=day
-    )
-    scores = MemberScore.objects.filter(person=person_id, round__objections_until__gte=day, round__shown_on__lte=day)
-    voting = Appraisal.objects.standing().filter(ballot__stage=BallotStage.OPEN)
-    columns = (
-        *(Subquery(latest.values(name)[:1]) for name in ("appraisal__year", "grade", "appraisal__announced_at__date")),
-        *(Subquery(scores.values(name)[:1]) for name in ("round__period", "round__objections_until")),
-        Exists(find_own_notes(request)),
-        Exists(voting.filter(lines__person=person_id, lines__takes_part=True)),
-    )
     url = reverse("appraisal:own")
-    rows = Membership.objects.on(day).filter(person=person_id).values_list(*columns)
+    rows = prepare(_select_own_state, request.account.person_id, day).fetch_tuples()
     for year, grade, announced_on, period, until, has_notes, is_voting in rows:
         if is_voting and day == request.today:
             note = gettext("Codes are handed out in the meeting room. Each votes once.")
@@ -60,6 +51,21 @@ def list_lines(request: PageRequest) -> Iterator[Line]:
             label = gettext("Points of {period}").format(period=format_period(ended))
             address = OWN_PAGE.format(period=period)
             yield Line(label, gettext("Please check it"), address, action=gettext("Check it"), day=until)
+
+
+def _select_own_state(person_id: UUID, day: date) -> QuerySet[Any, Any]:
+    latest = AppraisalLine.objects.announced().filter(
+        person=person_id, takes_part=True, appraisal__announced_at__date__lte=day
+    )
+    scores = MemberScore.objects.filter(person=person_id, round__objections_until__gte=day, round__shown_on__lte=day)
+    voting = Appraisal.objects.standing().filter(ballot__stage=BallotStage.OPEN)
+    columns = (
+        *(Subquery(latest.values(name)[:1]) for name in ("appraisal__year", "grade", "appraisal__announced_at__date")),
+        *(Subquery(scores.values(name)[:1]) for name in ("round__period", "round__objections_until")),
+        Exists(find_notes_of(person_id)),
+        Exists(voting.filter(lines__person=person_id, lines__takes_part=True)),
+    )
+    return Membership.objects.on(day).filter(person=person_id).values_list(*columns)
 
 
 def describe_score(request: PageRequest, person_id: UUID, period: Period) -> Line:

@@ -2,9 +2,12 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
+from typing import Any
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
@@ -89,8 +92,8 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
     known_on = find_known_day(year, request.on)
     if birthday is None:
         return
-    own = find_members(request.on).filter(has_birthday(year), person=request.account.person_id)
-    membership = annotate_held(own.select_related("person"), known_on).first()
+    own = prepare(_select_own_birthday, request.account.person_id, request.on, year, known_on)
+    membership = own.select_related("person").fetch_first()
     if membership is None:
         return
     value = gettext("%(day)s · anniversary no. %(n)s") % {"day": describe_day(birthday), "n": birthday.years}
@@ -101,3 +104,7 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
     is_its_month = birthday.month_only and birthday.day.replace(day=1) == request.on.replace(day=1)
     day = request.on if is_its_month else birthday.day
     yield Line(gettext("Political birthday"), value, url, note, is_done=bool(membership.held_on), day=day)
+
+
+def _select_own_birthday(person_id: UUID, on: date, year: int, known_on: date) -> QuerySet[Any]:
+    return annotate_held(find_members(on).filter(has_birthday(year), person=person_id), known_on)

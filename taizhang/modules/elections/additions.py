@@ -179,7 +179,7 @@ def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
 
 def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Yield the elections among whose members the user is, and a vote that is running."""
-    for election in find_own_elections(request):
+    for election in prepare(find_own_elections, request).fetch():
         if election.awaits_vote_of(request.account.person_id):
             yield _build_vote_line()
         note = str(ElectionStage(election.stage).label)

@@ -57,7 +57,7 @@ def register_views() -> None:
 def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Yield the exam that is open to the member, else the last one sat; no mark, as others may see the screen."""
     now = request.by.at
-    exams: list[Any] = list(find_own_exams(request.account.person_id, request.today).order_by("ends_on", "id"))
+    exams = prepare(find_own_exams, request.account.person_id, request.today).order_by("ends_on", "id").fetch()
     sat = [exam for exam in exams if exam.sat_until is not None and exam.sat_until <= now]
     waiting = [exam for exam in exams if exam not in sat and exam.find_state(now) in ("open", "coming")]
     if not (waiting or sat):

@@ -1,11 +1,15 @@
 """Hours and courses on a member's own page and in the member's data."""
 
 from collections.abc import Iterator
+from datetime import date
+from typing import Any
+from uuid import UUID
 
-from django.db.models import Min, Q
+from django.db.models import Min, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.modules.learning.calculation import Outcome, calculate_progress
 from taizhang.modules.learning.hours import find_hours_rule, load_histories
 from taizhang.modules.learning.labels import ANSWER_LABELS, SOURCE_LABELS, format_times
@@ -42,10 +46,7 @@ def list_hour_lines(request: PageRequest) -> Iterator[Line]:
 
 def list_course_lines(request: PageRequest) -> Iterator[Line]:
     """Yield the course that waits for an answer, else the next one."""
-    invitations = Invitation.objects.filter(person=request.account.person_id, course__entry__removed_at=None)
-    next_on = Min("course__sessions__held_on", filter=Q(course__sessions__held_on__gte=request.on))
-    coming = invitations.exclude(answer=Answer.DECLINED).annotate(next_on=next_on).filter(next_on__isnull=False)
-    rows = coming.order_by("next_on").values_list("answer", "next_on")
+    rows = prepare(_select_coming_courses, request.account.person_id, request.on).fetch_tuples()
     if rows:
         answer, day = min(rows, key=lambda row: row[0] != Answer.NONE)
         label = pgettext("hours", "Course")
@@ -57,6 +58,13 @@ def list_course_lines(request: PageRequest) -> Iterator[Line]:
             )
         else:
             yield Line(label, values["day"], url, note=str(ANSWER_LABELS[answer]), day=day)
+
+
+def _select_coming_courses(person_id: UUID, on: date) -> QuerySet[Any, Any]:
+    invitations = Invitation.objects.filter(person=person_id, course__entry__removed_at=None)
+    next_on = Min("course__sessions__held_on", filter=Q(course__sessions__held_on__gte=on))
+    coming = invitations.exclude(answer=Answer.DECLINED).annotate(next_on=next_on).filter(next_on__isnull=False)
+    return coming.order_by("next_on").values_list("answer", "next_on")
 
 
 def list_sheets(request: PageRequest) -> Iterator[Sheet]:

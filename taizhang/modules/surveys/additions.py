@@ -69,9 +69,7 @@ def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addi
 
 def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Invite a member to the surveys of their branch and above it. Whether they have answered is not known here."""
-    own = find_own_organizations(request.account.person_id, request.today)
-    surveys = Survey.objects.accepting(request.today).filter(audience=Audience.MEMBERS, organization__in=own)
-    for link, last_day in surveys.values_list("link", "last_day"):
+    for link, last_day in prepare(_select_own_surveys, request.account.person_id, request.today).fetch_tuples():
         yield Line(
             pgettext("survey", "Survey"),
             gettext("Five questions, until {day}").format(day=format_day(last_day, "short")),
@@ -79,6 +77,12 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
             note=pgettext("survey", "anonymous"),
             day=request.on,  # news for as long as it is open
         )
+
+
+def _select_own_surveys(person_id: UUID, on: date) -> QuerySet[Any, Any]:
+    own = find_own_organizations(person_id, on)
+    surveys = Survey.objects.accepting(on).filter(audience=Audience.MEMBERS, organization__in=own)
+    return surveys.values_list("link", "last_day")
 
 
 def _describe_open(row: SurveyRow, today: date) -> ToDo:

@@ -48,8 +48,8 @@ SheetSource = Callable[[PageRequest], Iterable[Sheet]]
 def register_lines(name: str, source: LineSource, *, order: int, is_permanent: bool = False) -> None:
     """Add lines to the page, lower orders first.
 
-    `source` yields the lines of `request.account.person` as of `request.on` by one query, and none if the subject
-    does not concern the person. A permanent line stands on the page all year, as hours and dues do.
+    `source` yields the lines of `request.account.person` as of `request.on` by one prepared statement, and none
+    if the subject does not concern the person. A permanent line stands on the page all year, as hours and dues do.
     """
     _line_sources[name] = (order, is_permanent, source)
 

@@ -3,12 +3,15 @@
 from collections.abc import Iterator
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import QuerySet
 from django.db.models.functions import JSONObject
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership
@@ -26,14 +29,17 @@ MAX_TASKS = 2
 
 def find_membership(request: PageRequest) -> Any:
     """Find the reader's membership, with the next gatherings and the reader's tasks; one query."""
-    on = request.on
-    columns = select_gathering_columns(request.account.person_id, on)
-    duties = Duty.objects.filter(assignee=request.account.person_id).to_do(on).order_by("due_on", "id")
+    memberships = prepare(_select_memberships, request.account.person_id, request.on)
+    return memberships.select_related("organization", "group").fetch_first()
+
+
+def _select_memberships(person_id: UUID, on: date) -> QuerySet[Any]:
+    columns = select_gathering_columns(person_id, on)
+    duties = Duty.objects.filter(assignee=person_id).to_do(on).order_by("due_on", "id")
     columns["tasks"] = ArraySubquery(
         duties.values(task=JSONObject(id="id", title="title", due_on="due_on"))[:MAX_TASKS]
     )
-    memberships = Membership.objects.on(on).filter(person=request.account.person_id).placed(on)
-    return memberships.select_related("organization", "group").annotate(**columns).first()
+    return Membership.objects.on(on).filter(person=person_id).placed(on).annotate(**columns)
 
 
 def list_point_lines(request: PageRequest) -> Iterator[Line]:

@@ -4,12 +4,15 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
+from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
+from django.db.models.expressions import RawSQL
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AuditEntry, AuditSubject
+from taizhang.core.statements import bind_text, prepare
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach, Role
@@ -18,7 +21,7 @@ from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.kernel import trees
 from taizhang.web.orgs.people.endings import format_registration
 from taizhang.web.orgs.people.labels import SEX_LABELS, list_with_details
-from taizhang.web.registers.personal import find_entries_about, find_looks_at
+from taizhang.web.registers.personal import find_looks_at, select_entries_naming
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -75,15 +78,19 @@ def find_phone_changes(person: Person) -> list[AuditEntry]:
 
 def count_looks(person: Person, on: date) -> int:
     """Count the same looks by other people in the month of a day, up to it; one query."""
-    keys = find_entries_about(person).order_by().values("pk")
+    return len(prepare(_select_looks, person.pk, bind_text(str(person.pk)), on).fetch_tuples())
+
+
+def _select_looks(person_id: UUID, as_text: RawSQL, on: date) -> QuerySet[Any, Any]:
+    keys = select_entries_naming(person_id, as_text).order_by().values("pk")
     named = Q(subject_id__in=keys) | Q(number__in=AuditSubject.objects.filter(subject_id__in=keys).values("entry"))
-    disclosures = AuditEntry.objects.about(person.pk).filter(verb="people.reveal")
+    disclosures = AuditEntry.objects.about(person_id).filter(verb="people.reveal")
     month = {"at__gte": end_of_day(on.replace(day=1) - timedelta(days=1)), "at__lt": end_of_day(on)}
     first, second = (
-        rows.filter(**month).exclude(actor_id=person.pk).order_by().values("number")
+        rows.filter(**month).exclude(actor_id=person_id).order_by().values_list("number")
         for rows in (disclosures, AuditEntry.objects.filter(named, verb=LOOK))
     )
-    return first.union(second).count()
+    return first.union(second)
 
 
 def name_look(look: AuditEntry) -> str:

@@ -2,8 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Q
+from django.db.models.expressions import RawSQL
 from django.utils import timezone
 
 from taizhang.core.models import AuditEntry, AuditSubject
@@ -15,8 +17,14 @@ from taizhang.domain.registers.sealing import find_sealed_versions
 
 def find_entries_about(person: Person) -> EntryQuerySet:
     """Return the entries of a person, or with a field that names one, such as a mentor."""
-    rows: EntryQuerySet = Entry.objects.standing().filter(Q(person=person) | Q(values__icontains=str(person.pk)))
+    rows = select_entries_naming(person.pk, str(person.pk))
     return rows.select_related("register").order_by("register_code", "year", "serial")
+
+
+def select_entries_naming(person_id: UUID, as_text: str | RawSQL) -> EntryQuerySet:
+    """Select the same entries. A statement must bind the identifier a second time, as the text that values hold."""
+    rows: EntryQuerySet = Entry.objects.standing().filter(Q(person=person_id) | Q(values__icontains=as_text))
+    return rows
 
 
 def list_entries_about(person: Person) -> Iterator[Sequence[Any]]:

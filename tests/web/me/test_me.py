@@ -4,6 +4,7 @@ import re
 from datetime import UTC, date, datetime, time
 
 import pytest
+from django.db import connection
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.memberships import exempt_person
@@ -156,3 +157,14 @@ def test_the_pages_cost_the_same_however_much_there_is(signed_in, cast, django_a
         client.get(address)
         with django_assert_max_num_queries(15):
             client.get(address)
+
+
+def test_the_page_of_a_member_runs_only_prepared_statements(signed_in, cast):
+    gathering(cast, "L05")
+    client = signed_in("member")
+    read(client)
+    sent = []
+    with connection.execute_wrapper(lambda execute, sql, *rest: sent.append(sql) or execute(sql, *rest)):
+        read(client)
+    assert sent
+    assert [sql[:200] for sql in sent if not sql.startswith("EXECUTE")] == []

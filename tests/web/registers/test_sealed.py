@@ -153,6 +153,7 @@ def test_a_list_is_one_entry_of_the_trail_and_whoever_it_names_reads_who_looked(
     assert "孙丽" not in said(secretary.get(history(named)))
     mine = said(browser_of(town.member).get("/me/data/")).partition('id="looks"')[2]
     assert "孙丽" in mine and "困难帮扶" in mine and "周宁" not in mine
+    assert "本月被查看3次" in said(browser_of(town.member).get("/me/"))  # the list, and its history twice
 
 
 def test_a_register_without_personal_details_leaves_no_look(town):

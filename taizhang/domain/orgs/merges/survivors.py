@@ -1,10 +1,12 @@
 """Follow merges: from a merged record to the one that was kept, and back."""
 
 from collections.abc import Collection
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, QuerySet
 
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.models import Person, PersonMerge
 from taizhang.kernel.errors import N_, Refused
 
@@ -21,8 +23,12 @@ def find_merge(person_id: UUID) -> PersonMerge | None:
 
 def map_records(people: Collection[UUID]) -> dict[UUID, UUID]:
     """Map the records of some people, merged ones included, to these people; one query."""
-    merged = PersonMerge.objects.standing().filter(survivor__in=people).values_list("duplicate", "survivor")
+    merged = prepare(_select_merged, bind_keys(people)).fetch_tuples()
     return {**{key: key for key in people}, **dict(merged)}
+
+
+def _select_merged(survivors: Keys) -> QuerySet[Any, Any]:
+    return PersonMerge.objects.standing().filter(survivor__in=survivors).values_list("duplicate", "survivor")
 
 
 def refuse_merged(people: Collection[UUID]) -> None:
