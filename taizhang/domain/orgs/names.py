@@ -70,7 +70,8 @@ def placed_by_code(code: str, on: date) -> Placement | None:
 
 def find_district_name(on: date) -> str:
     """Return the name of the organisation at the top; "" unless there is exactly one."""
-    tops = list(Placement.objects.on(on).filter(parent=None).values_list("short_name", flat=True)[:2])
+    places = prepare_all(Placement).then(PlacementQuerySet.on, on).filter(parent=None)
+    tops: list[str] = [name for (name,) in places.values_list("short_name").limit(2).fetch_tuples()]
     return tops[0] if len(tops) == 1 else ""
 
 

@@ -1,13 +1,16 @@
 """List the people as whom a visitor of the demo signs in with one tap, and what to try as each."""
 
 from collections.abc import Mapping
-from typing import NamedTuple
+from datetime import date
+from typing import Any, NamedTuple
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.core.statements import Keys, bind_keys, prepare, prepare_all
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
@@ -65,7 +68,7 @@ class Post(NamedTuple):
 
 def list_demo_people() -> list[DemoPerson]:
     """List the highest leader, whose home is the overview, and then the others in the order of their accounts."""
-    accounts = Account.objects.filter(demo=True, is_active=True).select_related("person").order_by("id")
+    accounts = prepare_all(Account).filter(demo=True, is_active=True).select_related("person").order_by("id").fetch()
     posts = _find_posts([account.person_id for account in accounts])
     leaders = [person for person, post in posts.items() if post.role is Role.LEADER]
     highest = min(leaders, key=lambda person: posts[person].depth, default=None)
@@ -79,9 +82,13 @@ def list_demo_people() -> list[DemoPerson]:
 
 def _find_posts(people: list[UUID]) -> dict[UUID, Post]:
     """Return the post of each person's first grant."""
-    today = clock.today()
-    grants = Grant.objects.on(today).placed(today).filter(person__in=people).order_by("-starts_on", "-id")
+    grants = prepare(_select_grants, bind_keys(people), clock.today()).fetch_tuples()
     return {
         person: Post(Role(role), f"{ROLES[Role(role)].name} · {name}", (path or "").count("/"))
-        for person, role, name, path in grants.values_list("person_id", "role", "org_short", "org_path")
+        for person, role, name, path in grants
     }
+
+
+def _select_grants(people: Keys, on: date) -> QuerySet[Any, Any]:
+    grants = Grant.objects.on(on).placed(on).filter(person__in=people).order_by("-starts_on", "-id")
+    return grants.values_list("person_id", "role", "org_short", "org_path")

@@ -8,6 +8,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext
 
 from taizhang.core.inputs import list_inputs
+from taizhang.core.statements import prepare_all
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.entry import ABSENCE_REASONS, build_absence
 from taizhang.domain.records.models import Activity
@@ -93,8 +94,8 @@ def _list_columns(form: type[EntryForm]) -> list[str]:
 
 
 def _load_names(sheet: FormPage) -> dict[str, str]:
-    members = Membership.objects.filter(organization_id=sheet.place.organization_id)
-    return {str(key): name for key, name in members.values_list("person_id", "person__name")}
+    members = prepare_all(Membership).filter(organization_id=sheet.place.organization_id)
+    return {str(key): name for key, name in members.values_list("person_id", "person__name").fetch_tuples()}
 
 
 def _list_inputs(facts: FactsForm, states: list[QueryDict], names: Mapping[str, str]) -> Iterator[Value]:

@@ -8,6 +8,7 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import QuerySet
 
+from taizhang.core.statements import prepare_all
 from taizhang.domain.orgs.models import Membership, Organization, Person
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
@@ -58,7 +59,7 @@ def discard_draft(*, draft: Draft, person: Person) -> None:
 
 def _refuse_handed_in(key: UUID) -> None:
     """Refuse a late draft state whose record is already submitted."""
-    if Activity.objects.filter(pk=key, submission__state__in=[State.SUBMITTED, State.APPROVED]).exists():
+    if prepare_all(Activity).filter(pk=key, submission__state__in=(State.SUBMITTED, State.APPROVED)).exists():
         raise Refused(
             N_("This record has already been submitted."), N_("Open it to see it."), code="records.draft-handed-in"
         )
