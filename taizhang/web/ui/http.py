@@ -91,25 +91,29 @@ def clean_input(request: HttpRequest) -> None:
     """
     _refuse_zero(request)
     if not _plain(request.GET):
-        request.GET = _mended(request.GET, strip_hidden_characters)  # type: ignore[assignment]  # the stubs know no other one
+        request.GET = _clean_values(request.GET, strip_hidden_characters)  # type: ignore[assignment]  # typed as immutable
     if request.method == "POST" and not _plain(request.POST):
         _refuse_turned(request.POST)
-        request.POST = _mended(request.POST, _readable)  # type: ignore[assignment]
+        request.POST = _clean_values(request.POST, _readable)  # type: ignore[assignment]
 
 
 def _readable(text: str) -> str:
     return strip_hidden_characters(text) if NUMBER.fullmatch(strip_hidden_characters(text)) else strip_zero_width(text)
 
 
+def _is_plain(text: str) -> bool:
+    return text.isascii() and text.isprintable()
+
+
 def _plain(data: QueryDict) -> bool:
-    return all(text.isascii() and text.isprintable() for _name, texts in data.lists() for text in texts)
+    return all(_is_plain(text) for _name, texts in data.lists() for text in texts)
 
 
-def _mended(data: QueryDict, mend: Callable[[str], str]) -> QueryDict:
-    found = data.copy()
+def _clean_values(data: QueryDict, clean: Callable[[str], str]) -> QueryDict:
+    cleaned = QueryDict(mutable=True, encoding=data.encoding)
     for name, texts in data.lists():
-        found.setlist(name, [mend(text) for text in texts])
-    return found
+        cleaned.setlist(name, [text if _is_plain(text) else clean(text) for text in texts])
+    return cleaned
 
 
 def _refuse_turned(data: QueryDict) -> None:
@@ -117,7 +121,7 @@ def _refuse_turned(data: QueryDict) -> None:
     try:
         for name, texts in data.lists():
             for text in texts:
-                if not NUMBER.fullmatch(strip_hidden_characters(text)):
+                if not _is_plain(text) and not NUMBER.fullmatch(strip_hidden_characters(text)):
                     # Chinese has one word for the name of a person and another for that of a thing.
                     has_label = name in FIELD_LABELS and name != "name"
                     refuse_hidden_characters(text, field_label(name) if has_label else "")
