@@ -12,7 +12,7 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from PIL import Image
+from PIL import Image, ImageCms
 
 from taizhang.domain.records.evidence import keep, served, store
 from taizhang.domain.records.evidence.formats import KINDS
@@ -131,6 +131,16 @@ def test_a_photo_of_a_phone_keeps_its_colours_though_not_its_profile():
     with Image.open(served(kept)) as shown:
         red, green, blue = shown.getpixel((20, 20))
         assert (red > 250, green < 10, blue < 10, "icc_profile" in shown.info) == (True, True, True, False)
+
+
+def test_a_photo_in_srgb_is_not_converted_and_loses_its_profile(monkeypatch):
+    monkeypatch.delattr(ImageCms, "profileToProfile")
+    out = BytesIO()
+    profile = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
+    Image.new("RGB", (40, 30), (200, 100, 50)).save(out, "PNG", icc_profile=profile)
+    kept = records.evidence(records.branch(1), "会场.png", out.getvalue())
+    with Image.open(served(kept)) as shown:
+        assert (shown.getpixel((5, 5)), "icc_profile" in shown.info) == ((200, 100, 50), False)
 
 
 @pytest.mark.parametrize("profile", [b"no profile", b""])

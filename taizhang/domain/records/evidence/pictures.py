@@ -92,6 +92,8 @@ def _convert_to_srgb(image: Image.Image) -> Image.Image:
     target = "RGB" if image.mode == "CMYK" else image.mode
     try:
         source_profile = ImageCms.ImageCmsProfile(BytesIO(profile))
+        if image.mode != "CMYK" and ImageCms.getProfileDescription(source_profile).startswith("sRGB"):
+            return image  # Browsers attach this profile to the photos that they have made smaller.
         shown = ImageCms.profileToProfile(image, source_profile, ImageCms.createProfile("sRGB"), outputMode=target)
     except (ImageCms.PyCMSError, OSError):  # a broken profile: the points are as they are
         return image
