@@ -139,6 +139,7 @@ SCRIPT_MODULES = {
     "[data-keys]": "js/keys.js",
     "[data-palette]": "js/palette.js",
     "form[data-upload]": "js/upload.js",
+    "input[data-photos]": "js/photos.js",
     "[data-select]": "js/table-select.js",
     "form[data-record]": "js/record-kinds.js",
     "[data-record-roll]": "js/record-roll.js",

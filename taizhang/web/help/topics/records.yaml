@@ -38,8 +38,8 @@
   posts: [secretary, recorder]
   question: {zh: "填写中途断网或关闭页面，内容是否会丢失？", en: "What if I lose the connection or close the page before I finish?"}
   answer:
-    zh: 内容随填随存。断网时暂存于本机，恢复后自动保存；更换电脑后可继续填写。
-    en: "Your entries are saved as you type. Without a connection, they stay on your device and are saved when the connection is back. You can also continue on another computer."
+    zh: 内容随填随存于本机，每半分钟及离开页面时保存到服务器。断网恢复后自动保存；更换电脑后可继续填写。
+    en: "Your entries are kept on your device as you type. They are saved on the server every half minute, when you leave the page, and when a lost connection is back. You can also continue on another computer."
   steps:
     - {zh: "最近的草稿列在首页的“{To-do list}”中；搜索“{My drafts}”可查看全部草稿。", en: "Your latest drafts are in the “{To-do list}” on the home page. Search for “{My drafts}” to see them all."}
 
@@ -81,8 +81,8 @@
   posts: [secretary, recorder, office]
   question: {zh: "是否需要上传照片和材料？", en: "Do I have to upload photos or documents?"}
   answer:
-    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。自愿上传的照片会自动去除定位和设备信息。
-    en: "Not unless the {district} has recorded a document that requires a photo. The minutes and the attendance list are enough, and photos earn no points. If you add photos, their location and device information is removed automatically."
+    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。自愿上传的照片会自动压缩，并去除定位和设备信息；文字材料可选择上传原图。
+    en: "Not unless the {district} has recorded a document that requires a photo. The minutes and the attendance list are enough, and photos earn no points. If you add photos, their location and device information is removed automatically. Large photos are made smaller; for a page of text, you can choose to send the original."
 
 - code: paper
   pages: [/paper/]

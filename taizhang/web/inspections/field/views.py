@@ -39,7 +39,8 @@ STYLE_SHEETS = tuple(
 OTHER_FILES = ("icon.svg", "js/theme-first.js", "vendor/tabler.min.css", "vendor/icons.svg", "vendor/idb.js")
 FOLDER = Path(__file__).resolve().parents[2] / "static" / "js" / "field"
 WORKER = "js/field/worker.js"
-SCRIPTS = tuple(sorted(f"js/field/{path.name}" for path in FOLDER.glob("*.js") if path.name != "worker.js"))
+OWN_SCRIPTS = sorted(f"js/field/{path.name}" for path in FOLDER.glob("*.js") if path.name != "worker.js")
+SCRIPTS = (*OWN_SCRIPTS, "js/drawing.js")
 VIEW = Permission.VISITS_VIEW
 
 

@@ -1,7 +1,9 @@
-// A draft is saved as one types: to the server after a pause, and in the browser at once, so that nothing is lost.
-// A form without an address for that has only the draft in the browser.
-const PAUSE = 1200;
+// A draft is saved as one types: in the browser at once, so that nothing is lost, and on the server at intervals and
+// when the page is hidden or left. A form without an address for that has only the draft in the browser.
+const PAUSE = 1200; // milliseconds from a change to the earliest request
+const INTERVAL = 30000; // between two requests, unless one failed or the page is left
 const LONGEST = 60000;
+const KEEPALIVE_BYTES = 60000; // A browser refuses to send more than 64 KiB for a page that may close.
 const CONFLICT = 409;
 const SKIPPED = new Set(["csrfmiddlewaretoken"]);
 
@@ -13,60 +15,90 @@ export function enhance(form) {
     status.textContent = (status.dataset[name] ?? "").replace(/\{(\w+)\}/g, (_, word) => values[word]);
     status.dataset.state = name;
   };
-  const draft = { timer: 0, wait: PAUSE, sending: false, again: false };
+  const draft = { timer: 0, wait: PAUSE, sentAt: -Infinity, isSending: false, isChanged: false };
 
-  const later = (pause) => {
+  const cancel = () => {
     clearTimeout(draft.timer);
-    if (form.dataset.autosave) draft.timer = setTimeout(save, pause);
+    draft.timer = 0;
+  };
+
+  const saveIn = (pause) => {
+    cancel();
+    draft.timer = setTimeout(save, pause);
+  };
+
+  const schedule = () => {
+    if (!form.dataset.autosave) return;
+    draft.isChanged = true;
+    if (!draft.timer && !draft.isSending) saveIn(Math.max(PAUSE, draft.sentAt + INTERVAL - performance.now()));
   };
 
   async function save() {
-    if (draft.sending) {
-      draft.again = true;
-      return;
-    }
+    if (!draft.isChanged || draft.isSending) return;
+    cancel();
     if (form.querySelector("[data-conflict]")) return say("refused");
-    draft.sending = true;
+    Object.assign(draft, { sentAt: performance.now(), isSending: true, isChanged: false });
     say("saving");
-    try {
-      const answer = await fetch(form.dataset.autosave, { method: "POST", body: content(form), headers: { "X-Autosave": "1" } });
-      document.dispatchEvent(new CustomEvent("fetch:answered", { detail: { response: answer, canLeave: false } }));
-      const contradicts = answer.status === CONFLICT;
-      if (!contradicts && (!answer.ok || answer.redirected)) throw new Error(String(answer.status));
-      draft.wait = PAUSE;
-      say(contradicts ? "refused" : "saved", { time: clock() });
-      if (!draft.again && !contradicts) forget(key);
-    } catch {
+    const state = await send(form);
+    draft.isSending = false;
+    if (state === "kept") {
+      draft.isChanged = true;
       draft.wait = Math.min(draft.wait * 2, LONGEST);
-      say("kept");
-      later(draft.wait);
+      say(state);
+      return saveIn(draft.wait);
     }
-    draft.sending = false;
-    if (draft.again) {
-      draft.again = false;
-      later(PAUSE);
-    }
+    draft.wait = PAUSE;
+    say(state === "saved" && draft.isChanged ? "waiting" : state, { time: clock() });
+    if (draft.isChanged) return document.hidden ? save() : schedule();
+    if (state === "saved") forget(key);
   }
 
   const changed = () => {
-    keep(key, form);
-    later(PAUSE);
+    const isKept = keep(key, form);
+    schedule();
+    if (status?.dataset.state === "saved") say(isKept ? "waiting" : "saving");
+  };
+  const stop = () => {
+    cancel();
+    draft.isChanged = false;
   };
   if (restore(key, form)) {
     say("back");
-    later(PAUSE);
+    schedule();
   }
   form.addEventListener("input", changed);
   form.addEventListener("change", changed);
-  form.querySelector("[data-discard]")?.addEventListener("click", () => forget(key));
+  form.querySelector("[data-discard]")?.addEventListener("click", () => {
+    stop();
+    forget(key);
+  });
   window.addEventListener("online", () => {
-    if (status?.dataset.state === "kept") later(0);
+    if (status?.dataset.state === "kept") save();
+  });
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) save();
+  });
+  window.addEventListener("pagehide", save);
+  // The next page must find the draft, and signing out ends the session before this page is hidden.
+  document.addEventListener("click", ({ target }) => {
+    if (target.closest("a, button, summary") && !form.contains(target)) save();
   });
   form.addEventListener("submit", () => {
-    clearTimeout(draft.timer);
+    stop();
     keep(key, form);
     sessionStorage.setItem("draft-sent", key);
   });
+}
+
+// Returns the state that the form's status then has.
+async function send(form) {
+  const body = new URLSearchParams(content(form));
+  const options = { method: "POST", body, headers: { "X-Autosave": "1" }, keepalive: String(body).length < KEEPALIVE_BYTES };
+  const response = await fetch(form.dataset.autosave, options).catch(() => null);
+  if (!response) return "kept";
+  document.dispatchEvent(new CustomEvent("fetch:answered", { detail: { response, canLeave: false } }));
+  if (response.status === CONFLICT) return "refused";
+  return response.ok && !response.redirected ? "saved" : "kept";
 }
 
 // Files are not part of a draft: they are sent with the form itself.
@@ -80,8 +112,9 @@ function keep(key, form) {
   const entries = [...content(form).entries()].filter(([name]) => !SKIPPED.has(name));
   try {
     localStorage.setItem(key, JSON.stringify({ at: Date.now(), account: document.body.dataset.account, entries }));
+    return true;
   } catch {
-    // A full or forbidden store: the server's copy is still made.
+    return false; // The store is full or forbidden. The server's copy is still made.
   }
 }
 

@@ -1,5 +1,6 @@
 // Photos become smaller on the phone: quicker to send, and what the camera noted of time and place never leaves it.
-const LONGEST = 2000; // points of the longer side
+import { LONGEST, drawSmaller } from "../drawing.js";
+
 const SMALL = 240;
 const MOST = 20 * 1024 * 1024; // bytes that the server takes
 
@@ -7,21 +8,9 @@ const MOST = 20 * 1024 * 1024; // bytes that the server takes
 export async function shrink(file) {
   const image = await createImageBitmap(file).catch(() => null);
   if (!image) return file.size > MOST ? null : { content: file, small: null };
-  const [content, small] = await Promise.all([drawn(image, LONGEST, 0.85), drawn(image, SMALL, 0.7)]);
+  const [content, small] = await Promise.all([drawSmaller(image, LONGEST, 0.85), drawSmaller(image, SMALL, 0.7)]);
   image.close();
   return { content, small };
-}
-
-function drawn(image, longest, quality) {
-  const scale = Math.min(1, longest / Math.max(image.width, image.height));
-  const canvas = document.createElement("canvas");
-  canvas.width = Math.max(1, Math.round(image.width * scale));
-  canvas.height = Math.max(1, Math.round(image.height * scale));
-  const pen = canvas.getContext("2d");
-  pen.fillStyle = "#fff"; // what is transparent becomes paper
-  pen.fillRect(0, 0, canvas.width, canvas.height);
-  pen.drawImage(image, 0, 0, canvas.width, canvas.height);
-  return new Promise((done) => canvas.toBlob(done, "image/jpeg", quality));
 }
 
 // A pad to sign on with a finger, a pen or a mouse; `taken` answers the signature, or null while there is none.
@@ -47,5 +36,5 @@ export function pad(canvas) {
     pen.stroke();
     signed = true;
   });
-  return { clear, taken: async () => (signed ? { content: await drawn(canvas, LONGEST, 0.9), small: await drawn(canvas, SMALL, 0.8) } : null) };
+  return { clear, taken: async () => (signed ? { content: await drawSmaller(canvas, LONGEST, 0.9), small: await drawSmaller(canvas, SMALL, 0.8) } : null) };
 }
