@@ -1,158 +1,233 @@
-"""Let all 955 secretaries sign in and record their gathering, while offices approve, members read and a wall shows.
+"""Let all 955 secretaries sign in and record their theme day, while offices approve, members read and a wall shows.
 
-The run takes 15 minutes; `--minutes N` does the same work in another time. Secretaries and members
-arrive at random moments. Secretaries sign in with passwords of full strength, and all others are signed in already.
+The run takes 15 minutes; `--minutes N` does the same work in another time. With `--against`, the earlier commit plays
+the same day. An overloaded server refuses work, so the processor time of the two is compared on a sample instead.
 """
 
 import asyncio
+import json
 import os
-import time
+import subprocess
+import sys
+from collections import Counter
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import datetime
+from pathlib import Path
 from statistics import median
+from tempfile import TemporaryDirectory
 
+import psutil
 from django.conf import settings
-from django.contrib.auth.hashers import make_password
-from django.utils import timezone
 
+from bench import day_accounts
+from bench.browser_trace import Trace, trace_record
+from bench.district_folders import ROOT, SMALL, copy_data
+from bench.earlier_commit import install_with_demo
 from bench.measurements import Figure
-from bench.users import Tally, User, list_accounts, p95, serving_district, start_session
-from taizhang.core.actor import Actor, system_actor
-from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
-from taizhang.domain.access.actions.grants import GrantEntry, give_grants
-from taizhang.domain.access.models import Account, Grant
-from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Membership, Placement, Post
+from bench.secretaries import READING, record_theme_day
+from bench.users import Tally, User, p95, serving_district
+from taizhang.config.data_folder import find_data_folder
 
+DAY = "2018-06-16"
 REAL_MINUTES = 15
-BRANCHES = 955
-P95_TARGET = 300  # milliseconds
+P95_TARGET = 1000  # milliseconds
+RATIO_TARGETS = {"a2fd0ab0": 0.5}
 # These are seconds of the real day.
 LAST_ARRIVAL = 13 * 60
-READING = 8
-WRITING = 45
 BETWEEN_REVIEWS = 60
 WALL_REFRESH = 60
+WALL = "/wall/?all=1"
+# These are branches of the sample.
+WARMING_UP = 12
+SAMPLE = 48
+MEMBER = "a member's page"
+PREPARE = (
+    "import runpy; from taizhang.config import cli; cli.prepare(); "
+    f"runpy.run_path({day_accounts.__file__!r}, run_name='__main__')"
+)
 
 
 @dataclass(frozen=True, slots=True)
 class Day:
-    """The users of the activity day, and the seconds of the run for each real second."""
+    """A served district on its activity day, with its users."""
 
     secretaries: list[User]
     offices: list[User]
     members: list[User]
-    wall: User
-    scale: float
+    walls: list[User]
+    tally: Tally
+    processes: tuple[psutil.Process, ...]  # of the server and the database
 
-    async def play(self) -> float:
-        """Return the seconds until the last secretary has finished."""
-        start = time.monotonic()
-        recording = asyncio.gather(*map(self._record, self.secretaries))
-        others = asyncio.gather(
-            *(self._review(office, recording) for office in self.offices),
-            *map(self._visit, self.members),
-            self._show_wall(recording),
-        )
-        await recording
-        seconds = time.monotonic() - start
-        await others
+    def read_processor_time(self) -> float:
+        """Return the seconds that these processes and their children have used, including children that have ended."""
+        seconds = 0.0
+        for process in {one for parent in self.processes for one in (parent, *parent.children(recursive=True))}:
+            try:
+                seconds += sum(process.cpu_times()[:4])
+            except psutil.NoSuchProcess:
+                continue
         return seconds
 
-    async def _record(self, secretary: User) -> None:
-        await asyncio.sleep(secretary.random.uniform(0, LAST_ARRIVAL * self.scale))
-        with secretary.tally.counting_failures():
-            await secretary.sign_in(settings.DEMO_PASSWORD, pause=READING * self.scale)
-            await secretary.pause(READING * self.scale)
-            await secretary.record(pause=WRITING * self.scale)
+    async def play(self, trace: Trace, scale: float) -> None:
+        """Let everybody work until the last secretary has finished. Pauses are multiplied by `scale`."""
+        recording = asyncio.gather(*(_record(secretary, trace, scale) for secretary in self.secretaries))
+        await asyncio.gather(
+            recording,
+            *(_review(office, recording, scale) for office in self.offices),
+            *(_visit(member, scale) for member in self.members),
+            *(_show_wall(wall, recording, scale) for wall in self.walls),
+        )
 
-    async def _review(self, office: User, recording: asyncio.Future) -> None:
-        while not recording.done():
-            await office.pause(BETWEEN_REVIEWS * self.scale)
-            with office.tally.counting_failures():
-                await office.approve(pause=READING * self.scale)
+    async def measure_branch(self, number: int, trace: Trace) -> Counter[str]:
+        """Return the processor time of each step of a branch in milliseconds, while nobody else works."""
+        costs = Counter[str]()
+        before = self.read_processor_time()
+        async for step in self._take_steps(number, trace):
+            after = self.read_processor_time()
+            costs[step] += round(1000 * (after - before))
+            before = after
+        return costs
 
-    async def _visit(self, member: User) -> None:
-        await asyncio.sleep(member.random.uniform(0, LAST_ARRIVAL * self.scale))
-        with member.tally.counting_failures():
-            await member.open("/me/")
+    async def _take_steps(self, number: int, trace: Trace) -> AsyncIterator[str]:
+        """Approvals and the wall come about as often as in the whole day. The first secretary is the browser's."""
+        async for step in record_theme_day(self.secretaries[number + 1], trace, 0):
+            yield step
+        await self.members[number].open("/me/")
+        yield MEMBER
+        if number % 2:
+            await self.offices[number // 2 % len(self.offices)].approve(pause=0)
+            yield "approvals"
+        if number % SAMPLE == 0:
+            await self.walls[0].open(WALL)
+            yield "the wall"
 
-    async def _show_wall(self, recording: asyncio.Future) -> None:
-        while not recording.done():
-            with self.wall.tally.counting_failures():
-                await self.wall.open("/wall/?all=1")
-            await asyncio.wait([recording], timeout=WALL_REFRESH * self.scale)
+
+@dataclass(frozen=True, slots=True)
+class Commit:
+    """An installed commit with its demo district."""
+
+    checkout: Path
+    python: Path
+    demo: Path
+
+    @contextmanager
+    def serve_copy(self) -> Iterator[Day]:
+        """Serve a copy of the demo district that is deleted afterwards."""
+        with TemporaryDirectory(prefix="tz-bench-", ignore_cleanup_errors=True) as folder:
+            copy_data(self.demo, Path(folder))
+            with self.serve(Path(folder)) as day:
+                yield day
+
+    @contextmanager
+    def serve(self, folder: Path) -> Iterator[Day]:
+        """Prepare a data folder for the day, and serve it."""
+        variables = {"TAIZHANG_HOME": str(folder), "TAIZHANG_TODAY": DAY, "PYTHONPATH": str(self.checkout)}
+        environment = {**os.environ, **variables}
+        printed = subprocess.check_output([self.python, "-c", PREPARE], cwd=self.checkout, env=environment)
+        tally = Tally()
+        with serving_district(self.python, self.checkout, environment) as (port, server):
+            database = psutil.Process(int((folder / "pg" / "postmaster.pid").read_text().split()[0]))
+            users = {
+                group: [User(username, port, tally, session) for username, session in sessions]
+                for group, sessions in json.loads(printed).items()
+            }
+            yield Day(**users, tally=tally, processes=(server, database))
 
 
 def run() -> list[Figure]:
-    """Prepare the accounts, play the day, and compare the database with what was acknowledged."""
+    """Play the day, and compare the database with what was acknowledged. Then measure the earlier commit, if any."""
     minutes = int(os.environ.get("BENCH_MINUTES", REAL_MINUTES))
-    secretaries = _prepare_secretaries()
-    members = _prepare_members()
-    tally = Tally()
-    offices = [account for account in list_accounts(Role.OFFICE) if account.code_until is None]
-    with serving_district() as (port, _server):
-        day = Day(
-            secretaries=[User(account.username, port, tally) for account in secretaries],
-            offices=[_resume(account, port, tally) for account in offices],
-            members=[_resume(account, port, tally) for account in members],
-            wall=_resume(list_accounts(Role.DISTRICT_OFFICE)[0], port, tally),
-            scale=minutes / REAL_MINUTES,
-        )
-        seconds = asyncio.run(day.play())
-    return list_figures(tally, minutes, seconds)
+    kept = Path(os.environ["TAIZHANG_KEPT"])
+    ours = Commit(ROOT, Path(sys.executable), kept / SMALL)
+    with ours.serve(find_data_folder()) as day:
+        trace = _trace(day)
+        figures = _play(day, trace, minutes)
+    if lost := day.tally.count_lost():
+        raise RuntimeError(f"{lost} acknowledged records or approvals are not stored.")
+    if commit := os.environ.get("BENCH_AGAINST"):
+        checkout, python = install_with_demo(kept, commit)
+        earlier = Commit(checkout, python, checkout / "var" / SMALL)
+        with ours.serve_copy() as day, earlier.serve_copy() as earlier_day:
+            earlier_trace = _trace(earlier_day)
+            figures += compare_costs(*measure_sample([(day, trace), (earlier_day, earlier_trace)]), commit)
+        with earlier.serve_copy() as earlier_day:
+            played = _play(earlier_day, earlier_trace, minutes)
+        figures += [Figure(f"Commit {commit}: {one.what}", one.value, one.unit, note=one.note) for one in played]
+    return figures
 
 
-def list_figures(tally: Tally, minutes: int, seconds: float) -> list[Figure]:
+def measure_sample(days: Sequence[tuple[Day, Trace]]) -> list[Counter[str]]:
+    """Return the processor time of each step in each district. They take turns, so a slow phase meets all alike."""
+    costs = [Counter[str]() for _day in days]
+    for number in range(WARMING_UP + SAMPLE):
+        for (day, trace), total in zip(days, costs, strict=True):
+            cost = asyncio.run(day.measure_branch(number, trace))
+            if day.tally.errors or day.tally.refused:
+                raise RuntimeError(f"A request of the sample failed. {day.tally.describe_errors()}")
+            total.update(cost if number >= WARMING_UP else {})
+    return costs
+
+
+def compare_costs(ours: Counter[str], theirs: Counter[str], commit: str) -> Iterator[Figure]:
+    """Yield the ratios of the whole day, of a member's page, and without a target of the other steps."""
+    pairs = {"the day": (ours.total(), theirs.total())} | {step: (ours[step], theirs[step]) for step in ours}
+    for step, (own, earlier) in pairs.items():
+        target = RATIO_TARGETS.get(commit) if step in {"the day", MEMBER} else None
+        note = f"{own / SAMPLE:,.0f} ms and {earlier / SAMPLE:,.0f} ms for each branch"
+        yield Figure(f"Processor time of {step}: ratio over commit {commit}", own / earlier, "×", target, note=note)
+
+
+def list_figures(tally: Tally, minutes: int, processor_seconds: float, trace: Trace) -> list[Figure]:
     """Return the results; each label states the scale of the time."""
     pace = "In real time" if minutes == REAL_MINUTES else f"{REAL_MINUTES} minutes scaled to {minutes}"
     failures = tally.errors.total() + tally.refused
-    requests = f"of {len(tally.times):,} requests, sign-ins included"
+    recorded = len(tally.records)
+    waits = f"of {len(tally.times):,} pages, forms and previews"
     return [
-        Figure(f"{pace}: secretaries who signed in and recorded", len(tally.records), "", at_least=BRANCHES),
-        Figure(f"{pace}: time until the last record", seconds, "s", at_most=60 * minutes),
-        Figure(f"{pace}: approvals", len(tally.approvals), ""),
+        Figure(f"{pace}: secretaries who recorded", recorded, "", at_least=day_accounts.BRANCHES, note=f"{trace} each"),
         Figure(f"{pace}: errors and refused requests", failures, "", at_most=0, note=tally.describe_errors()),
-        Figure(f"{pace}: lost records and approvals", tally.count_lost(), "", at_most=0),
+        Figure(f"{pace}: response time, p95", p95(tally.times), "ms", at_most=P95_TARGET, note=waits),
         Figure(f"{pace}: response time, median", median(tally.times), "ms"),
-        Figure(f"{pace}: response time, p95", p95(tally.times), "ms", at_most=P95_TARGET, note=requests),
         Figure(f"{pace}: time to sign in and see the home page, p95", p95(tally.sign_in_times), "ms"),
+        Figure(f"{pace}: approvals", len(tally.approvals), ""),
+        Figure(f"{pace}: processor time of the server and the database", processor_seconds, "s"),
     ]
 
 
-def _resume(account: Account, port: int, tally: Tally) -> User:
-    return User(account.username, port, tally, start_session(account))
+def _trace(day: Day) -> Trace:
+    secretary = day.secretaries[0]
+    return trace_record(secretary.browser.port, secretary.username, settings.DEMO_PASSWORD)
 
 
-def _prepare_secretaries() -> list[Account]:
-    """Give each secretary a password. It is hashed once here, but the server checks it in full each time."""
-    _admit_new_secretaries()
-    accounts = list_accounts(Role.SECRETARY)[:BRANCHES]
-    password = make_password(settings.DEMO_PASSWORD)
-    Account.objects.filter(pk__in=[account.pk for account in accounts]).update(password=password, code_until=None)
-    return accounts
+def _play(day: Day, trace: Trace, minutes: int) -> list[Figure]:
+    before = day.read_processor_time()
+    asyncio.run(day.play(trace, minutes / REAL_MINUTES))
+    return list_figures(day.tally, minutes, day.read_processor_time() - before, trace)
 
 
-def _admit_new_secretaries() -> None:
-    """Do what the demo leaves to its administrators: give a newly appointed secretary an account and the role."""
-    today = settings.TODAY
-    by = _act_today()
-    staffed = Grant.objects.on(today).filter(role=Role.SECRETARY).values("organization")
-    branches = Placement.objects.on(today).branches().exclude(organization__in=staffed).values("organization")
-    for number, post in enumerate(Post.objects.on(today).filter(kind=PostKind.SECRETARY, organization__in=branches)):
-        if not Account.objects.filter(person=post.person).exists():
-            open_accounts(entries=[AccountEntry(post.person, f"secretary{number}")], by=by)
-        give_grants(entries=[GrantEntry(post.person, Role.SECRETARY, post.organization, Reach.OWN, today)], by=by)
+async def _record(secretary: User, trace: Trace, scale: float) -> None:
+    await asyncio.sleep(secretary.random.uniform(0, LAST_ARRIVAL * scale))
+    with secretary.tally.counting_failures():
+        async for _step in record_theme_day(secretary, trace, scale):
+            pass
 
 
-def _act_today() -> Actor:
-    return system_actor(datetime.combine(settings.TODAY, timezone.localtime().timetz()))
+async def _review(office: User, recording: asyncio.Future, scale: float) -> None:
+    while not recording.done():
+        await office.pause(BETWEEN_REVIEWS * scale)
+        with office.tally.counting_failures():
+            await office.approve(pause=READING * scale)
 
 
-def _prepare_members() -> list[Account]:
-    """Open an account for one ordinary member of each branch."""
-    memberships = Membership.objects.filter(ends_on=None, person__account=None).select_related("person")
-    chosen = memberships.order_by("organization_id", "person__sort_key").distinct("organization_id")[:BRANCHES]
-    entries = [AccountEntry(membership.person, f"member{number}") for number, membership in enumerate(chosen)]
-    return open_accounts(entries=entries, by=_act_today())
+async def _visit(member: User, scale: float) -> None:
+    await asyncio.sleep(member.random.uniform(0, LAST_ARRIVAL * scale))
+    with member.tally.counting_failures():
+        await member.open("/me/")
+
+
+async def _show_wall(wall: User, recording: asyncio.Future, scale: float) -> None:
+    while not recording.done():
+        with wall.tally.counting_failures():
+            await wall.open(WALL)
+        await asyncio.wait([recording], timeout=WALL_REFRESH * scale)

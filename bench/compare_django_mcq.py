@@ -97,7 +97,8 @@ def measure(folder: str) -> list[Figure]:
     stored: dict[str, list[str]] = {}
     for student, answer in quiz.StudentAnswer.objects.order_by("id").values_list("student_id", "answer_id"):
         stored.setdefault(str(student), []).append(str(answer))
-    return [*figures, http_load.count_lost(phones, stored)]
+    http_load.require_stored(phones, stored)
+    return figures
 
 
 def _create_data(quiz: Any, port: int) -> list[http_load.Phone]:

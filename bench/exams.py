@@ -49,7 +49,8 @@ def run() -> list[Figure]:
     with http_load.serving(command, port) as server:
         figures = http_load.sit(phones, server, _arrive, _begin)
     stored = {codes[sitting.person_id]: _read_letters(sitting) for sitting in exam.sittings.all()}
-    return [*figures, http_load.count_lost(phones, stored)]
+    http_load.require_stored(phones, stored)
+    return figures
 
 
 async def _arrive(phone: http_load.Phone) -> None:

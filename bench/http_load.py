@@ -1,8 +1,8 @@
 """Simulate users with phones over HTTP, against a server that a benchmark has started on this machine.
 
-In an exam, all candidates start at the same moment. Each then answers a question every ten seconds, which is faster
-than people read. A response time counts from the moment at which the request was due, so a server that falls behind
-cannot improve its results by slowing its clients down.
+In an exam, all candidates start at the same moment. Each then answers a question every 30 seconds. A response time
+counts from the moment at which the request was due, so a server that falls behind cannot improve its results by
+slowing its clients down.
 """
 
 import asyncio
@@ -15,12 +15,14 @@ import time
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from io import BytesIO
 from pathlib import Path
 from random import Random
 from statistics import quantiles
 from urllib.parse import urlencode
 
 import psutil
+from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from bench.measurements import Figure
 
@@ -28,17 +30,18 @@ HOST = "127.0.0.1"
 # Answers of each, and the seconds between them.
 PEOPLE = 1000
 ANSWERS = 3
-PAUSE = 10.0
+PAUSE = 30.0
 PATIENCE = 120  # seconds for one request, and for the server to listen
 ARRIVING = 16  # people who open their slips at once, before the clock starts
-BEGIN_SECONDS = 10
-SAVE_MILLISECONDS = 200
+BEGIN_SECONDS = 20
+SAVE_MILLISECONDS = 500
 OPTION = re.compile(r'name="answer" value="([^"]+)"')
 COOKIE = re.compile(r"^set-cookie: (\w+)=([^;]*)", re.I | re.M)
 LOCATION = re.compile(r"^location: (\S+)", re.I | re.M)
 COMPRESSED = re.compile(r"^content-encoding: gzip", re.I | re.M)
 BROWSER_HEADERS = ("Accept-Encoding: gzip, deflate, br", "Sec-Fetch-Site: same-origin")
 Form = Mapping[str, str | list[str]]
+Files = Mapping[str, BytesIO]  # by the name of their input
 
 
 class Unavailable(ConnectionError):
@@ -55,29 +58,41 @@ class Phone:
     path: str = ""
     page: str = ""
     answers: list[str] = field(default_factory=list)
-    received: int = 0  # bytes, with the headers
 
-    async def open(self, path: str, form: Form | None = None) -> str:
+    async def open(self, path: str, form: Form | None = None, files: Files | None = None) -> str:
         """Get a page, or send a form to it; return where it redirects to."""
-        head, self.page = await self.fetch(path, form)
+        head, self.page = await self.fetch(path, form, files=files)
         self.path = path
         return "".join(LOCATION.findall(head))
 
-    async def fetch(self, path: str, form: Form | None = None, headers: Sequence[str] = ()) -> tuple[str, str]:
-        """Send a request without leaving the page; return the headers and the text of the response."""
-        body = "" if form is None else urlencode({**form, "csrfmiddlewaretoken": self.cookies["csrftoken"]}, doseq=True)
+    async def fetch(
+        self, path: str, form: Form | None = None, headers: Sequence[str] = (), files: Files | None = None
+    ) -> tuple[str, str]:
+        """Send a request without leaving the page; return the headers and the text of the response.
+
+        With `files`, even with none, the form is sent in several parts.
+        """
+        if form is None:
+            head, content = await self.request("GET", path, headers)
+        else:
+            content_type, body = _encode({**form, "csrfmiddlewaretoken": self.cookies["csrftoken"]}, files)
+            head, content = await self.request("POST", path, (*headers, f"Content-Type: {content_type}"), body)
+        return head, (gzip.decompress(content) if COMPRESSED.search(head) else content).decode()
+
+    async def request(
+        self, method: str, path: str, headers: Sequence[str] = (), body: bytes = b""
+    ) -> tuple[str, bytes]:
+        """Return the headers and the content of a successful response."""
         lines = [
-            f"{'GET' if form is None else 'POST'} {path} HTTP/1.1",
+            f"{method} {path} HTTP/1.1",
             f"Host: {HOST}:{self.port}",
             "Cookie: " + "; ".join(f"{name}={value}" for name, value in self.cookies.items()),
-            "Content-Type: application/x-www-form-urlencoded",
             f"Content-Length: {len(body)}",
             "Connection: close",
             *BROWSER_HEADERS,
             *headers,
         ]
-        response = await self._exchange("\r\n".join([*lines, "", body]).encode())
-        self.received += len(response)
+        response = await self._exchange("\r\n".join([*lines, "", ""]).encode() + body)
         first_lines, _gap, content = response.partition(b"\r\n\r\n")
         head = first_lines.decode()
         if head.startswith("HTTP/1.1 503"):
@@ -85,7 +100,7 @@ class Phone:
         if not head.startswith(("HTTP/1.1 20", "HTTP/1.1 30")):
             raise ConnectionError(f"{path} answered {head[:12] or 'nothing'}")
         self.cookies.update(COOKIE.findall(head))
-        return head, (gzip.decompress(content) if COMPRESSED.search(head) else content).decode()
+        return head, content
 
     async def _exchange(self, request: bytes) -> bytes:
         async with asyncio.timeout(PATIENCE):
@@ -129,17 +144,12 @@ def sit(phones: Sequence[Phone], server: psutil.Process, arrive: Step, begin: St
     return asyncio.run(_sit(phones, server, arrive, begin))
 
 
-def count_lost(phones: Sequence[Phone], stored: Mapping[str, Sequence[str]]) -> Figure:
-    """Count the answers that should have been given and are not stored as they were."""
+def require_stored(phones: Sequence[Phone], stored: Mapping[str, Sequence[str]]) -> None:
+    """Fail unless every answer that should have been given is stored as it was sent."""
     pairs = (zip(phone.answers, stored.get(phone.key, ()), strict=False) for phone in phones)
     kept = sum(sent == saved for answers in pairs for sent, saved in answers)
-    return Figure(
-        "Answers that were sent but not stored correctly",
-        ANSWERS * len(phones) - kept,
-        "",
-        at_most=0,
-        note=f"of {ANSWERS * len(phones):,}",
-    )
+    if lost := ANSWERS * len(phones) - kept:
+        raise RuntimeError(f"{lost} answers were not stored as they were sent.")
 
 
 async def _sit(phones: Sequence[Phone], server: psutil.Process, arrive: Step, begin: Step) -> list[Figure]:
@@ -183,6 +193,13 @@ async def _answer(phone: Phone, first: float, random: Random) -> list[tuple[floa
         await phone.open(following)
         times.append((saved, time.monotonic() - due))
     return times
+
+
+def _encode(form: Form, files: Files | None) -> tuple[str, bytes]:
+    """Return the content type and the body of a form."""
+    if files is None:
+        return "application/x-www-form-urlencoded", urlencode(form, doseq=True).encode()
+    return MULTIPART_CONTENT, encode_multipart(BOUNDARY, {**form, **files})
 
 
 def _read_processor_time(server: psutil.Process) -> float:

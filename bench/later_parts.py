@@ -15,6 +15,9 @@ BADGE = re.compile(r'data-badge="([^"]+)"')
 WALL_PART = re.compile(r'data-wall-part="([^"]+)"')
 ATTRIBUTE = re.compile(r"""\s([\w-]+)(?:=(?:"([^"]*)"|'[^']*'))?""")
 INPUT = re.compile(r"<input\b[^>]*>")
+TEXT_AREA = re.compile(r'<textarea\b[^>]* name="([^"]+)"[^>]*>(.*?)</textarea>', re.DOTALL)
+SELECT = re.compile(r'<select\b[^>]* name="([^"]+)"(.*?)</select>', re.DOTALL)
+SELECTED = re.compile(r'<option value="([^"]*)" selected')
 
 
 class Part(NamedTuple):
@@ -33,7 +36,7 @@ def list_later_parts(page: str, address: str) -> Iterator[Part]:
         headers = (*HTMX, f"HX-Trigger: {attributes['id']}") if "id" in attributes else HTMX
         if "hx-post" in attributes:
             form = page[page.rindex("<form", 0, start) : page.index("</form>", start)]
-            yield Part(urljoin(address, attributes["hx-post"]), dict(_read_inputs(form)), headers)
+            yield Part(urljoin(address, attributes["hx-post"]), dict(read_fields(form)), headers)
         else:
             yield Part(urljoin(address, attributes["hx-get"]), None, headers)
     for part in WALL_PART.findall(page):
@@ -42,11 +45,13 @@ def list_later_parts(page: str, address: str) -> Iterator[Part]:
         yield Part(unescape(badge))
 
 
-def _read_inputs(form: str) -> dict[str, list[str]]:
-    values: dict[str, list[str]] = {}
+def read_fields(form: str) -> dict[str, list[str]]:
+    """Return what an untouched form would send, without its files."""
+    values = {name: [unescape(text)] for name, text in TEXT_AREA.findall(form)}
+    values |= {name: SELECTED.findall(options) or [""] for name, options in SELECT.findall(form)}
     for attributes in map(_read_attributes, INPUT.findall(form)):
         is_unchecked = attributes.get("type") in {"checkbox", "radio"} and "checked" not in attributes
-        if "name" in attributes and not is_unchecked:
+        if "name" in attributes and not is_unchecked and attributes.get("type") != "file":
             values.setdefault(attributes["name"], []).append(attributes.get("value", ""))
     return values
 

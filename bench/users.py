@@ -5,10 +5,9 @@ import re
 import sys
 import time
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from html import unescape
 from pathlib import Path
 from random import Random
 from statistics import quantiles
@@ -18,21 +17,24 @@ from django.conf import settings
 from django.test import Client
 
 from bench import http_load
-from bench.later_parts import HTMX, list_later_parts
+from bench.later_parts import HTMX, list_later_parts, read_fields
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
 
-HIDDEN = re.compile(r'name="(opened|id|organization|roll_key)" value="([^"]*)"')
+ROLL_KEY = re.compile(r'name="roll_key" value="([^"]*)"')
 RECORD_FORM = re.compile(r'<form class="tz-record".*?</form>', re.DOTALL)
 REVIEW = re.compile(r'href="/reviews/([0-9a-f-]{36})/')
 RECENT_APPROVALS = '<ul class="tz-plans">'  # They are listed below the queue.
 UNDO_APPROVAL = re.compile(r"/reviews/approvals/\d+/reversal/")
-RECORD = {"institutions": "L05", "held_on": "2018-05-16", "place": "会议室"}
-ANSWER_TO_DOUBTS = {"answer": "已查阅纸质会议记录。"}  # The records of a run have no topics.
+RECORD = {"institutions": ["L05"], "held_on": ["2018-05-16"], "place": ["会议室"]}
+ANSWER_TO_DOUBTS = {"answer": "已查阅纸质会议记录。"}  # Some records of a run have no topics.
 SIGN_IN = "/accounts/login/"
+NEW_RECORD = "/records/new/"
+CONNECTIONS = 6  # that a browser opens to one server
+Fields = dict[str, list[str]]
 
 
 class UnexpectedPage(Exception):
@@ -81,20 +83,25 @@ class User:
         self.browser = http_load.Phone(port, username, {settings.SESSION_COOKIE_NAME: session} if session else {})
         self.tally = tally
         self.random = Random(username)
-        self.parts: list[str] = []  # that the present page has fetched
 
     async def pause(self, seconds: float) -> None:
         """Think for about so long."""
         await asyncio.sleep(seconds * self.random.uniform(0.5, 1.5))
 
-    async def open(self, path: str, form: http_load.Form | None = None) -> None:
+    async def open(
+        self,
+        path: str,
+        form: http_load.Form | None = None,
+        files: http_load.Files | None = None,
+        static: Sequence[str] = (),
+    ) -> None:
         """Get a page or send a form, follow the redirects, and fetch what the page asks for once it has loaded.
 
-        A page counts as one request, however many it takes; its time ends when it can be shown. A form and the page
-        after it are two.
+        A page counts as one request, however many it takes; its time ends when it can be shown, which includes the
+        `static` files that the browser lacks. A form and the page after it are two.
         """
         start = time.monotonic()
-        following = await self.browser.open(path, form)
+        following = await self.browser.open(path, form, files)
         if following and form is not None:
             self.tally.times.append(1000 * (time.monotonic() - start))
             start = time.monotonic()
@@ -102,43 +109,52 @@ class User:
             following = await self.browser.open(following)
         if path != SIGN_IN and self.browser.path.startswith(SIGN_IN):
             raise UnexpectedPage("A user was signed out.")
+        for first in range(0, len(static), CONNECTIONS):
+            await asyncio.gather(*(self.browser.request("GET", file) for file in static[first : first + CONNECTIONS]))
         self.tally.times.append(1000 * (time.monotonic() - start))
-        self.parts = []
         for part in list_later_parts(self.browser.page, self.browser.path):
-            _head, text = await self.browser.fetch(*part)
-            self.parts.append(text)
+            await self.browser.fetch(*part)
 
-    async def preview(self, fields: http_load.Form) -> None:
-        """Ask what follows from a record, as its form does after a change."""
+    async def sign_in(self, password: str, static: Sequence[str] = ()) -> None:
+        """Send the sign-in page's form, and arrive on the home page."""
         start = time.monotonic()
-        await self.browser.fetch("/records/preview/", fields, HTMX)
-        self.tally.times.append(1000 * (time.monotonic() - start))
-
-    async def sign_in(self, password: str, *, pause: float) -> None:
-        """Sign in with a password, and arrive on the home page."""
-        await self.open(SIGN_IN)
-        await self.pause(pause)
-        start = time.monotonic()
-        await self.open(SIGN_IN, {"login": self.username, "password": password})
+        await self.open(SIGN_IN, {"login": self.username, "password": password}, static=static)
         if self.browser.path != "/":
             raise UnexpectedPage("Signing in did not lead to the home page.")
         self.tally.sign_in_times.append(1000 * (time.monotonic() - start))
 
     async def record(self, *, pause: float) -> None:
-        """Fill in, preview and submit the record of a gathering."""
-        await self.open("/records/new/")
-        address = self.browser.path
+        """Fill in, preview and submit a short record."""
+        fields = await self.open_record_form(NEW_RECORD) | RECORD
+        await self.preview(fields)
+        await self.pause(pause)
+        await self.submit_record(fields)
+
+    async def open_record_form(self, path: str, static: Sequence[str] = ()) -> Fields:
+        """Return the fields of the form, with a title that no other record has."""
+        await self.open(path, static=static)
         form = RECORD_FORM.search(self.browser.page)
         if not form:
             raise UnexpectedPage("The record form is missing.")
-        fields = {name: unescape(value) for name, value in HIDDEN.findall("".join([form[0], *self.parts]))}
-        fields |= RECORD | {"title": f"主题党日{fields['id'][-6:]}"}
-        await self.preview(fields)
-        await self.pause(pause)
-        await self.open(address, fields)
-        if fields["id"] not in self.browser.path or self.browser.path == address:
+        fields = read_fields(form[0])
+        return fields | {"title": [f"主题党日{fields['id'][0][-6:]}"]}
+
+    async def preview(self, fields: Fields) -> None:
+        """Ask what follows from a record, as its form does after a change. The answer may bring another roll."""
+        start = time.monotonic()
+        _head, text = await self.browser.fetch("/records/preview/", fields, HTMX)
+        self.tally.times.append(1000 * (time.monotonic() - start))
+        fields["roll_key"] = ROLL_KEY.findall(text) or fields["roll_key"]
+
+    async def submit_record(
+        self, fields: Fields, files: http_load.Files | None = None, static: Sequence[str] = ()
+    ) -> None:
+        """Send the record form, and arrive on the record's page."""
+        [key] = fields["id"]
+        await self.open(self.browser.path, fields, files or {}, static)
+        if self.browser.path != f"/records/{key}/":
             raise UnexpectedPage("A record was not accepted.")
-        self.tally.records[fields["id"]] = fields["title"]
+        [self.tally.records[key]] = fields["title"]
 
     async def approve(self, *, pause: float) -> None:
         """Open the queue, and approve a record that no colleague has opened."""

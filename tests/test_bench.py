@@ -6,6 +6,7 @@ import subprocess
 import sys
 from collections import Counter
 from dataclasses import replace
+from datetime import date
 from pathlib import Path
 from uuid import uuid4
 
@@ -24,9 +25,11 @@ from bench import (
     pages,
     report,
     streets,
+    theme_day,
     users,
 )
-from bench.later_parts import HTMX, list_later_parts
+from bench.browser_trace import Trace
+from bench.later_parts import HTMX, list_later_parts, read_fields
 from bench.measurements import Figure
 from bench.route_costs import Cost
 from bench.timing import interleaved
@@ -35,7 +38,7 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests import databases, people
 from tests.factories import inspections
-from tests.web.district import district, gathering
+from tests.web.district import browser_of, district, gathering
 
 pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[1]
@@ -87,11 +90,34 @@ def test_the_activity_day_states_its_scale_and_counts_what_is_missing_refused_or
     tally.records = {str(record.pk): record.title, str(uuid4()): "never stored"}
     with tally.counting_failures():
         raise http_load.Unavailable
-    assert {figure.what: figure.value for figure in activity_day.list_figures(tally, 5, 290) if figure.missed} == {
-        "15 minutes scaled to 5: secretaries who signed in and recorded": 2,
+    figures = activity_day.list_figures(tally, 5, 290, Trace())
+    assert {figure.what: figure.value for figure in figures if figure.missed} == {
+        "15 minutes scaled to 5: secretaries who recorded": 2,
         "15 minutes scaled to 5: errors and refused requests": 1,
-        "15 minutes scaled to 5: lost records and approvals": 2,
     }
+    assert tally.count_lost() == 2
+
+
+def test_only_the_whole_day_and_the_page_of_a_member_must_cost_half():
+    ours = Counter({activity_day.MEMBER: 60, "drafts": 80, "previews": 100})
+    theirs = Counter({activity_day.MEMBER: 100, "drafts": 400, "previews": 100})
+    figures = activity_day.compare_costs(ours, theirs, "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in figures] == [
+        (0.4, False),
+        (0.6, True),
+        (0.2, False),
+        (1, False),
+    ]
+
+
+def test_a_simulated_secretary_finds_the_fields_and_the_absent_members_in_the_real_form(db, settings):
+    cast = district()
+    settings.TODAY = date(2018, 5, 18)
+    page = browser_of(cast.secretary).get(theme_day.FORM, follow=True).content.decode()
+    fields = read_fields(users.RECORD_FORM.search(page)[0])
+    inputs = theme_day.list_inputs(page, fields["chair"][0])
+    assert {entry.name for entry in inputs if entry.kind in {"text", "time"}} <= fields.keys()
+    assert [entry.kind for entry in inputs].count("radio") == theme_day.ABSENT
 
 
 def test_a_user_fetches_what_a_page_loads_by_itself_and_nothing_else():

@@ -1,0 +1,120 @@
+"""Let Chromium record one theme day in real time with an empty cache, and note what it sends.
+
+The simulated secretaries repeat these requests, so the load follows the scripts of the commit that is measured.
+"""
+
+import time
+from base64 import b64decode
+from dataclasses import dataclass, field
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from playwright.sync_api import Page, Request, sync_playwright
+
+from bench import theme_day
+from bench.http_load import HOST
+from bench.users import SIGN_IN
+from development.chromium import find_chromium
+from tests.chromium import FLAGS
+
+LAST_LOOK = 5  # seconds from the last input to the submission
+READ_PHOTOGRAPH = """input => new Promise((done) => {
+    const reader = new FileReader();
+    reader.onload = () => done(reader.result.split(",")[1]);
+    reader.readAsDataURL(input.files[0]);
+})"""
+
+
+class Post(NamedTuple):
+    """A draft or a preview that the form sent by itself."""
+
+    second: float  # since the form was shown
+    is_draft: bool
+    is_multipart: bool
+
+
+@dataclass(slots=True)
+class Trace:
+    """What the browser sent, besides the pages and their later parts, which the simulated users find themselves."""
+
+    static: list[list[str]] = field(default_factory=list)  # of the sign-in page, home page, form and record
+    posts: list[Post] = field(default_factory=list)
+    seconds: float = 0  # for which the form was open
+    photograph: bytes = b""
+
+    def __str__(self) -> str:
+        drafts = sum(post.is_draft for post in self.posts)
+        requests = f"{sum(map(len, self.static))} static files, {drafts} drafts, {len(self.posts) - drafts} previews"
+        return f"{requests} and a photograph of {len(self.photograph) / 1e6:.1f} MB"
+
+
+class Observer:
+    """Drives a page, and writes its requests into a trace."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.trace = Trace()
+        self.files: dict[str, None] = {}  # all that were fetched, in their order
+        self.shown_at: float | None = None
+        page.on("request", self._note)
+
+    def finish_page(self) -> None:
+        """Wait until the page has loaded, and note the static files that no earlier page had."""
+        self.page.wait_for_load_state("networkidle")
+        self.trace.static.append(list(self.files)[sum(map(len, self.trace.static)) :])
+
+    def fill_form(self) -> None:
+        """Enter the theme day at a person's pace."""
+        self.page.locator("form[data-record] details").evaluate_all("all => all.forEach((one) => one.open = true)")
+        inputs = theme_day.list_inputs(self.page.content(), self.page.input_value("[name=chair]"))
+        photograph = theme_day.take_photograph()
+        self.shown_at = time.monotonic()
+        for entry in inputs:
+            self.page.wait_for_timeout(1000 * max(0, self.shown_at + entry.second - time.monotonic()))
+            self._enter(entry, photograph)
+        self.page.wait_for_timeout(1000 * LAST_LOOK)
+        self.trace.seconds = inputs[-1].second + LAST_LOOK
+        self.trace.photograph = b64decode(self.page.locator("[name=files]").evaluate(READ_PHOTOGRAPH))
+
+    def _enter(self, entry: theme_day.Input, photograph: bytes) -> None:
+        selector = f'form[data-record] [name="{entry.name}"]'
+        if entry.kind in {"checkbox", "radio"}:
+            self.page.press(f'{selector}[value="{entry.value}"]', "Space")
+        elif entry.kind == "time":
+            self.page.fill(selector, entry.value)
+        elif entry.kind == "file":
+            self.page.set_input_files(selector, {"name": "IMG.jpg", "mimeType": "image/jpeg", "buffer": photograph})
+        else:
+            self.page.press(selector, "Control+End")
+            self.page.keyboard.insert_text(entry.value)
+
+    def _note(self, request: Request) -> None:
+        path = urlsplit(request.url).path
+        if path.startswith("/static/"):
+            self.files[path] = None
+        elif self.shown_at is not None and request.method == "POST" and not request.is_navigation_request():
+            is_multipart = request.headers["content-type"].startswith("multipart/")
+            self.trace.posts.append(Post(time.monotonic() - self.shown_at, "/drafts/" in path, is_multipart))
+
+
+def trace_record(port: int, username: str, password: str) -> Trace:
+    """Sign in as a secretary, and record a theme day."""
+    with sync_playwright() as playwright:
+        browser = playwright.chromium.launch(executable_path=find_chromium(), args=FLAGS)
+        page = browser.new_page(base_url=f"http://{HOST}:{port}", viewport={"width": 390, "height": 844})
+        observer = Observer(page)
+        page.goto(SIGN_IN)
+        observer.finish_page()
+        page.fill("input[name=login]", username)
+        page.fill("input[name=password]", password)
+        page.press("input[name=password]", "Enter")
+        page.wait_for_url("/")
+        observer.finish_page()
+        page.goto(theme_day.FORM)
+        observer.finish_page()
+        observer.fill_form()
+        page.click(".tz-record-do .tz-button-primary")
+        page.wait_for_selector(".tz-states")
+        observer.finish_page()
+        browser.close()
+    return observer.trace
