@@ -642,7 +642,7 @@ CPython:
   code:
     - taizhang/kernel/stack.py
   tests:
-    - test_stack.py  # `./dev bench microbenchmarks` measures the page faults that this saves.
+    - test_stack.py
 Word files from outside:
   assumption: >-
     every paragraph of a list is counted, even an empty one; lists of one definition share a count until startOverride

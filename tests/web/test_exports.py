@@ -1,5 +1,6 @@
 """A workbook holds what the page shows, and nothing in it runs."""
 
+import tracemalloc
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -96,3 +97,19 @@ def test_the_file_is_sent_under_its_chinese_name():
     response = workbook_response(table, Person.objects.order_by("id"), "人员")
     assert "filename*=utf-8''%E4%BA%BA%E5%91%98.xlsx" in response.headers["Content-Disposition"]
     assert openpyxl.load_workbook(BytesIO(response.getvalue())).active["A2"].value == "李明"
+
+
+def test_the_memory_of_an_export_does_not_grow_with_its_rows():
+    held = []
+
+    def list_rows():
+        for number in range(300):
+            held.append(tracemalloc.get_traced_memory()[0])
+            yield Row(number, f"李明{number}", str(number), number, None, AT, Decimal(0))
+
+    tracemalloc.start()
+    try:
+        write_workbook(BytesIO(), TABLE, list_rows(), "rows")
+    finally:
+        tracemalloc.stop()
+    assert held[-1] - held[100] < 200 * 300  # bytes for 200 further rows, whose cells would need several times as many

@@ -325,7 +325,7 @@ def test_a_pack_is_read_in_whatever_encoding_an_editor_saved_it(tmp_path, small,
 
 
 def test_another_program_s_settings_are_refused_at_once(tmp_path):
-    """Of thousands of wrong keys only the first are reported. A benchmark measures the time."""
+    """Of thousands of wrong keys only the first are reported."""
     path = tmp_path / "settings.yaml"
     path.write_text("".join(f"option_{number}: 1\n" for number in range(30_000)), "utf-8")
     found = check_pack_file(path)

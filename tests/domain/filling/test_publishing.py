@@ -3,6 +3,7 @@
 import zipfile
 from datetime import UTC, date, datetime
 from io import BytesIO
+from unittest.mock import Mock
 
 import docx
 import openpyxl
@@ -11,6 +12,7 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.burden.actions import reopen_answers, submit_answer
 from taizhang.domain.burden.models import Answer, CollectionForm, Sending
+from taizhang.domain.filling import returns as returns_module
 from taizhang.domain.filling.actions import estimate_publication, follow_forms, publish_form, write_returns
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.publishing import PublicationEntry
@@ -77,6 +79,16 @@ def test_a_summary_has_what_was_submitted_and_says_who_is_missing(town):
     assert (copies[False], copies[True][0]) == (own, unit)
     with refused("filling.protected"):
         download(town.street_officer)
+
+
+def test_an_archive_has_every_copy_and_holds_only_one_batch_of_their_cells_at_a_time(town, monkeypatch):
+    publish(town)
+    write = Mock(wraps=returns_module.write_form_files)
+    monkeypatch.setattr(returns_module, "write_form_files", write)
+    monkeypatch.setattr(returns_module, "BATCH", 1)
+    with zipfile.ZipFile(BytesIO(download(town.district_officer, is_archive=True))) as archive:
+        assert len(archive.namelist()) == 2
+    assert [len(call.args[1]) for call in write.call_args_list] == [1, 1]
 
 
 def test_a_copy_has_the_rows_of_its_own_branches_where_the_sender_named_them(town):
