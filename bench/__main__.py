@@ -2,11 +2,10 @@
 
 docs/developing/benchmarks.md lists the options.
 
-The exit code is 1 if a result misses its target. A benchmark is a file in this folder that has a docstring and a
-function `run() -> list[Figure]` (see `bench.measurements`); files without `run` are support code. Each benchmark runs
-in its own process, with Django set up in demo mode on 31 May 2018 and a temporary database that is migrated and empty.
-Those in IN_THE_DEMO get a copy of the demo district instead.
-Use `bench.timing.interleaved` to compare implementations, so that a busy machine slows each of them equally.
+The exit code is 1 if a benchmark fails or a result misses its target. A benchmark is a file in this folder that has a
+docstring and a function `run() -> list[Figure]` (see `bench.measurements`); files without `run` are support code. Each
+benchmark runs in its own process, with Django set up in demo mode on 31 May 2018 and a temporary database that is
+migrated and empty. Those in IN_THE_DEMO get a copy of the demo district instead.
 
 To add a benchmark, add its file here and its section to `bench.report`, which generates bench/RESULTS.md from the
 output of `--json`.
@@ -17,27 +16,31 @@ import json
 import os
 import platform
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 import tempfile
+from contextlib import suppress
+from dataclasses import dataclass, field
 from datetime import date
 from importlib import import_module
 from pathlib import Path
+from time import monotonic
+from typing import Any
+
+from bench.retired import EARLIER_NAMES, NATION, RETIRED, list_notices
 
 FOLDER = Path(__file__).parent
 INSIDE = "--inside"
 JSON = "--json"
-NATION = "--nation"  # measures 5.25 million organisations as well: for once, never as a matter of course
 COLD = "--cold"  # measures pages only with empty caches
 MINUTES = "--minutes"  # the time in which the activity day is played
-AGAINST = "--against"  # an earlier commit, whose pages are measured in the same run
+AGAINST = "--against"  # an earlier commit, which is measured in the same run
 FEWEST_MINUTES = 3  # Any faster, the secretaries would reach the limit of sign-ins from one address.
 IN_THE_DEMO = {
     "activity_day",
-    "api",
     "archives",
-    "backup_restore",
     "books",
     "concurrent_users",
     "filling",
@@ -45,47 +48,81 @@ IN_THE_DEMO = {
     "reports",
     "scoring",
 }
-EARLIER_NAMES = {  # still accepted on the command line
-    "assess": "scoring",
-    "crowd": "concurrent_users",
-    "drawing": "random_draw",
-    "founding": "district_setup",
-    "interface": "api",
-    "restoring": "backup_restore",
-}
+
+
+@dataclass
+class Outcome:
+    """What the benchmarks of one command have returned. There are results only with `--json`."""
+
+    exit_code: int = 0
+    seconds: dict[str, int] = field(default_factory=dict)
+    results: dict[str, list[dict[str, Any]]] = field(default_factory=dict)
 
 
 def main(words: list[str]) -> int:
-    """Runs each benchmark in a process of its own."""
+    """Run each benchmark in a process of its own."""
     if words[:1] == [INSIDE]:
         return inside(words[1], as_json=JSON in words)
     try:
-        words = export_options(words)
+        names = read_names(export_options(words))
     except ValueError as error:
         print(error, file=sys.stderr)
         return 2
-    as_json = JSON in words
-    words = [EARLIER_NAMES.get(word, word.replace("-", "_")) for word in words if word not in {JSON, NATION, COLD}]
-    known = benchmarks()
-    unknown = [name for name in words if name not in known]
-    if unknown:
-        print(f"There is no benchmark {', '.join(unknown)}. There are: {', '.join(known)}.", file=sys.stderr)
-        return 2
-    if as_json:
-        ran = [alone(name, JSON) for name in words or known]
-        found = {name: json.loads(said or "[]") for name, (_code, said) in zip(words or known, ran, strict=True)}
-        run = {"day": f"{date.today()}", "machine": machine(), "benchmarks": found}
-        print(json.dumps(run, ensure_ascii=False, indent=1))
-    else:
+    for notice in list_notices(names, with_nation=NATION in words, with_commit=AGAINST in words):
+        print(notice, file=sys.stderr)
+    names = [name for name in names if name not in RETIRED]
+    if JSON in words:
+        return record(names, shlex.join(["./dev", "bench", *words]))
+    if names:
         print(machine(), flush=True)
-        ran = [alone(name) for name in words or known]  # the next one runs though one missed
-    return max((code for code, _said in ran), default=0)
+    return run_all(names).exit_code
+
+
+def read_names(words: list[str]) -> list[str]:
+    """Return today's names of the benchmarks that are asked for, including retired ones."""
+    names = [EARLIER_NAMES.get(word, word.replace("-", "_")) for word in words if word not in {JSON, NATION, COLD}]
+    known = benchmarks()
+    if unknown := [name for name in names if name not in known and name not in RETIRED]:
+        raise ValueError(f"There is no benchmark {', '.join(unknown)}. There are: {', '.join(known)}.")
+    return list(dict.fromkeys(names)) or known
+
+
+def record(names: list[str], command: str) -> int:
+    """Run benchmarks, and print their results in the format of bench/results/."""
+    outcome = run_all(names, JSON)
+    run = {
+        "day": f"{date.today()}",
+        "machine": machine(),
+        "command": command,
+        "seconds": outcome.seconds,
+        "total_seconds": sum(outcome.seconds.values()),
+        "failed": [name for name in names if name not in outcome.results],
+        "benchmarks": outcome.results,
+    }
+    print(json.dumps(run, ensure_ascii=False, indent=1))
+    return outcome.exit_code
+
+
+def run_all(names: list[str], *options: str) -> Outcome:
+    """Run benchmarks in turn, also after one has failed or missed a target, and tell how long they took."""
+    outcome = Outcome()
+    progress = sys.stderr if JSON in options else sys.stdout
+    for name in names:
+        start = monotonic()
+        code, output = alone(name, *options)
+        outcome.seconds[name] = round(monotonic() - start)
+        outcome.exit_code |= bool(code)
+        with suppress(json.JSONDecodeError):  # A benchmark that fails prints no results.
+            outcome.results[name] = json.loads(output)
+        print(f"   {name} took {outcome.seconds[name]} s.", file=progress, flush=True)
+    if len(names) > 1:
+        minutes = sum(outcome.seconds.values()) / 60
+        print(f"\nThe {len(names)} benchmarks took {minutes:.1f} minutes.", file=progress, flush=True)
+    return outcome
 
 
 def export_options(words: list[str]) -> list[str]:
     """Pass the options on to the benchmarks in the environment, and remove those that have a value."""
-    if NATION in words:
-        os.environ["BENCH_NATION"] = "1"
     if COLD in words:
         os.environ["BENCH_COLD"] = "1"
     if MINUTES in words:
@@ -141,17 +178,19 @@ def inside(name: str, *, as_json: bool = False) -> int:
     from taizhang.config.postgres_server import ensure_running
     from taizhang.kernel.stack import call_with_room
 
+    results = os.fdopen(os.dup(sys.stdout.fileno()), "w")
+    if as_json:
+        os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # All else that this process and its children print.
     copy_folder(Path(os.environ["TAIZHANG_KEPT"]), SMALL if name in IN_THE_DEMO else EMPTY, find_data_folder())
     ensure_running(find_data_folder())
     cli.prepare()
     module = import_module(f"bench.{name}")
-    if not as_json:
-        print(f"\n── {name}: {(module.__doc__ or '').splitlines()[0]}", flush=True)
+    print(f"\n── {name}: {(module.__doc__ or '').splitlines()[0]}", flush=True)
     figures = call_with_room(module.run)  # as every command
-    if as_json:
-        print(json.dumps([figure.values() for figure in figures], ensure_ascii=False))
-    for figure in () if as_json else figures:
+    for figure in figures:
         print(figure, flush=True)
+    if as_json:
+        print(json.dumps([figure.values() for figure in figures]), file=results, flush=True)
     return int(any(figure.missed for figure in figures))
 
 

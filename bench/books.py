@@ -42,7 +42,7 @@ def run() -> list[Figure]:
     busiest = Organization.objects.filter(pk__in=keys).annotate(records=Count("activities")).latest("records")
     return [
         *(_measure_branch(busiest, ending) for ending in FORMATS),
-        *(_measure_street(street.organization, ending) for ending in FORMATS),
+        *(_measure_street(street.organization, len(keys), ending) for ending in FORMATS),
     ]
 
 
@@ -60,12 +60,14 @@ def _make_book(branch: Organization, account: Account, ending: str) -> None:
         typeset_book(compose_book(scope), ending, TODAY)
 
 
-def _measure_street(street: Organization, ending: str) -> Figure:
+def _measure_street(street: Organization, branches: int, ending: str) -> Figure:
     by = officer(STREET, datetime.combine(TODAY, time(9), ZONE))
     build = prepare_build(street, YEAR.year, by, BookOrder(YEAR, ending))
     if build is None:
         raise RuntimeError("The books are already being made.")
     seconds, processor = _time(build.run)
+    if build.archive.files < branches:
+        raise RuntimeError(f"{branches} branches got {build.archive.files} books.")
     note = f"{build.archive.files} books; {processor:.0f} s of processor time"
     return Figure(f"A street's books of a year, as {FORMATS[ending]}", seconds, "s", at_most=180, note=note)
 

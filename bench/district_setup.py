@@ -18,7 +18,6 @@ from taizhang.domain.orgs.models import Person, Placement
 from tests.factories.county import County
 
 COUNTY = County(branches=955, people=23_000, deputies=620)
-TEN_MINUTES = 600  # seconds
 
 
 def run() -> list[Figure]:
@@ -40,15 +39,12 @@ def run() -> list[Figure]:
     ended = perf_counter()
     branches = Placement.objects.branches().count()
     made = f"{branches:,} branches, {Person.objects.count():,} people, {len(accounts):,} accounts"
+    if branches != COUNTY.branches or Person.objects.count() < COUNTY.people:
+        raise RuntimeError(f"The district is incomplete: {made}.")
+    label = "Time from reading the workbooks to having all sign-in codes"
     return [
         Figure("Time to read and preview the workbooks", looked - begun, "s"),
         Figure("Time to apply the import", applied - looked, "s"),
         Figure("Time to create all sign-in codes", ended - applied, "s"),
-        Figure(
-            "Time from reading the workbooks to having all sign-in codes",
-            ended - begun,
-            "s",
-            at_most=TEN_MINUTES,
-            note=made,
-        ),
+        Figure(label, ended - begun, "s", at_most=120, note=made),
     ]

@@ -7,31 +7,25 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from bench.district_folders import LARGE, ROOT, SMALL, STAMP
+from bench.district_folders import ROOT, SMALL, STAMP
 from bench.page_timer import THIS_TIMER, Site
 
 MAKE_FOLDERS = "from pathlib import Path; from bench.district_folders import folders; folders(Path.cwd() / 'var'{})"
 
 
-def start_sites(kept: Path, commit: str) -> list[Site]:
-    """Start the demo district and the large one of a commit of this repository, from 7e724e97 on."""
-    checkout, python = _install(kept, commit, MAKE_FOLDERS.format(""))
-    return [Site(checkout / "var" / name, checkout, python) for name in (SMALL, LARGE)]
-
-
 def start_demo_site(kept: Path, commit: str) -> Site:
-    """Start only the demo district of a commit from c56e496f on, and let today's timer measure it."""
+    """Start the demo district of a commit, and let today's timer measure it."""
     checkout, python = install_with_demo(kept, commit)
     return Site(checkout / "var" / SMALL, checkout, python, THIS_TIMER)
 
 
 def install_with_demo(kept: Path, commit: str) -> tuple[Path, Path]:
-    """Return the checkout of a commit from c56e496f on, whose folder `var` holds its demo district, and its Python."""
+    """Return the checkout of a commit, whose folder `var` holds its demo district, and its Python."""
     return _install(kept, commit, MAKE_FOLDERS.format(f", ({SMALL!r},)"))
 
 
 def run_earlier_benchmark(kept: Path, commit: str, name: str) -> dict[str, float]:
-    """Run a benchmark of a commit from c56e496f on, in a copy of its demo district; return the values by label."""
+    """Run a benchmark of a commit in a copy of its demo district; return the values by label."""
     checkout, python = _install(kept, commit, MAKE_FOLDERS.format(f", ({SMALL!r},)"))
     with TemporaryDirectory(prefix="tz-bench-") as home:
         environment = {**os.environ, "TAIZHANG_HOME": home, "TAIZHANG_KEPT": str(checkout / "var"), "BENCH_AGAINST": ""}

@@ -5,7 +5,11 @@ from dataclasses import asdict, dataclass
 
 @dataclass(frozen=True)
 class Figure:
-    """A measured number; `at_most` or `at_least` is its target, if it has one."""
+    """A measured number; `at_most` or `at_least` is its target, if it has one.
+
+    bench/RESULTS.md shows the figures that have a target, the ratios over an earlier commit, and those that are marked
+    as published. All others are details for the terminal.
+    """
 
     what: str
     value: float
@@ -13,6 +17,7 @@ class Figure:
     at_most: float | None = None
     at_least: float | None = None
     note: str = ""
+    is_published: bool = False
 
     @property
     def missed(self) -> bool:

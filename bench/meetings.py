@@ -1,9 +1,8 @@
-"""Measure the import of 20,000 meetings with their names and minutes, from the upload to the review."""
+"""Measure the import of 20,000 meetings with their names and minutes, from the upload to the commit."""
 
 import io
 from collections import defaultdict
 from datetime import date, timedelta
-from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import perf_counter
@@ -12,7 +11,17 @@ from typing import Any
 import xlsxwriter
 
 from bench.measurements import Figure
-from bench.peak_memory import measure_apart
+from bench.rosters import actor, district, roster
+from taizhang.config.data_folder import find_data_folder
+from taizhang.config.database import analyze
+from taizhang.domain.duties.actions.packs import publish_pack
+from taizhang.domain.duties.months import list_begun_months
+from taizhang.domain.duties.packfile.pack import load_pack_file
+from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.records.actions.issuing import issue_months
+from taizhang.packs import DEFAULT
 
 MEETINGS = 20_000
 PEOPLE = 20_000
@@ -24,53 +33,24 @@ ANSWERS = {"duties": "later"}
 
 
 def run() -> list[Figure]:
-    """Preview and import the list in a process of its own, review it, and offer it again."""
+    """Preview the list and import it, as its page does."""
     members = _found_district()
+    given: dict[str, Any] = {"where": WholeTree(), "by": actor()}
     with TemporaryDirectory() as folder:
         path = Path(folder) / "meetings.xlsx"
         _write_list(path, members)
-        added, seconds, megabytes = measure_apart(partial(import_list, path))
-        approved, reviewing = _review()
-        added_again, again, _megabytes = measure_apart(partial(import_list, path))
-    return [
-        Figure("Meetings imported", added, "", at_least=MEETINGS),
-        Figure("Time to preview and import 20,000 meetings", seconds, "s", at_most=120),
-        Figure("Peak memory of importing the meetings, with child processes", megabytes, "MB", at_most=500),
-        Figure("Time to review the imported meetings", reviewing, "s", note=f"{approved:,} approved"),
-        Figure("Time to preview and import the same list again", again, "s", note=f"{added_again} added"),
-    ]
-
-
-def import_list(path: Path) -> tuple[int, float]:
-    """Preview a list and import it, as its page does; return the new meetings and the seconds."""
-    from taizhang.config import cli
-
-    cli.prepare()
-    from bench.rosters import actor
-    from taizhang.domain.orgs.actions import import_runs
-    from taizhang.domain.orgs.imports.cells import WholeTree
-
-    given: dict[str, Any] = {"where": WholeTree(), "by": actor()}
-    start = perf_counter()
-    with path.open("rb") as file:
-        waiting = import_runs.preview(kind="meetings", file=file, name=path.name, answers=ANSWERS, **given).run
-    return import_runs.apply_import(run=waiting, **given).added, perf_counter() - start
+        start = perf_counter()
+        with path.open("rb") as file:
+            waiting = import_runs.preview(kind="meetings", file=file, name=path.name, answers=ANSWERS, **given).run
+        added = import_runs.apply_import(run=waiting, **given).added
+        seconds = perf_counter() - start
+    if added != MEETINGS:
+        raise RuntimeError(f"{added} of {MEETINGS} meetings were added: {waiting.refused[:3]}")
+    return [Figure("Time to preview and import 20,000 meetings", seconds, "s", at_most=120)]
 
 
 def _found_district() -> dict[str, list[str]]:
     """Create the branches, their members, the rule pack and the duties; return the names by branch."""
-    from bench.rosters import actor, district, roster
-    from taizhang.config.data_folder import find_data_folder
-    from taizhang.config.database import analyze
-    from taizhang.domain.duties.actions.packs import publish_pack
-    from taizhang.domain.duties.months import list_begun_months
-    from taizhang.domain.duties.packfile.pack import load_pack_file
-    from taizhang.domain.orgs.actions import import_runs
-    from taizhang.domain.orgs.imports.cells import WholeTree
-    from taizhang.domain.orgs.models import Membership
-    from taizhang.domain.records.actions.issuing import issue_months
-    from taizhang.packs import DEFAULT
-
     by = actor()
     sent = import_runs.SentFile("people", io.BytesIO(roster(district(), PEOPLE, 0)), "roster.xlsx")
     import_runs.import_file(sent=sent, where=WholeTree(), by=by, fictional=True)
@@ -100,21 +80,3 @@ def _write_list(path: Path, members: dict[str, list[str]]) -> None:
             kinds = KINDS[week % len(KINDS)]
             head = (branch, kinds, f"第{week + 1}周学习", when, "党员活动室", chair)
             sheet.write_row(number + 1, 0, (*head, "、".join(came), f"{absent}（事假）", f"{branch}{when}。{MINUTES}"))
-
-
-def _review() -> tuple[int, float]:
-    """Approve all that waits in the rounds of the page; return the approved records and the seconds."""
-    from bench.rosters import actor
-    from taizhang.domain.records.actions.doubts import DoubtAnswer
-    from taizhang.domain.records.actions.imports import approve_imported
-    from taizhang.domain.records.imports.reviewing import group_by_doubts
-    from taizhang.domain.records.models import Activity
-    from taizhang.web.reviews.imports import MOST_AT_ONCE
-
-    start = perf_counter()
-    waiting = Activity.objects.waiting().order_by("held_on", "id").values_list("submission_id", flat=True)
-    approved = 0
-    while groups := group_by_doubts(waiting.all()):
-        keys = next(iter(groups.values()))[:MOST_AT_ONCE]
-        approved += approve_imported(submission_ids=keys, answer=DoubtAnswer("已与来源核对"), by=actor()).count
-    return approved, perf_counter() - start

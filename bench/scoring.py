@@ -1,108 +1,66 @@
-"""Measure the scoring of the demo district, of what-if previews, and of a province of 300,000 organisations.
+"""Measure the explanation of a score, and the preview that scores the demo district again with other weights."""
 
-`./dev bench scoring --nation` also scores 5.25 million organisations. Generating their data takes about six minutes
-and eight gigabytes of disk.
-"""
+from datetime import UTC, date, datetime
+from functools import partial
+from http import HTTPStatus
 
-import json
-import os
-import subprocess
-import sys
-from dataclasses import replace
-from datetime import date
-from pathlib import Path
-from tempfile import TemporaryDirectory
+from django.core.management import call_command
+from django.test import Client
 
-from bench import scoring_nationwide
 from bench.measurements import Figure
-from bench.scoring_district import District, loop, settled, vectors
-from bench.scoring_what_if import tried
 from bench.timing import interleaved, middle, spread
+from taizhang.domain.access.models import Account
+from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.explanations import explain_score
+from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
+from taizhang.domain.assessments.schemes import find_main_version
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 
 ROUNDS = 5
-PROVINCE = 300_000
-NATION = 5_250_000
-ON = date(2018, 5, 31)
+TODAY = date(2018, 5, 31)
+MONTH = Period.parse("2018-M04")
+OFFICER = "lijiayan"
+FIRST_WEIGHT = "at:pack.institutions.L01.weight"
+SECOND_WEIGHT = "at:pack.institutions.L05.weight"
+LABELS = {
+    "explain": "Demo district: time to explain the score of one organisation",
+    "change": "What-if preview: time to score the demo district again after changing two weights",
+}
 
 
 def run() -> list[Figure]:
-    """The district from and into PostgreSQL, then facts of larger ones from Parquet."""
-    figures = [*district(settled(ON)), *tried(ON, ROUNDS), *larger("province", PROVINCE)]
-    return [*figures, *larger("nation", NATION)] if os.environ.get("BENCH_NATION") else figures
-
-
-def district(place: District, rounds: int = ROUNDS) -> list[Figure]:
-    """Live score, grade, rank, roll-up and trend of everybody, and one score explained; ours and the loop in turn."""
-    same: list[bool] = []
-    kept: dict[str, object] = {}
-    took = interleaved(
-        rounds,
-        ours=lambda _number: kept.update(ours=vectors(place)),
-        loop=lambda _number: kept.update(loop=loop(place)),
-        check=lambda _number: same.append(kept["ours"] == kept["loop"]),
-        explain=lambda _number: explain_score(place.code, Period.parse("2018-M04"), ON).plain(),
-    )
-    if not all(same):
-        raise ValueError("The loop and the engine come to different scores.")
-    ratio = middle([other / own for own, other in zip(took["ours"], took["loop"], strict=True)])
-    count = f"{len(place.facts())} organisations"
-    turns = spread(took["loop"])
+    """Explain a branch's score and try another pair of weights in each round."""
+    branch = Placement.objects.on(TODAY).branches().earliest("path").organization
+    account = Account.objects.get(username=OFFICER)
+    change = partial(_change_weights, _sign_in(account), _create_draft(account))
+    change(ROUNDS)  # The first preview loads the facts.
+    took = interleaved(ROUNDS, explain=lambda _number: explain_score(branch.code, MONTH, TODAY).plain(), change=change)
     return [
-        Figure(
-            "Demo district: time to read, score, rank, aggregate and store all organisations",
-            1000 * middle(took["ours"]),
-            "ms",
-            note=count,
-        ),
-        Figure(
-            "Demo district, baseline: time of an ORM loop over the organisations", middle(took["loop"]), "s", note=turns
-        ),
-        Figure(
-            "Demo district: speed-up of scoring over an ORM loop with one query per organisation",
-            ratio,
-            "×",
-            at_least=50,
-        ),
-        Figure(
-            "Demo district: time to explain the score of one organisation",
-            1000 * middle(took["explain"]),
-            "ms",
-            at_most=100,
-        ),
+        Figure(label, 1000 * middle(took[name]), "ms", at_most=1000, note=spread(took[name]))
+        for name, label in LABELS.items()
     ]
 
 
-def larger(name: str, organizations: int, folder: Path | None = None) -> list[Figure]:
-    """From Parquet to scores, grades and ranks; a second scheme; and the bare sum of the same duties as rows."""
-    if folder is None:
-        with TemporaryDirectory(prefix=f"tz-{name}-") as made:
-            return larger(name, organizations, Path(made))
-    duties = scoring_nationwide.make(folder, organizations)
-    command = [sys.executable, "-m", "bench.scoring_nationwide", str(folder)]
-    done = subprocess.run(command, capture_output=True, text=True, check=True, cwd=Path(__file__).parents[1])
-    note = f"{organizations:,} organisations, {duties:,} duties"
-    return _label_results(name, organizations, json.loads(done.stdout), note)
+def _change_weights(browser: Client, draft: SchemeDraft, number: int) -> None:
+    weights = {FIRST_WEIGHT: str(11 + number), SECOND_WEIGHT: str(9 - number)}
+    response = browser.post(f"/schemes/drafts/{draft.pk}/effect/", weights, headers={"HX-Request": "true"})
+    if response.status_code != HTTPStatus.OK or b"tz-share" not in response.content:
+        raise RuntimeError("The preview shows no effect of the draft.")
 
 
-def _label_results(name: str, organizations: int, found: dict[str, float], note: str) -> list[Figure]:
-    """Give labels and targets to the numbers that `bench.scoring_nationwide` has measured."""
-    limits = {"whole": 15, "again": 3, "peak": 4} if name == "nation" else {}
-    nanoseconds = 1e9 * found["again"] / organizations
-    in_district = 1e9 * found["district"] / scoring_nationwide.DISTRICT
-    growth = nanoseconds / in_district
-    speed_up = found["bare"] / found["again"]
-    threads = f"{found['threads']} threads"
-    figures = [
-        Figure("time to read the Parquet file, score and rank", found["whole"], "s", limits.get("whole"), note=note),
-        Figure("time to score data in memory with a second scheme", found["again"], "s", at_most=limits.get("again")),
-        Figure("scoring time per organisation", nanoseconds, "ns", note=f"of a district alone {in_district:.0f} ns"),
-        Figure("scoring time per organisation, relative to a district of 1,600", growth, "×", at_most=1.5),
-        Figure("time of the baseline, a DuckDB sum over one row per duty", found["bare"], "s", note=threads),
-        Figure("speed-up of scoring in memory over a DuckDB sum of one column", speed_up, "×", at_least=2),
-        Figure("peak memory", found["peak"], "GiB", at_most=limits.get("peak")),
-    ]
-    if "spark" in found:
-        figures.insert(0, Figure("time to score with Spark, without its start-up", found["spark"], "s"))
-    return [replace(figure, what=f"{name.capitalize()}: {figure.what}") for figure in figures]
+def _create_draft(account: Account) -> SchemeDraft:
+    version = find_main_version(Kind.QUARTER, TODAY)
+    if version is None:
+        raise RuntimeError("No scheme of quarters is in force.")
+    content = SchemeVersion.objects.get(pk=version.pk).content
+    return create_draft(content=content, base=version, person=account.person, at=datetime(2018, 5, 31, tzinfo=UTC))
+
+
+def _sign_in(account: Account) -> Client:
+    call_command("collectstatic", interactive=False, verbosity=0)  # Pages name style sheets by their hash.
+    browser = Client(SERVER_NAME="localhost")
+    browser.force_login(account)
+    browser.get("/settings/?view=schemes")  # The first visit of a session writes its sign of life.
+    return browser

@@ -28,15 +28,6 @@ READING = {
     Role.DISTRICT_OFFICE: "/ /ledger/ /overview/ /wall/ /indicators/?table=summary /organizations/ /scores/",
     Role.LEADER: "/ /wall/ /overview/ /ledger/",
 }
-EARLIER_ADDRESSES = {  # of the same pages, so that an earlier commit pays for no redirect
-    "c56e496f": {
-        "/ledger/?view=duties": "/duties/",
-        "/ledger/?view=records": "/records/",
-        "/inbox/?view=messages": "/notices/",
-        "/overview/": "/figures/",
-        "/indicators/?table=summary": "/summary/",
-    }
-}
 RECORDING = "records a gathering"
 APPROVING = "approves a record"
 # Each commit runs this with its own code. It prints usernames and the keys of their sessions, by role.
@@ -65,7 +56,6 @@ class ServedDistrict:
     server: psutil.Process
     database: psutil.Process
     sessions: Mapping[str, list[list[str]]]
-    addresses: Mapping[str, str]  # where they differ from today's
 
     def gather_users(self, count: int, tally: Tally) -> list[tuple[Role, User]]:
         """Return so many users with their roles."""
@@ -77,14 +67,14 @@ class ServedDistrict:
         return users[:count]
 
     async def take_step(self, user: User, step: str, pause: float = 0) -> None:
-        """Let a user record, approve, or open the page that has today the address `step`."""
+        """Let a user record, approve, or open the page at the address `step`."""
         with user.tally.counting_failures():
             if step == RECORDING:
                 await user.record(pause=pause)
             elif step == APPROVING:
                 await user.approve(pause=pause / 2)
             else:
-                await user.open(self.addresses.get(step, step))
+                await user.open(step)
 
 
 def choose_step(role: Role, random: Random) -> str:
@@ -100,28 +90,28 @@ def choose_step(role: Role, random: Random) -> str:
 @contextmanager
 def serve_this_commit() -> Iterator[ServedDistrict]:
     """Serve the data folder of this process."""
-    with _serve(ROOT, Path(sys.executable), find_data_folder(), {}) as district:
+    with _serve(ROOT, Path(sys.executable), find_data_folder()) as district:
         yield district
 
 
 @contextmanager
 def serve_earlier_commit(kept: Path, commit: str) -> Iterator[ServedDistrict]:
-    """Serve a copy of the demo district of a commit from c56e496f on."""
+    """Serve a copy of the demo district of an earlier commit."""
     checkout, python = install_with_demo(kept, commit)
     with tempfile.TemporaryDirectory(prefix="tz-bench-", ignore_cleanup_errors=True) as folder:
         copy_data(checkout / "var" / SMALL, Path(folder))
-        with _serve(checkout, python, Path(folder), EARLIER_ADDRESSES.get(commit[:8], {})) as district:
+        with _serve(checkout, python, Path(folder)) as district:
             yield district
 
 
 @contextmanager
-def _serve(checkout: Path, python: Path, folder: Path, addresses: Mapping[str, str]) -> Iterator[ServedDistrict]:
+def _serve(checkout: Path, python: Path, folder: Path) -> Iterator[ServedDistrict]:
     environment = {**os.environ, "TAIZHANG_HOME": str(folder), "PYTHONPATH": str(checkout)}
     with serving_district(python, checkout, environment) as (port, server):
         command = [str(python), "-c", START_SESSIONS, json.dumps(_share_roles(MOST_USERS))]
         sessions = json.loads(subprocess.check_output(command, cwd=checkout, env=environment))
         database = psutil.Process(int((folder / "pg" / "postmaster.pid").read_text().split()[0]))
-        yield ServedDistrict(port, server, database, sessions, addresses)
+        yield ServedDistrict(port, server, database, sessions)
 
 
 def _share_roles(count: int) -> dict[Role, int]:

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections import Counter
@@ -16,22 +17,19 @@ from bench import (
     activity_day,
     concurrent_users,
     district_copies,
-    empty_caches,
     first_start,
     five_years,
     http_load,
     maintenance,
     pages,
     report,
-    streets,
     users,
 )
 from bench.later_parts import HTMX, list_later_parts
 from bench.measurements import Figure
-from bench.route_costs import Cost
+from bench.retired import RETIRED
 from bench.timing import interleaved
 from taizhang.config.postgres_server import SUPERUSER
-from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests import databases, people
 from tests.factories import inspections
@@ -43,7 +41,7 @@ ROOT = Path(__file__).resolve().parents[1]
 
 def test_a_file_with_a_run_is_a_benchmark():
     assert {"imports", "scoring"} <= set(bench.benchmarks())
-    assert not {"scoring_district", "measurements", "timing", "rosters", "__main__"} & set(bench.benchmarks())
+    assert not {"retired", "measurements", "timing", "rosters", "__main__"} & set(bench.benchmarks())
 
 
 @pytest.mark.parametrize(
@@ -51,10 +49,8 @@ def test_a_file_with_a_run_is_a_benchmark():
     [
         ("assess", "scoring"),
         ("crowd", "concurrent_users"),
-        ("drawing", "random_draw"),
         ("founding", "district_setup"),
-        ("interface", "api"),
-        ("restoring", "backup_restore"),
+        ("streets", "wall"),
     ],
 )
 def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, name):
@@ -63,6 +59,43 @@ def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, nam
     monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
     assert bench.main([earlier, "imports"]) == 0
     assert started == [name, "imports"]
+
+
+@pytest.mark.parametrize("name", [*RETIRED, "drawing", "interface", "restoring", "backup-restore"])
+def test_a_retired_benchmark_runs_nothing_and_says_where_its_check_is(monkeypatch, capsys, name):
+    monkeypatch.setattr(bench, "alone", lambda name: pytest.fail(f"{name} was run."))
+    assert bench.main([name]) == 0
+    [notice] = capsys.readouterr().err.splitlines()
+    files = re.findall(r"tests/\S+\.py", notice)
+    successors = re.findall(r"dev bench (\w+)", notice)
+    assert "is retired" in notice and files + successors
+    assert all((ROOT / file).exists() for file in files) and set(successors) <= set(bench.benchmarks())
+
+
+@pytest.mark.parametrize("words", [["scoring", "--nation"], ["pages", "--against", "7e724e97"]])
+def test_a_retired_option_is_named_and_its_benchmark_still_runs(monkeypatch, capsys, words):
+    started = []
+    monkeypatch.setenv("BENCH_AGAINST", "")
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
+    assert (bench.main(words), started) == (0, words[:1])
+    assert f"The option {words[1]} is retired" in capsys.readouterr().err
+
+
+def test_a_run_records_its_command_and_durations_and_keeps_the_results_beside_a_failure(monkeypatch, capsys):
+    results = [Figure("a table", 0.5, "s", at_most=1).values()]
+    outputs = {"imports": (-9, ""), "indicators": (0, json.dumps(results))}
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "monotonic", iter([0, 30, 30, 90]).__next__)
+    monkeypatch.setattr(bench, "alone", lambda name, _option: outputs[name])
+    assert bench.main(["--json", "imports", "indicators"]) == 1
+    output, progress = capsys.readouterr()
+    run = json.loads(output)
+    assert (run["benchmarks"], run["failed"]) == ({"indicators": results}, ["imports"])
+    assert "imports took 30 s" in progress and "took 1.5 minutes" in progress
+    page = report.page([run])
+    assert "Measured with `./dev bench --json imports indicators`." in page
+    assert "This benchmark took 60 s of the command's 90 s." in page
 
 
 def test_an_unknown_benchmark_answers_two_and_names_the_known():
@@ -112,16 +145,11 @@ def test_a_user_fetches_what_a_page_loads_by_itself_and_nothing_else():
     ]
 
 
-def test_throughput_bytes_and_the_pages_of_a_secretary_are_judged_by_their_ratios_over_the_earlier_commit():
-    routes = [(Role.SECRETARY, address) for address in concurrent_users.SECRETARY_PAGES]
-    costs = [dict.fromkeys(routes, Cost(2, 30, 10, 9000)), dict.fromkeys(routes, Cost(2, 60, 40, 30_000))]
-    figures = [
-        *concurrent_users.describe_saturation([[(100, 1), (100, 2)], [(200, 3), (200, 3)]], "c56e496f"),
-        *concurrent_users.describe_routes(costs, "c56e496f"),
-        *concurrent_users.describe_secretary_pages(costs, "c56e496f"),
-    ]
-    ratios = [(round(figure.value, 2), figure.missed) for figure in figures if figure.unit == "×"]
-    assert ratios == [(1.25, True), (0.3, True), (0.4, False), (0.4, False), (0.4, False)]
+@pytest.mark.parametrize("failure", [{"refused": 1}, {"errors": Counter(["reset"])}, {"approvals": {str(uuid4())}}])
+def test_the_times_of_concurrent_users_count_only_if_nothing_is_refused_failed_or_lost(db, failure):
+    assert [figure.value for figure in concurrent_users.list_figures(users.Tally(times=[90, 90]))] == [90, 90]
+    with pytest.raises(RuntimeError, match="did not all succeed"):
+        concurrent_users.list_figures(users.Tally(times=[90, 90], **failure))
 
 
 FAKE_DEV = """#!{python}
@@ -178,47 +206,19 @@ def test_compared_implementations_are_timed_in_turn():
     assert {name: len(each) for name, each in took.items()} == {"a": 2, "b": 2}
 
 
-def test_a_page_is_judged_by_its_time_and_queries():
-    def seen(ms: float, queries: int = 9, *, there: bool = True) -> pages.Seen:
-        return pages.Seen({"queries": queries, "size": 20, "there": there}, [ms] * 9)
-
-    def missed(**both: tuple[pages.Seen, pages.Seen]) -> list[tuple[str, str]]:
-        return [(each.what, each.note) for each in pages._all(both) if each.missed]
-
-    assert missed(home=(seen(140), seen(390)), ledger=(seen(40), seen(90))) == []
-    assert missed(home=(seen(160), seen(390)), ledger=(seen(40), seen(410))) == [
-        ("Response time of the slowest page in the demo district, p95", "home"),
-        ("Response time of the slowest page in a district 10 times as large, p95", "ledger"),
-    ]
-    assert missed(home=(seen(9), seen(9)), tree=(seen(3), seen(9, 16))) == [
-        ("Pages that run more SQL queries in the large district than in the demo district", "tree"),
-    ]
-    assert missed(entry=(seen(20), seen(20, there=False))) == [
-        ("Pages that could not be opened in both districts", "entry")
-    ]
-
-
-def test_only_the_slowest_pages_are_repeated_until_the_slowest_time_is_a_median():
-    visits = {"/once/": [900, 100, 120, 130], "/slow/": [600, 700, 650, 640], "/fast/": [300], "/old/": [1300] * 7}
-    asked = []
+def test_only_the_slowest_pages_are_repeated_and_only_the_demo_has_a_target():
+    cold = {"/once/": [1900, 100, 120, 130], "/slow/": [1100, 1200, 1150, 1140], "part:/fast/": [300]}
+    cached = {"/once/": [40], "/slow/": [50, *[60] * 18, 80, 80]}
 
     class Site:
-        def ask(self, _verb: str, _username: str, address: str) -> float:
-            asked.append(address)
-            return visits[address].pop(0)
+        def ask(self, verb: str, _username: str, address: str) -> float:
+            return {"first": cold, "visit": cached, "user_cost": {address: [0]}}[verb][address].pop(0)
 
-    pages = [{address: ("", address) for address in own} for own in (("/once/", "/slow/", "/fast/"), ("/old/",))]
-    times, earlier = empty_caches.time_slowest([Site(), Site()], pages)
-    assert times == {"/once/": 120, "/slow/": 650, "/fast/": 300}
-    assert earlier == {"/old/": 1300}
-    assert asked[-6:] == ["/slow/", "/old/"] * 3
-    figures = empty_caches.list_figures([times, {"wall": 1900}], "c56e496f", [{"home": 1300}, {"hours": 3610}])
-    assert [(figure.value, figure.missed) for figure in figures] == [
-        (650, True),
-        (1900, False),
-        (2, False),
-        (1.9, True),
-    ]
+    measurement = pages.measure(Site(), {address: ("", address) for address in cold}, is_cold_only=False)
+    assert measurement.cold == {"/once/": 120, "/slow/": 1150, "part:/fast/": 300}
+    assert measurement.cached == {"/once/": 40, "/slow/": 80}
+    figures = [*pages.list_figures(measurement, "the demo", 1000), *pages.list_figures(measurement, "ten", None)]
+    assert [figure.missed for figure in figures] == [False, True, False, False]
 
 
 def test_only_a_hash_is_accepted_as_the_earlier_commit(monkeypatch):
@@ -246,26 +246,31 @@ def recorded_run(day: str, processor: str = "EPYC", **benchmarks: list[Figure]) 
     return {"day": day, "machine": f"{processor}, {day}", "benchmarks": results}
 
 
-def test_the_report_has_the_latest_result_of_each_target_under_its_command_and_machine():
+def test_the_report_has_the_latest_result_of_each_target_under_its_machine():
     first = [Figure("a roster", 4.26, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
     second = [Figure("a roster", 3, "s", at_most=5), Figure("a baseline", 9, "s")]
     page = report.page([recorded_run("Monday", imports=first), recorded_run("Friday", imports=second)])
     assert [line for line in page.splitlines() if line.startswith(("Measured", "Machine", "| a ", "| speed"))] == [
-        "Measured with `./dev bench imports`.",
+        "Measured with the benchmark `imports`.",
         "Machine: EPYC, Monday.",
         "| speed | at least 10 × | 12 × | Yes |",
-        "Measured with `./dev bench imports`.",
+        "Measured with the benchmark `imports`.",
         "Machine: EPYC, Friday.",
         "| a roster | at most 5 s | 3 s | Yes |",
     ]
 
 
-def test_the_report_lists_the_routes_of_the_latest_run_only():
-    earlier = recorded_run("Monday", concurrent_users=[Figure("Processor time, office: /old/", 90, "ms")])
-    latest = recorded_run("Friday", concurrent_users=[Figure("Processor time, office: /", 40, "ms", note="3 steps")])
-    page = report.page([earlier, latest])
-    assert "| office: / | 40 ms | 3 steps |" in page
-    assert "/old/" not in page
+def test_the_report_shows_published_figures_and_both_values_of_a_ratio_but_no_details():
+    figures = [
+        Figure("a large roster", 9, "s", note="rounds 9", is_published=True),
+        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", note="3 s and 6 s"),
+        Figure("a detail", 1, "s"),
+    ]
+    page = report.page([recorded_run("Monday", imports=figures)])
+    assert [line for line in page.splitlines() if line.startswith("| a ")] == [
+        "| a large roster |  | 9 s |  |",
+        "| a roster: ratio over commit a2fd0ab0 (3 s and 6 s) |  | 0.5 × |  |",
+    ]
 
 
 def test_every_benchmark_has_a_section_in_the_report():
@@ -314,40 +319,6 @@ def test_every_target_that_is_missed_has_its_reason():
 
 def test_the_page_of_results_has_the_latest_results():
     assert (bench.FOLDER / "RESULTS.md").read_text("utf-8") == build_results_page()
-
-
-def test_the_processor_time_of_thirty_pages_is_that_of_the_best_visit_of_each():
-    asked = Counter()
-
-    class Site:
-        def ask(self, _verb: str, *page: str) -> float:
-            asked[page] += 1
-            return 0.03 if asked[page] == 2 else 0.5
-
-    figure = pages.measure_thirty(Site())
-    assert (len(asked), round(figure.value, 6), figure.missed) == (30, 0.9, True)
-
-
-def test_the_walls_of_two_commits_are_compared_without_the_first_street():
-    class Site:
-        def __init__(self, **seconds: float) -> None:
-            self.seconds = seconds
-
-        def ask(self, verb: str, username: str = "", _address: str = "") -> object:
-            return list(self.seconds) if verb == "street_offices" else self.seconds[username]
-
-    own, ratio = streets.measure_walls([Site(a=9, b=0.3, c=0.1), Site(d=1, e=0.3, f=0.3)], "c56e496f")
-    assert (round(own.value), round(ratio.value, 2), ratio.missed) == (200, 0.67, True)
-
-
-def test_what_a_busy_machine_did_is_told_apart():
-    """A visit that took four times as long while the machine itself was four times as slow is no slow page."""
-    look = {"queries": 9, "size": 20, "there": True}
-    busy = pages.Seen(look, [60, 240, 60], [5, 20, 5])
-    slow = pages.Seen(look, [400, 400, 400], [5, 5, 5])
-    itself, steady = pages._machine({"busy": (busy, busy), "slow": (slow, busy)})
-    assert busy.p95 > pages.SOON and itself.value > 1
-    assert (steady.value, steady.note) == (1, "slow")
 
 
 def test_every_row_below_the_top_of_a_district_can_be_copied(own_database):

@@ -1,14 +1,11 @@
-"""The facts of the benchmark: as many duties as rows as there are bits, and what one comes to is what all come to."""
+"""Many generated organisations get the same scores together as each does alone."""
 
 import subprocess
 import sys
-from pathlib import Path
 
-import duckdb
 import numpy as np
 import pytest
 
-from bench import scoring_nationwide
 from taizhang.domain.assessments import engine
 from taizhang.domain.assessments.engine.batch import BLOCK_SIZE, mark_organizations
 from taizhang.domain.assessments.facts.table import read_parquet
@@ -16,48 +13,39 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import FULL, evaluate
 from taizhang.kernel.scoring.grading import Judged, grade
 from taizhang.kernel.scoring.nodes import divided
-from tests.domain.assessments.engine import duck
+from tests.domain.assessments.engine import duck, nationwide
 
 pytestmark = pytest.mark.slow
 SEVERAL_BLOCKS = 4 * BLOCK_SIZE + 5000  # organisations
 
 
-def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_have_none():
-    script = "import sys, bench.scoring_nationwide; sys.exit('django.db' in sys.modules)"
-    assert (
-        subprocess.run(
-            [sys.executable, "-c", script], cwd=Path(scoring_nationwide.__file__).parents[1], check=False
-        ).returncode
-        == 0
-    )
+def test_the_engine_needs_no_django_as_the_workers_of_spark_have_none():
+    script = "import sys, taizhang.domain.assessments.engine.spark; sys.exit('django.db' in sys.modules)"
+    assert subprocess.run([sys.executable, "-c", script], check=False).returncode == 0
 
 
 def test_a_small_nation(tmp_path):
-    count = scoring_nationwide.make(tmp_path, 4000, chunk=1500)
-    facts = read_parquet(tmp_path / scoring_nationwide.FACTS)
-    scheme = scoring_nationwide.scheme()
-    year = Period.of_year(scoring_nationwide.YEAR)
+    path = tmp_path / "facts.parquet"
+    nationwide.write_facts(path, 4000, chunk=1500)
+    facts = read_parquet(path)
+    scheme = nationwide.scheme()
+    year = Period.of_year(nationwide.YEAR)
     scores = engine.score(scheme, facts, year)
     for place in range(0, 4000, 97):
         own = evaluate(scheme.trees[facts.categories[place]], facts.facts(place), year)
         assert (own.units, own.complete) == (scores.units[place], scores.complete[place])
-    by_sql = duck.score(scheme, tmp_path / scoring_nationwide.FACTS, year, threads=1)
+    by_sql = duck.score(scheme, path, year, threads=1)
     for name in ("units", "complete", "grade", "rank", "size"):
         assert np.array_equal(getattr(scores, name), getattr(by_sql, name)), name
-    with duckdb.connect() as connection:
-        asked = "SELECT count(*), sum(met), count(DISTINCT organization) FROM read_parquet($1)"
-        rows = connection.execute(asked, [str(tmp_path / scoring_nationwide.ROWS)]).fetchone()
-    met = sum(int(np.bitwise_count(layers[0].met).sum()) for layers in facts.duties.values())
-    assert rows == (count, met, 4000)
-    assert 40 * 4000 < met < count < 228 * 4000
 
 
 def test_a_province(tmp_path):
     """A year of many organisations, in blocks on all processors: to the digit what adding up by months gives."""
-    scoring_nationwide.make(tmp_path, SEVERAL_BLOCKS, rows=False)
-    facts = read_parquet(tmp_path / scoring_nationwide.FACTS)
-    scheme = scoring_nationwide.scheme()
-    year = Period.of_year(scoring_nationwide.YEAR)
+    path = tmp_path / "facts.parquet"
+    nationwide.write_facts(path, SEVERAL_BLOCKS)
+    facts = read_parquet(path)
+    scheme = nationwide.scheme()
+    year = Period.of_year(nationwide.YEAR)
     scores = engine.score(scheme, facts, year)
     assert len(facts) == SEVERAL_BLOCKS and np.array_equal(scores.units, added_up(facts)) and scores.complete.all()
     group = facts.groups[0]
@@ -75,7 +63,7 @@ def added_up(facts):
     total, months = np.zeros((2, len(facts)), np.int64)
     for month in range(12):
         due, met = np.zeros((2, len(facts)), np.int64)
-        for weight, (layer,) in zip(scoring_nationwide.WEIGHTS, facts.duties.values(), strict=True):
+        for weight, (layer,) in zip(nationwide.WEIGHTS, facts.duties.values(), strict=True):
             due += weight * (layer.due >> month & 1)
             met += weight * (layer.met >> month & 1)
         total += np.where(due > 0, divided(FULL * met, np.maximum(due, 1)), 0)
