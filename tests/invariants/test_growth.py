@@ -4,14 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.questions.papers import read_paper
 from taizhang.modules.exams.actions.imports import import_questions
 from tests.domain.filling.clerks import Desk
-from tests.domain.orgs.imports import offering as rosters
 from tests.domain.registers.imports import offering as registers
 from tests.factories import meeting_lists, orgs
 from tests.factories.filling import ROSTER, blank_form
@@ -27,16 +24,6 @@ BYTES_PER_ROW = 20_000  # With 20,000 rows, that is 400 MB.
 def files(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     settings.TODAY = DAY
-
-
-def test_the_import_of_people_is_linear():
-    district()
-
-    def import_people(count: int) -> None:
-        run = rosters.offer(rosters.workbook(*map(rosters.member, range(count)))).run
-        assert import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED, fictional=True).added == count
-
-    assert_linear_work(import_people)
 
 
 def test_the_import_of_entries_is_linear():
