@@ -152,8 +152,7 @@ def run() -> list[Figure]:
             earlier_trace = _trace(earlier_day)
             figures += compare_costs(*measure_sample([(day, trace), (earlier_day, earlier_trace)]), commit)
         with earlier.serve_copy() as earlier_day:
-            played = _play(earlier_day, earlier_trace, minutes)
-        figures += [Figure(f"Commit {commit}: {one.what}", one.value, one.unit, note=one.note) for one in played]
+            figures += [_restate(figure, commit) for figure in _play(earlier_day, earlier_trace, minutes)]
     return figures
 
 
@@ -178,21 +177,37 @@ def compare_costs(ours: Counter[str], theirs: Counter[str], commit: str) -> Iter
         yield Figure(f"Processor time of {step}: ratio over commit {commit}", own / earlier, "×", target, note=note)
 
 
-def list_figures(tally: Tally, minutes: int, processor_seconds: float, trace: Trace) -> list[Figure]:
+def list_figures(tally: Tally, minutes: int, processor_seconds: float) -> list[Figure]:
     """Return the results; each label states the scale of the time."""
     pace = "In real time" if minutes == REAL_MINUTES else f"{REAL_MINUTES} minutes scaled to {minutes}"
     failures = tally.errors.total() + tally.refused
-    recorded = len(tally.records)
     waits = f"of {len(tally.times):,} pages, forms and previews"
     return [
-        Figure(f"{pace}: secretaries who recorded", recorded, "", at_least=day_accounts.BRANCHES, note=f"{trace} each"),
+        Figure(f"{pace}: secretaries who recorded", len(tally.records), "", at_least=day_accounts.BRANCHES),
         Figure(f"{pace}: errors and refused requests", failures, "", at_most=0, note=tally.describe_errors()),
         Figure(f"{pace}: response time, p95", p95(tally.times), "ms", at_most=P95_TARGET, note=waits),
         Figure(f"{pace}: response time, median", median(tally.times), "ms"),
         Figure(f"{pace}: time to sign in and see the home page, p95", p95(tally.sign_in_times), "ms"),
-        Figure(f"{pace}: approvals", len(tally.approvals), ""),
-        Figure(f"{pace}: processor time of the server and the database", processor_seconds, "s"),
+        Figure(f"{pace}: approvals", len(tally.approvals), "", is_published=True),
+        Figure(f"{pace}: processor time of the server and the database", processor_seconds, "s", is_published=True),
     ]
+
+
+def _describe_trace(trace: Trace) -> list[Figure]:
+    drafts = sum(post.is_draft for post in trace.posts)
+    return [
+        Figure("For one record: static files", sum(map(len, trace.static)), ""),
+        Figure("For one record: drafts", drafts, "", is_published=True),
+        Figure("For one record: previews", len(trace.posts) - drafts, "", is_published=True),
+        Figure("For one record: size of the photograph", len(trace.photograph) / 1e6, "MB", is_published=True),
+    ]
+
+
+def _restate(figure: Figure, commit: str) -> Figure:
+    """Turn a result of an earlier commit into one without a target."""
+    is_published = figure.is_published or figure.at_most is not None or figure.at_least is not None
+    label = f"Commit {commit}: {figure.what[0].lower()}{figure.what[1:]}"
+    return Figure(label, figure.value, figure.unit, note=figure.note, is_published=is_published)
 
 
 def _trace(day: Day) -> Trace:
@@ -203,7 +218,7 @@ def _trace(day: Day) -> Trace:
 def _play(day: Day, trace: Trace, minutes: int) -> list[Figure]:
     before = day.read_processor_time()
     asyncio.run(day.play(trace, minutes / REAL_MINUTES))
-    return list_figures(day.tally, minutes, day.read_processor_time() - before, trace)
+    return [*list_figures(day.tally, minutes, day.read_processor_time() - before), *_describe_trace(trace)]
 
 
 async def _record(secretary: User, trace: Trace, scale: float) -> None:

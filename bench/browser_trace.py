@@ -42,11 +42,6 @@ class Trace:
     seconds: float = 0  # for which the form was open
     photograph: bytes = b""
 
-    def __str__(self) -> str:
-        drafts = sum(post.is_draft for post in self.posts)
-        requests = f"{sum(map(len, self.static))} static files, {drafts} drafts, {len(self.posts) - drafts} previews"
-        return f"{requests} and a photograph of {len(self.photograph) / 1e6:.1f} MB"
-
 
 class Observer:
     """Drives a page, and writes its requests into a trace."""
