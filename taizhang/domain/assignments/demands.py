@@ -6,7 +6,10 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from taizhang.domain.assignments.models import Recipient, RecipientQuerySet
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef
+
+from taizhang.domain.assignments.models import Recipient, RecipientQuerySet, Repetition, WatchedRow
 from taizhang.domain.assignments.watches import PlacedRow, find_open_rows
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement, right_under
@@ -32,13 +35,18 @@ def find_owed_demands(on: date) -> RecipientQuerySet:
 def list_open_demands(office_id: UUID, watch: str, on: date) -> dict[UUID, OpenDemand]:
     """List by unit those of an office about one kind of rows."""
     owed = find_owed_demands(on).filter(assignment__organization=office_id, assignment__watch=watch)
-    recipients = list(owed.prefetch_related("rows", "repetitions"))
-    keys = {row.row_id for recipient in recipients for row in recipient.rows.all() if row.is_open}
-    open_keys = find_open_rows(watch, keys, on).keys() if keys else set()
+    watched = WatchedRow.objects.filter(recipient=OuterRef("pk")).values("row_id")
+    recipients = owed.annotate(
+        row_ids=ArraySubquery(watched),
+        open_ids=ArraySubquery(watched.filter(is_open=True)),
+        repeated_in=ArraySubquery(Repetition.objects.filter(recipient=OuterRef("pk")).values("report_id")),
+    )
+    keys = {key for recipient in recipients for key in recipient.open_ids}
+    open_keys = set(find_open_rows(watch, keys, on)) if keys else set()
     demands: dict[UUID, OpenDemand] = {}
     for recipient in recipients:
-        rows = frozenset(row.row_id for row in recipient.rows.all())
-        reports = frozenset([recipient.assignment.source_id, *(row.report_id for row in recipient.repetitions.all())])
+        rows = frozenset(recipient.row_ids)
+        reports = frozenset([recipient.assignment.source_id, *recipient.repeated_in])
         if open_rows := rows.intersection(open_keys):
             demand = OpenDemand(recipient.duty.due_on, reports, open_rows, open_rows != rows)
             demands.setdefault(recipient.duty.organization_id, demand)

@@ -5,11 +5,11 @@ the results "10". Each test is thus evaluated once for a row, however many selec
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, NamedTuple, Self
 
-from django.db.models import Case, Func, TextField, Value, When
+from django.db.models import Case, Func, QuerySet, TextField, Value, When
 from django.utils.functional import cached_property
 
 from taizhang.domain.indicators.conditions import build_filter
@@ -52,17 +52,24 @@ class Grouping:
 
     @classmethod
     def of(cls, selections: Sequence[Selection], required: Sequence[NamedFilter] = ()) -> Self:
-        """Collect them from the selections."""
+        """Collect them from the selections. The filter of an only aggregate is required, since no other row counts."""
         sources = dict.fromkeys(selection.source for selection in selections)
         tests = {test.name: test for selection in selections for test in selection.tests}
         for test in required:
             tests.pop(test.name, None)
-        aggregates = {selection.aggregate.name: selection.aggregate for selection in selections}
-        return cls(list(sources), list(tests.values()), list(aggregates.values()), required)
+        aggregates = list({selection.aggregate.name: selection.aggregate for selection in selections}.values())
+        if len(aggregates) == 1 and (where := aggregates[0].where) is not None:
+            required = [*required, NamedFilter(f"aggregate {aggregates[0].name}", where)]
+            aggregates = [replace(aggregates[0], where=None)]
+        return cls(list(sources), list(tests.values()), aggregates, required)
 
     def find_position(self, aggregate: RowAggregate) -> int:
         """Find the position of an aggregate among the values of a group."""
         return [known.name for known in self.aggregates].index(aggregate.name)
+
+    def select_rows(self, source: SubjectRows) -> QuerySet[Any]:
+        """Select the stored rows of a source that pass the required tests."""
+        return source.select().filter(*(build_filter(test.where, source.extent) for test in self.required))
 
     def select_results(self, extent: Extent) -> Any:
         """Select the results of a row."""

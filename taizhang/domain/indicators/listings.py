@@ -4,34 +4,34 @@ One query loads the rows of all selections of a source, so a number and its rows
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from operator import itemgetter
+from typing import Any, TypeAlias
 from uuid import UUID
 
-from django.db.models import Case, QuerySet, Value, When
+from django.db.models import Case, Q, QuerySet, Value, When
 from django.utils.functional import cached_property
 
+from taizhang.core.statements import bind_keys
 from taizhang.domain.indicators.aggregation import TotalsByPath
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.conditions import build_filter
 from taizhang.domain.indicators.definitions import RowAggregate
-from taizhang.domain.indicators.extents import Days, Extent
-from taizhang.domain.indicators.groups import Grouping, PlaceDetail
+from taizhang.domain.indicators.extents import Days, Extent, Viewer
+from taizhang.domain.indicators.groups import Grouping, PlaceDetail, list_common_tests
 from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.indicators.places import Area, list_labels
-from taizhang.domain.indicators.selections import Selection, SubjectRows, select_amount
+from taizhang.domain.indicators.selections import NamedFilter, Selection, SubjectRows, select_amount
 from taizhang.domain.indicators.shapes import fetch_by_shape
 from taizhang.domain.indicators.stored_groups import TypedAmount
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.indicators.unit import Amount
+from taizhang.domain.orgs.models import Placement
 
-
-class ListedRow(NamedTuple):
-    """A stored row with what it adds to each aggregate of its query, or None if it does not belong to one."""
-
-    key: UUID
-    path: str
-    amounts: Sequence[Any]
+# A row as the database returns it, since a document reads tens of thousands. It ends with what it adds to each
+# aggregate of its query, or None if it does not belong to one.
+ListedRow: TypeAlias = tuple[Any, ...]
+KEY, PATH, RESULTS, FIRST_AMOUNT = range(4)
 
 
 class ListedTotals(TotalsByPath):
@@ -41,10 +41,10 @@ class ListedTotals(TotalsByPath):
         super().__init__({}, selection.aggregate)
         self._whole = Area.of(selection.source.extent.path)
         self._rows = rows
-        self._position = position  # of its aggregate among the amounts of a row
+        self._position = position  # of its amount in a row
 
     def _add(self, area: Area) -> Amount:
-        total: Amount = sum(row.amounts[self._position] for row in self.list_rows(area))
+        total: Amount = sum(map(itemgetter(self._position), self.list_rows(area)))
         return total
 
     def list_rows(self, area: Area) -> Sequence[ListedRow]:
@@ -53,13 +53,13 @@ class ListedTotals(TotalsByPath):
             return self._rows
         if area.label:
             return self._rows_by_label.get(area.label, ())
-        return [row for row in self._rows if area.contains(row.path)]
+        return [row for row in self._rows if area.contains(row[PATH])]
 
     @cached_property
     def _rows_by_label(self) -> Mapping[str, list[ListedRow]]:
         by_path = defaultdict[str, list[ListedRow]](list)
         for row in self._rows:
-            by_path[row.path].append(row)
+            by_path[row[PATH]].append(row)
         by_label = defaultdict[str, list[ListedRow]](list)
         for path, rows in by_path.items():
             for label in list_labels(path):
@@ -70,6 +70,8 @@ class ListedTotals(TotalsByPath):
 class ListingCalculation(Calculation):
     """A calculation after which `list_keys` needs no further query for plain counts and sums."""
 
+    _limits: Sequence[NamedFilter] = ()  # that every listed row passes
+
     def add_up(self, selections: Sequence[Selection]) -> list[TotalsByPath]:
         """Calculate selections of one subject. Those whose rows cannot be listed on the way are added up as usual."""
         by_source = defaultdict[SubjectRows | None, dict[int, Selection]](dict)
@@ -79,7 +81,7 @@ class ListingCalculation(Calculation):
         totals: dict[int, TotalsByPath] = {}
         for source, by_position in by_source.items():
             alike = list(by_position.values())
-            calculated = _list_together(alike) if source else super().add_up(alike)
+            calculated = _list_together(alike, self._limits) if source else super().add_up(alike)
             totals.update(zip(by_position, calculated, strict=True))
         return [totals[position] for position in range(len(selections))]
 
@@ -89,13 +91,21 @@ class ListingCalculation(Calculation):
         return self._select(term, days).select()
 
 
+class NarrowedListing(ListingCalculation):
+    """A listing that tells which of some rows a term counts. It may skip all others, so its numbers mean nothing."""
+
+    def __init__(self, viewer: Viewer, place: Placement, keys: Collection[UUID]) -> None:
+        super().__init__(viewer, place, by_place=True)
+        self._limits = [NamedFilter("given keys", Q(pk__in=bind_keys(keys)))]
+
+
 def list_keys(number: Number, role: str) -> tuple[UUID, ...]:
     """List the keys of the rows of a number's part or whole, in any order."""
     totals = number.column.sums[role]
     if not number.column.has_begun:
         return ()
     if isinstance(totals, ListedTotals):
-        return tuple(row.key for row in totals.list_rows(number.area))
+        return tuple(map(itemgetter(KEY), totals.list_rows(number.area)))
     selection = number.column.selections[role]
     if _takes_all_calculated_rows(selection, number.area):
         rows = selection.source.load()
@@ -115,15 +125,15 @@ def _takes_all_calculated_rows(selection: Selection, area: Area) -> bool:
     return _is_count_or_sum(selection.aggregate) and area == Area.of(extent.path)
 
 
-def _list_together(selections: Sequence[Selection]) -> Iterator[TotalsByPath]:
-    grouping = Grouping.of(selections)
+def _list_together(selections: Sequence[Selection], limits: Sequence[NamedFilter]) -> Iterator[TotalsByPath]:
+    grouping = Grouping.of(selections, [*limits, *list_common_tests(selections)])
     by_results = defaultdict[str, list[ListedRow]](list)
-    for key, path, results, *amounts in fetch_by_shape(_select_rows, grouping, PlaceDetail.ALL, "rows"):
-        by_results[results].append(ListedRow(key, path, amounts))
+    for row in fetch_by_shape(_select_rows, grouping, PlaceDetail.ALL, "rows"):
+        by_results[row[RESULTS]].append(row)
     for selection in selections:
-        position = grouping.find_position(selection.aggregate)
+        position = FIRST_AMOUNT + grouping.find_position(selection.aggregate)
         matching = grouping.match_results(selection, by_results)
-        rows = [row for results in matching for row in by_results[results] if row.amounts[position] is not None]
+        rows = [row for results in matching for row in by_results[results] if row[position] is not None]
         yield ListedTotals(selection, rows, position)
 
 
@@ -133,8 +143,8 @@ def _select_rows(grouping: Grouping, _detail: PlaceDetail) -> QuerySet[Any, Any]
     columns = {"test_results": grouping.select_results(source.extent)}
     for number, aggregate in enumerate(grouping.aggregates):
         columns[f"aggregate_{number}"] = _select_row_amount(aggregate, source.extent)
-    rows: QuerySet[Any, Any] = source.select().annotate(**columns).values_list("pk", "org_path", *columns)
-    return rows
+    rows = grouping.select_rows(source).annotate(**columns)
+    return rows.values_list("pk", "org_path", *columns)
 
 
 def _select_row_amount(aggregate: RowAggregate, extent: Extent) -> Any:

@@ -59,8 +59,7 @@ def select_groups(grouping: Grouping, detail: PlaceDetail) -> QuerySet[Any, Any]
             f"aggregate_{number}": _select_value(aggregate, source.extent)
             for number, aggregate in enumerate(grouping.aggregates)
         }
-        rows = source.select().filter(*(build_filter(test.where, source.extent) for test in grouping.required))
-        groups = rows.values(*coarse_columns, **keys).annotate(**values)
+        groups = grouping.select_rows(source).values(*coarse_columns, **keys).annotate(**values)
         queries.append(groups.values_list(*keys, *values))
     first, *others = queries
     return first.union(*others, all=True) if others else first

@@ -1,13 +1,16 @@
 """The conditions by which documents count the duties of organisations that record nothing, or everything at once."""
 
 from contextlib import suppress
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
+from uuid import UUID
 
 from django.db.models import Count, F, Max, Min, Q
 from django.db.models.functions import TruncMonth, TruncWeek
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.cache import per_request
+from taizhang.core.statements import bind_keys
 from taizhang.domain.duties.explanations import explained
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.states import build_state_filters
@@ -42,26 +45,31 @@ def _parse(code: str) -> Condition | None:
     return None
 
 
-def _is_below(extent: Extent) -> Q:
+def _is_below(path: str) -> Q:
     """Match the duties of the organisations that have ever stood at or below a place."""
-    return Q(organization__in=Placement.objects.under(extent.path).values("organization"))
+    return Q(organization__in=Placement.objects.under(path).values("organization"))
 
 
 def _match_silent(days: Days, extent: Extent) -> Q:
-    """Match the organisations without any record for some days, and without an explanation in several months."""
-    states = build_state_filters(extent.on)
+    return Q(organization__in=bind_keys(extent.call_once(_find_silent, days, extent.path, extent.on)))
+
+
+@per_request  # A document asks about their duties in half a dozen queries.
+def _find_silent(days: Days, path: str, on: date) -> list[UUID]:
+    """Find the organisations without any record for some days, and without an explanation in several months."""
+    states = build_state_filters(on)
     owed = Duty.objects.filter(states["owed"], standard__isnull=False, due_on__range=(days.first, days.last))
-    owed = owed.filter(_is_below(extent))
+    owed = owed.filter(_is_below(path))
     groups = (
         owed.order_by()
         .values("organization")
         .annotate(
-            first=TruncMonth(Min("due_on", filter=~explained(extent.on))),
-            last=TruncMonth(Max("due_on", filter=~explained(extent.on))),
+            first=TruncMonth(Min("due_on", filter=~explained(on))),
+            last=TruncMonth(Max("due_on", filter=~explained(on))),
             entered=Count("pk") - Count("pk", filter=states["unrecorded"]),
         )
     )
-    return Q(organization__in=groups.filter(first__lt=F("last"), entered=0).values("organization"))
+    return list(groups.filter(first__lt=F("last"), entered=0).values_list("organization", flat=True))
 
 
 def _match_not_silent(days: Days, extent: Extent) -> Q:
@@ -75,7 +83,7 @@ def _match_entered_at_once(days: Days, extent: Extent) -> Q:
     entered = Duty.objects.filter(is_entered, states["met"], standard__isnull=False, due_on__lte=extent.days.last)
     # Few organisations have any late entry, and finding them is much cheaper than grouping the duties of all.
     is_late = Q(fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE))
-    late = Duty.objects.filter(is_entered, is_late, _is_below(extent))
+    late = Duty.objects.filter(is_entered, is_late, _is_below(extent.path))
     entered = entered.filter(organization__in=late.values("organization"))
     weeks = (
         entered.order_by()

@@ -125,7 +125,7 @@ class FieldReader:
         """Calculate the fields of a wording together, so that each subject is queried once."""
         parts = defaultdict[str, set[str]](set)
         terms = []
-        self._terms |= PointValues(self.scope).read(points, fields)
+        self._terms |= self.scope.build_once(PointValues).read(points, fields)
         for field in (field for field in fields if field not in self._terms):
             name, _dot, part = field.partition(".")
             if (group := find_group(field, self.of)) is None:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
-from typing import NamedTuple, TypeAlias
+from typing import Any, NamedTuple, TypeAlias, TypeVar
 from uuid import UUID
 
 from django.utils.functional import cached_property
@@ -30,6 +30,7 @@ from taizhang.kernel.periods import Period, Span
 DOCUMENT_LANGUAGE = "zh-hans"  # of official documents, for every reader
 NO_VALUE = ("暂无数据", "不适用")  # how a number without a value is written
 NUMBER_PATTERN = re.compile("|".join((r"[+-]?[\d,.]+(%|/\d+)?", *NO_VALUE)))
+T = TypeVar("T")
 
 
 class Subject(StrEnum):
@@ -86,6 +87,17 @@ class Scope:
     def calculation(self) -> ListingCalculation:
         """The numbers of the supplied fields, which everybody who may have the document may read."""
         return ListingCalculation(replace(self.viewer, account=None), self.place, by_place=True)
+
+    def build_once(self, build: Callable[[Scope], T]) -> T:
+        """Build something about this scope once, so that drafting and composing a document share what it has read."""
+        if build not in self._built:
+            self._built[build] = build(self)
+        built: T = self._built[build]
+        return built
+
+    @cached_property
+    def _built(self) -> dict[object, Any]:
+        return {}
 
     def find_days(self, term: Term) -> Days:
         """Return the days of a term. A printout counts stocks on the day of its lists."""

@@ -70,9 +70,12 @@ def _follow_issue(previous: Report, scope: Scope, values: PointValues) -> Iterat
         for (_watch, matter), alike in matters.items()
         for group in ([[asked] for asked in alike] if f"{{{WHO}}}" in matter else [alike])
     ]
-    for position, group in enumerate(groups):
+    drafts = []
+    for group in groups:
         point, demand, _citation = group[0]
-        draft = _begin_point(point, demand, [citation for *_asked, citation in group], scope)
+        drafts.append((_begin_point(point, demand, [citation for *_asked, citation in group], scope), demand))
+    values.load_remembered([rows for draft, _demand in drafts for rows in draft.remembered.values()])
+    for position, (draft, demand) in enumerate(drafts):
         issue = _name_issue(Period.parse(previous.period), scope, is_first=not position)
         yield _describe_result(draft, demand, values, issue)
 

@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from uuid import UUID
 
 from django.utils.functional import cached_property
 
 from taizhang.domain.assignments.demands import OpenDemand, list_open_demands
 from taizhang.domain.indicators.extents import describe_days
-from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.indicators.listings import ListingCalculation, NarrowedListing
 from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.counter import CellCounter
@@ -25,7 +26,8 @@ class PointValues:
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
-        self._citations: dict[UUID, Citation] = {}
+        self._citations: dict[UUID, tuple[str, set[UUID]]] = {}  # the noun and the rows of each
+        self._counted: dict[tuple[Sequence[UUID], Cell], Sequence[UUID]] = {}  # by the citations that were looked at
         self._demands: dict[str, Mapping[UUID, OpenDemand]] = {}
 
     @cached_property
@@ -43,7 +45,8 @@ class PointValues:
         remembered = [point.remembered[name] for point, name in named.values() if name in point.remembered]
         cells = [point.cells[name] for point, name in named.values() if name in point.cells]
         if named:
-            self._counter.load([*cells, *(cell for rows in remembered for cell in rows.cells)])
+            self._counter.load(cells)
+            self.load_remembered(remembered)
         return {field: self._read_one(point, name) for field, (point, name) in named.items()}
 
     def list_rows(self, cell: Cell) -> Sequence[UUID]:
@@ -56,19 +59,33 @@ class PointValues:
             self._demands[watch] = list_open_demands(self._scope.place.organization_id, watch, self._scope.viewer.today)
         return self._demands[watch]
 
+    def load_remembered(self, remembered: Sequence[Remembered]) -> None:
+        """Find together which of the rows that earlier issues cited are in their cells. No other row is read."""
+        keys = {key for rows in remembered for key in (*rows.citations, *rows.without)}
+        citations = Citation.objects.in_bulk(keys - self._citations.keys())
+        self._citations |= {key: (citation.noun, set(citation.keys)) for key, citation in citations.items()}
+        pairs = ((rows.citations, cell) for rows in remembered for cell in rows.cells)
+        if missing := [pair for pair in pairs if pair not in self._counted]:
+            scope = self._scope
+            cited = self._list_cited({key for keys, _cell in missing for key in keys})
+            narrowed = partial(NarrowedListing, place=scope.place, keys=cited)
+            counter = CellCounter(scope.catalogue, scope.calculation.viewer, narrowed)
+            counter.load(cell for _keys, cell in missing)
+            self._counted |= {(keys, cell): cite(counter.read(cell)).rows for keys, cell in missing}
+
     def select(self, remembered: Remembered) -> CountedNumber:
         """Count some of the rows that an earlier issue cited."""
-        missing = [key for key in (*remembered.citations, *remembered.without) if key not in self._citations]
-        self._citations |= Citation.objects.in_bulk(missing)
-        citations = [self._citations[key] for key in remembered.citations]
-        cited = {row for citation in citations for row in citation.keys}
-        cited -= {row for key in remembered.without for row in self._citations[key].keys}
-        self._counter.load(remembered.cells)
-        counted = {row for cell in remembered.cells for row in self.list_rows(cell)}
+        self.load_remembered([remembered])
+        cited = self._list_cited(remembered.citations) - self._list_cited(remembered.without)
+        counted = {row for cell in remembered.cells for row in self._counted[remembered.citations, cell]}
         if remembered.watch:
-            counted = {row for demand in self.list_demands(remembered.watch).values() for row in demand.open_rows}
+            counted = set().union(*(demand.open_rows for demand in self.list_demands(remembered.watch).values()))
         rows = tuple(cited & counted if remembered.is_among else cited - counted)
-        return CountedNumber(f"{len(rows):,}", remembered.label, citations[0].noun, rows)
+        noun, _rows = self._citations[remembered.citations[0]]
+        return CountedNumber(f"{len(rows):,}", remembered.label, noun, rows)
+
+    def _list_cited(self, keys: Iterable[UUID]) -> set[UUID]:
+        return set().union(*(self._citations[key][1] for key in keys))
 
     def _read_one(self, point: Point, name: str) -> FieldValue:
         if name == WHO:
