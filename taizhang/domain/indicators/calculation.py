@@ -4,8 +4,9 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import Any
+from typing import Any, TypeVar
 
+from django.db.models import Value
 from django_stubs_ext import StrOrPromise
 
 from taizhang.domain.duties.seals import find_seal, list_seals
@@ -33,6 +34,8 @@ from taizhang.domain.indicators.selections import DetailCheck, Selection, Subjec
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
+
+DaysT = TypeVar("DaysT", bound=Days)
 
 
 class Calculation:
@@ -85,6 +88,19 @@ class Calculation:
         if (term.code, days) not in self._columns:
             self.load([(term, days)])
         return self._columns[term.code, days].read(areas)
+
+    def keep_counted(self, term: Term, periods: Sequence[DaysT]) -> list[DaysT]:
+        """Keep the periods in which a term counts anything. A plain count stops at the first row of each."""
+        part = term.indicator.part
+        if term.subject.load or term.during or part.amount or part.distinct or not periods:
+            self.load((term, days) for days in periods)
+            return [days for days in periods if self.read(term, days).part]
+        first, *others = (
+            self._plan(term, days).selections[PART].select().values_list(Value(position))[:1]
+            for position, days in enumerate(periods)
+        )
+        positions = {position for (position,) in (first.union(*others, all=True) if others else first)}
+        return [days for position, days in enumerate(periods) if position in positions]
 
     def call_once(self, find_start: Callable[[], date]) -> date:
         """Find the day since which some data are complete, sharing the answer with the extents."""

@@ -1,6 +1,6 @@
 """Find the periods that have data for a kind of report, by the indicators and groups of fields that it `needs`."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cached_property
@@ -30,25 +30,20 @@ class DataCheck:
         self._catalogue = Catalogue(on)
         self._calculation = Calculation(Viewer(None, on, on), place)
 
-    def load(self, wanted: Iterable[tuple[str, Period]]) -> None:
-        """Calculate the indicators among some needs together, with one query for each subject."""
-        terms = [(need, period) for need, period in wanted if need != RESULTS and need not in FIELD_GROUPS]
-        self._calculation.load((self._catalogue.parse(need), period) for need, period in terms)
-
     def keep_with_data(self, needs: Sequence[str], periods: Sequence[Period]) -> list[Period]:
         """Keep the periods in which one of some needs counts something; without needs, keep all."""
         empty = list(periods) if needs else []
         for need in needs:
-            self.load((need, period) for period in empty)
-            empty = [period for period in empty if not self._counts(need, period)]
+            counted = self._keep_counted(need, empty) if empty else []
+            empty = [period for period in empty if period not in counted]
         return [period for period in periods if period not in empty]
 
-    def _counts(self, need: str, period: Period) -> bool:
+    def _keep_counted(self, need: str, periods: Sequence[Period]) -> list[Period]:
         if need == RESULTS:
-            return str(period) in self._published
+            return [period for period in periods if str(period) in self._published]
         if need in FIELD_GROUPS:
-            return bool(FieldReader(Scope(self._place, period, self._on)).lines(need))
-        return bool(self._calculation.read(self._catalogue.parse(need), period).part)
+            return [period for period in periods if FieldReader(Scope(self._place, period, self._on)).lines(need)]
+        return self._calculation.keep_counted(self._catalogue.parse(need), periods)
 
     @cached_property
     def _published(self) -> set[str]:

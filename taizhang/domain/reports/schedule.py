@@ -48,7 +48,6 @@ def list_due_kinds(path: str, on: date) -> list[str]:
     kinds = [kind for kind in find_kinds().values() if not kind.titled and kind.due(on).last >= begun]
     kinds.sort(key=lambda kind: kind.period is not Kind.YEAR)  # few, and easily forgotten
     check = DataCheck(Placement.objects.on(on).get(path=path), on)
-    check.load((kind.needs[0], kind.due(on)) for kind in kinds if kind.needs)
     return [kind.code for kind in kinds if check.keep_with_data(kind.needs, [kind.due(on)])]
 
 
