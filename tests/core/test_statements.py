@@ -6,17 +6,19 @@ from datetime import date, timedelta
 import pytest
 from django.core.cache import caches
 from django.db import connection, transaction
-from django.db.models import Count, Value
+from django.db.models import Count, Q, Value
 from django.db.models.functions import JSONObject
 
 from taizhang.core.cache import cached
 from taizhang.core.statements import as_statement, bind_keys, bind_text, execution, fetch_each, prepare, prepare_all
 from taizhang.core.statements.arguments import MOST_KEYS
+from taizhang.core.statements.conditions import write_condition
 from taizhang.core.statements.writing import find_writer
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.policy import Reachable, Scope
 from taizhang.domain.access.roles import Reach
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
+from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
@@ -177,3 +179,15 @@ def test_a_connection_holds_a_limited_number_of_plans(cast, monkeypatch):
 def test_a_long_text_is_not_kept_in_a_shape(db):
     assert prepare_all(Organization).filter(unit_name="长" * 201).fetch() == []
     assert find_writer.cache_info().currsize == 0
+
+
+def test_a_written_condition_finds_the_same_rows_also_when_negated_or_in_a_subquery(cast):
+    approve_records(submission_ids=[gathering(cast).submission_id], by=actor(cast.street_officer))
+    gathering(cast, "L02")
+    states = build_state_filters(DAY)
+    for condition in (states["met"], states["waiting"], states["unrecorded"], ~Q(institution="{0} 100% U0")):
+        written = write_condition(Duty, condition)
+        expected = set(Duty.objects.filter(condition))
+        assert expected and set(Duty.objects.filter(written)) == expected
+        assert set(Duty.objects.exclude(written)) == set(Duty.objects.all()) - expected
+        assert set(Duty.objects.filter(pk__in=Duty.objects.filter(written).values("pk"))) == expected

@@ -6,8 +6,9 @@ from functools import lru_cache
 
 from django.db.models import Case, Q, Value, When
 
+from taizhang.core.statements.conditions import write_condition
 from taizhang.domain.duties.explanations import explained, handed_in, past_last_day
-from taizhang.domain.duties.models import met, waived
+from taizhang.domain.duties.models import Duty, met, waived
 from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters, list_settled_cases, list_unmet_cases
 
 
@@ -24,6 +25,12 @@ def build_state_filters(on: date) -> Mapping[str, Q]:
         "recorded": (met(on) | handed_in(on)) & owed,
         "overdue": past_last_day(on) & outcomes[Outcome.UNRECORDED] & ~explained(on),
     }
+
+
+@lru_cache(maxsize=256)
+def write_state_filter(state: str, on: date) -> Q:
+    """Return one of these filters with its SQL written, for queries that are built anew and test many states."""
+    return write_condition(Duty, build_state_filters(on)[state])
 
 
 @lru_cache(maxsize=8)

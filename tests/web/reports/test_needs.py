@@ -3,10 +3,13 @@
 from dataclasses import replace
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.reports.actions.reports import change_wording, draft_report
 from taizhang.domain.reports.documents import find_kinds, report_wording
 from taizhang.domain.reports.files import find_differences
+from taizhang.domain.reports.schedule import list_periods
 from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
 from taizhang.kernel.periods import Period
 from tests.factories import inspections
@@ -31,6 +34,14 @@ def test_only_periods_with_data_are_offered(town):
     inspections.finding(inspections.visited(town.first))
     form = office.get("/reports/new/", {"kind": "supervision-circular"}).text
     assert ('value="2018-M05"' in form, 'value="2018-M04"' in form) == (True, False)
+
+
+def test_one_query_finds_the_months_with_duties_and_stops_at_the_first_of_each(town):
+    with CaptureQueriesContext(connection) as queries:
+        periods = list_periods(find_kinds()["monthly-report"], [town.district.code], actor(town.district_officer).on)
+    assert {"2018-M04", "2018-M05"} <= set(map(str, periods))
+    [sql] = [query["sql"] for query in queries if '"duties_waiver"' in query["sql"]]
+    assert "COUNT(" not in sql
 
 
 @pytest.mark.parametrize("kind", EMPTY)

@@ -6,6 +6,8 @@ import re
 from datetime import UTC, date, datetime
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
@@ -187,6 +189,18 @@ def test_signed_points_are_frozen_and_the_next_issue_counts_their_rows_again(tow
     assert "学习16" in browser_of(town.district_officer).get(f"/reports/numbers/{still_open.pk}/").text
     issued = actions.issue_report(report=sign(town, june, JULY), audience=Audience(), by=later)
     assert "上期要求落实情况\n5月通报" in issued.circular.text
+
+
+def test_a_draft_reads_each_list_once_and_follows_only_the_rows_of_the_last_issue(town, may):
+    sign(town, may)
+    with CaptureQueriesContext(connection) as queries:
+        write(town, "2018-M06", JULY)
+    sent = [query["sql"] for query in queries]
+    lists = [sql for sql in sent if '"org_path", ' in sql and '"test_results"' in sql]
+    assert len(lists) == len(set(lists))
+    assert any('"duties_duty"."id" IN (SELECT unnest(' in sql for sql in lists)
+    searches_for_silence = [sql for sql in sent if "DATE_TRUNC('month', MIN(" in sql]
+    assert len(searches_for_silence) == 1
 
 
 def test_a_draft_or_a_recalled_issue_has_asked_for_nothing(town, may):

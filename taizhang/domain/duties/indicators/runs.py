@@ -13,7 +13,7 @@ from taizhang.core.cache import per_request
 from taizhang.core.statements import bind_keys
 from taizhang.domain.duties.explanations import explained
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.duties.states import write_state_filter
 from taizhang.domain.duties.timeliness import DAYS_AFTER_DUE
 from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.extents import Days, Extent
@@ -57,16 +57,15 @@ def _match_silent(days: Days, extent: Extent) -> Q:
 @per_request  # A document asks about their duties in half a dozen queries.
 def _find_silent(days: Days, path: str, on: date) -> list[UUID]:
     """Find the organisations without any record for some days, and without an explanation in several months."""
-    states = build_state_filters(on)
-    owed = Duty.objects.filter(states["owed"], standard__isnull=False, due_on__range=(days.first, days.last))
-    owed = owed.filter(_is_below(path))
+    owed = Duty.objects.filter(standard__isnull=False, due_on__range=(days.first, days.last))
+    owed = owed.filter(write_state_filter("owed", on), _is_below(path))
     groups = (
         owed.order_by()
         .values("organization")
         .annotate(
             first=TruncMonth(Min("due_on", filter=~explained(on))),
             last=TruncMonth(Max("due_on", filter=~explained(on))),
-            entered=Count("pk") - Count("pk", filter=states["unrecorded"]),
+            entered=Count("pk") - Count("pk", filter=write_state_filter("unrecorded", on)),
         )
     )
     return list(groups.filter(first__lt=F("last"), entered=0).values_list("organization", flat=True))
@@ -78,9 +77,9 @@ def _match_not_silent(days: Days, extent: Extent) -> Q:
 
 def _match_entered_at_once(days: Days, extent: Extent) -> Q:
     """Match what was entered on some days by organisations that entered several months in one week, partly too late."""
-    states = build_state_filters(extent.on)
     is_entered = Q(fulfilment__recorded_on__range=(days.first, days.last))
-    entered = Duty.objects.filter(is_entered, states["met"], standard__isnull=False, due_on__lte=extent.days.last)
+    is_met = write_state_filter("met", extent.on)
+    entered = Duty.objects.filter(is_entered, is_met, standard__isnull=False, due_on__lte=extent.days.last)
     # Few organisations have any late entry, and finding them is much cheaper than grouping the duties of all.
     is_late = Q(fulfilment__recorded_on__gt=F("due_on") + timedelta(days=DAYS_AFTER_DUE))
     late = Duty.objects.filter(is_entered, is_late, _is_below(extent.path))
@@ -88,7 +87,10 @@ def _match_entered_at_once(days: Days, extent: Extent) -> Q:
     weeks = (
         entered.order_by()
         .values("organization", week=TruncWeek("fulfilment__recorded_on"))
-        .annotate(months=Count(TruncMonth("due_on"), distinct=True), late=Count("pk", filter=states["entered_late"]))
+        .annotate(
+            months=Count(TruncMonth("due_on"), distinct=True),
+            late=Count("pk", filter=write_state_filter("entered_late", extent.on)),
+        )
     )
     crowded = weeks.annotate(duties=Count("pk")).filter(
         duties__gte=DUTIES_AT_ONCE, months__gte=MONTHS_AT_ONCE, late__gte=LATE_AT_ONCE

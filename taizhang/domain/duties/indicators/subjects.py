@@ -14,7 +14,7 @@ from taizhang.domain.duties.indicators import programme
 from taizhang.domain.duties.indicators.runs import RUNS
 from taizhang.domain.duties.measures import find_last_counted_day
 from taizhang.domain.duties.models import Duty, met
-from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.duties.states import write_state_filter
 from taizhang.domain.indicators import units
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.definitions import Indicator, Remark, RequiredRows, RowAggregate, Subject
@@ -178,21 +178,21 @@ def _list_indicators() -> Iterator[Indicator]:
 
 def _match_state(state: str, extent: Extent) -> Q:
     """Build the filter of a state. In a long period that is running, a later duty counts only once it is met."""
-    filters = build_state_filters(extent.on)
+    match_state = partial(write_state_filter, on=extent.on)
     last = find_last_counted_day(extent.days, extent.on)
     if last == extent.days.last:
-        return Q(due_on__gt=last) if state == "later" else filters["owed" if state == "due" else state]
+        return Q(due_on__gt=last) if state == "later" else match_state("owed" if state == "due" else state)
     is_due = Q(due_on__lte=last)
     match state:
         case "due":
-            return is_due & filters["owed"]
+            return is_due & match_state("owed")
         case "later":
-            return ~is_due & filters["unmet"]
+            return ~is_due & match_state("unmet")
         case "owed" | "waived" | "recorded":
-            return (is_due | met(extent.on)) & filters[state]
+            return (is_due | met(extent.on)) & match_state(state)
         case "met" | "on_time" | "made_up" | "entered_late" | "excused":
-            return filters[state]
-    return is_due & filters[state]
+            return match_state(state)
+    return is_due & match_state(state)
 
 
 def _match_requirements(codes: Sequence[str]) -> Q:

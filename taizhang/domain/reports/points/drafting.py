@@ -51,7 +51,8 @@ class Drafter:
         self._earlier = {point.id: point for point in wording.points}
         self._outline = outline
         self._scope = scope
-        self._survey = Survey(scope.calculation.viewer, scope.place, scope.period, catalogue=scope.catalogue)
+        catalogue = None if scope.published_at else scope.catalogue  # A circular's survey builds that of its moment.
+        self._survey = Survey(scope.calculation.viewer, scope.place, scope.period, catalogue=catalogue)
         self._values = scope.build_once(PointValues)
         self._writer = PointWriter(outline.kind, scope, self._values)
 

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from uuid import UUID
 
 from taizhang.domain.assignments.demands import find_owed_demands
@@ -12,7 +13,7 @@ from taizhang.domain.insights.patterns import get_watches, say
 from taizhang.domain.insights.selection import GENERAL
 from taizhang.domain.insights.words import name_day, name_days
 from taizhang.domain.reports.fields.scope import Scope
-from taizhang.domain.reports.models import Report, ReportQuerySet
+from taizhang.domain.reports.models import Citation, Report, ReportQuerySet
 from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.points.point import Demand, Point, Remembered
 from taizhang.domain.reports.points.sentences import fill_sentence
@@ -40,12 +41,8 @@ def _follow_older(
     """Yield one sentence about the open rows of some reports, except for those that were `told` already."""
     today = scope.viewer.today
     demands = [demand for demand in values.list_demands(watch).values() if demand.due_on < today]
-    citations = [
-        report.citations.values_list("pk", flat=True).get(key=key)
-        for report in reports.filter(pk__in={key for demand in demands for key in demand.report_ids}).defer("content")
-        for _point, demand, key in list_demands(report)
-        if demand.watch == watch and demand.is_assigned and demand.due_on < today
-    ]
+    report_ids = {key for demand in demands for key in demand.report_ids}
+    citations = _find_overdue_citations(reports.filter(pk__in=report_ids), watch, today)
     remembered = Remembered(tuple(citations), say("rows_older"), is_among=True, watch=watch, without=tuple(told))
     rows = values.select(remembered).rows if citations else ()
     if days := [demand.due_on for demand in demands if not demand.open_rows.isdisjoint(rows)]:
@@ -55,6 +52,19 @@ def _follow_older(
         yield fill_sentence(
             point, get_watches()[watch].older, {"day": day, "besides": say("besides" if is_rest else "still")}
         )
+
+
+def _find_overdue_citations(reports: ReportQuerySet, watch: str, today: date) -> list[UUID]:
+    """Find the citations of the rows that some reports have asked for by a day that has passed."""
+    wanted = [
+        (report.pk, key)
+        for report in reports.only("wording")
+        for _point, demand, key in list_demands(report)
+        if demand.watch == watch and demand.is_assigned and demand.due_on < today
+    ]
+    rows = Citation.objects.filter(report__in={pk for pk, _key in wanted}, key__in={key for _pk, key in wanted})
+    citations = {(report_id, key): pk for report_id, key, pk in rows.order_by().values_list("report", "key", "pk")}
+    return [citations[pair] for pair in wanted]
 
 
 def _follow_issue(previous: Report, scope: Scope, values: PointValues) -> Iterator[Point]:

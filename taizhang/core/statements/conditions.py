@@ -1,0 +1,58 @@
+"""Write the SQL of a long condition once, for the many different queries that contain it.
+
+Django resolves and compiles the subqueries of a condition again wherever it is used, which can take longer than running
+the query. A written condition keeps its SQL, and leaves only the columns of the outer query to Django.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from django.db import connection
+from django.db.models import BooleanField, F, Func, Model, Q
+
+OUTER_COLUMN = re.compile(r'"\w+"\."\w+"')  # Django quotes the names of tables, but not the aliases of subqueries.
+INNER_ALIAS = re.compile(r"\b[T-Z]\d+\b")
+
+
+class WrittenCondition(Func):
+    """SQL with parameters, in which `{0}`, `{1}` and so on stand for some columns."""
+
+    output_field = BooleanField()
+
+    def __init__(self, sql: str, parameters: tuple[Any, ...], *columns: F) -> None:
+        super().__init__(*columns)
+        self.sql = sql
+        self.parameters = parameters
+
+    def as_sql(self, compiler: Any, *_arguments: Any, **_options: Any) -> tuple[str, list[Any]]:
+        """Fill in the names that the columns have in this query."""
+        columns = [compiler.compile(column)[0] for column in self.get_source_expressions()]
+        return f"({self.sql.format(*columns)})", list(self.parameters)
+
+
+def write_condition(model: type[Model], condition: Q) -> Q:
+    """Return an equal condition that is cheap to use; the caller keeps it.
+
+    Outside its subqueries, it may read the model's own columns and those of its one-to-one relations.
+    """
+    query = model._base_manager.all().query
+    sql, parameters = query.get_compiler(connection=connection).compile(condition.resolve_expression(query))
+    columns = list(dict.fromkeys(OUTER_COLUMN.findall(sql)))
+    sql = sql.replace("{", "{{").replace("}", "}}")
+    sql = OUTER_COLUMN.sub(lambda column: f"{{{columns.index(column[0])}}}", sql)
+    sql = INNER_ALIAS.sub(r"written_\g<0>", sql)  # They must not hide the aliases of an outer query.
+    lookups = _list_lookups(model)
+    return Q(WrittenCondition(sql, tuple(parameters), *(F(lookups[column]) for column in columns)))
+
+
+def _list_lookups(model: type[Model]) -> Mapping[str, str]:
+    """List the lookup of each column that a condition may read, by its name in SQL."""
+    related: dict[str, Any] = {
+        f"{field.name}__": field.related_model for field in model._meta.get_fields() if field.one_to_one
+    }
+    return {
+        f'"{owner._meta.db_table}"."{field.column}"': prefix + field.attname
+        for prefix, owner in (related | {"": model}).items()
+        for field in owner._meta.concrete_fields
+    }
