@@ -30,6 +30,11 @@ def install_with_demo(kept: Path, commit: str) -> tuple[Path, Path]:
     return _install(kept, commit, MAKE_FOLDERS.format(f", ({SMALL!r},)"))
 
 
+def install_with_district(kept: Path, commit: str, name: str) -> tuple[Path, Path]:
+    """Return the same with another of the districts that the commit can make."""
+    return _install(kept, commit, MAKE_FOLDERS.format(f", ({name!r},)"))
+
+
 def run_earlier_benchmark(kept: Path, commit: str, name: str) -> dict[str, float]:
     """Run a benchmark of a commit from c56e496f on, in a copy of its demo district; return the values by label."""
     checkout, python = _install(kept, commit, MAKE_FOLDERS.format(f", ({SMALL!r},)"))

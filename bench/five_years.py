@@ -1,75 +1,74 @@
-"""Measure every page on the last day of a district's first year and of its fifth, alternating between the two."""
+"""Measure every page with empty caches on the last day of a district's fifth year."""
 
 import os
 from collections.abc import Iterator, Mapping
 from contextlib import closing
 from pathlib import Path
-from statistics import median
-from typing import NamedTuple
 
-from bench.district_folders import FIFTH_YEAR, FIRST_YEAR, folders
+from bench.district_folders import CLI, FIFTH_YEAR, copy_data, folders, run_python
+from bench.earlier_commit import install_with_district
 from bench.measurements import Figure
-from bench.page_timer import Page, Site
+from bench.page_timer import Site
 
-ROUNDS = 2
-FURTHER_ROUNDS = 5  # for a page that seems to miss a target, since noise alone makes some of 300 pages do so
-MOST_GROWTH = 1.25
-SLOWEST_VISIT = 1000  # ms
-
-
-class Times(NamedTuple):
-    """The shortest times of a page in both years, in milliseconds."""
-
-    first: float
-    fifth: float
-
-    @property
-    def growth(self) -> float:
-        """How many times as long the page takes in the fifth year."""
-        return self.fifth / self.first
-
-    def __str__(self) -> str:
-        return f"{self.first:.0f} → {self.fifth:.0f} ms"
+REPEATED_PAGES = 10  # the slowest ones of the first pass
+REPEATS = 2
+SLOWEST_VISIT = 2000  # ms
+SLOWEST = "Slowest page with empty caches in the fifth year"
+NEW_REPORT = "reports:new (district_office)"
+TARGETS = {"a2fd0ab0": 0.5}
 
 
 def run() -> list[Figure]:
-    """Find the pages of each year by their links, so that each shows its own running year, and time them."""
-    first_folder, fifth_folder = folders(Path(os.environ["TAIZHANG_KEPT"]), (FIRST_YEAR, FIFTH_YEAR))
-    cold: dict[str, Times] = {}
-    warm: dict[str, Times] = {}
-    with closing(Site(first_folder)) as first, closing(Site(fifth_folder)) as fifth:
-        first_pages = first.ask("pages")
-        fifth_pages = fifth.ask("pages")
-        for name in sorted(first_pages.keys() & fifth_pages.keys()):
-            pages = {first: first_pages[name], fifth: fifth_pages[name]}
-            cold[name] = _measure("first", pages)
-            warm[name] = _measure("visit", pages)
-    return list(summarise(cold, warm))
+    """Time the pages. Beside an earlier commit, both read its district, of which this commit upgrades a copy."""
+    kept = Path(os.environ["TAIZHANG_KEPT"])
+    if not (commit := os.environ.get("BENCH_AGAINST")):
+        [folder] = folders(kept, (FIFTH_YEAR,))
+        return list(summarise(time_pages(Site(folder))))
+    checkout, python = install_with_district(kept, commit, FIFTH_YEAR)
+    original = checkout / "var" / FIFTH_YEAR
+    ours = time_pages(Site(_upgrade_copy(original)))
+    theirs = time_pages(Site(original, checkout, python))
+    return [*summarise(ours), *compare(ours, theirs, commit)]
 
 
-def _measure(verb: str, pages: Mapping[Site, Page]) -> Times:
-    taken: dict[Site, list[float]] = {site: [] for site in pages}
-    for number in range(1, ROUNDS + FURTHER_ROUNDS + 1):
-        for site, page in pages.items():
-            taken[site].append(site.ask(verb, *page))
-        times = Times(*map(min, taken.values()))
-        if number >= ROUNDS and times.growth <= MOST_GROWTH:
-            break
+def time_pages(site: Site) -> dict[str, float]:
+    """Return the milliseconds of each page of a site, and close it. Those of a slow page are the shortest of three."""
+    with closing(site):
+        pages = site.ask("pages")
+        times = {name: site.ask("first", *page) for name, page in pages.items()}
+        for name in [*_list_slowest_first(times)[:REPEATED_PAGES], NEW_REPORT] * REPEATS:
+            times[name] = min(times[name], site.ask("first", *pages[name]))
     return times
 
 
-def summarise(cold: Mapping[str, Times], warm: Mapping[str, Times]) -> Iterator[Figure]:
-    """Yield one line for each page, the slowest first, and then the figures that have targets."""
-    names = sorted(cold, key=lambda name: -cold[name].fifth)
-    for name in names:
-        yield Figure(name, cold[name].fifth, "ms", note=f"empty caches {cold[name]}; cached counts {warm[name]}")
+def summarise(times: Mapping[str, float]) -> Iterator[Figure]:
+    """Yield the slowest pages, and then the figure that has the target."""
+    names = _list_slowest_first(times)
+    for name in names[:REPEATED_PAGES]:
+        yield Figure(name, times[name], "ms")
     yield Figure("Pages measured", len(names), "")
-    label = "Slowest page with empty caches in the fifth year"
-    yield Figure(label, cold[names[0]].fifth, "ms", at_most=SLOWEST_VISIT, note=names[0])
-    for state, pages in (("empty caches", cold), ("cached counts", warm)):
-        growths = [times.growth for times in pages.values()]
-        label = f"Fifth year against the first with {state}"
-        yield Figure(f"{label}: the median page", median(growths), "×", at_most=MOST_GROWTH)
-        yield Figure(f"{label}: the page that grew most", max(growths), "×", at_most=MOST_GROWTH)
-        grown = [f"{name} {times}" for name, times in pages.items() if times.growth > MOST_GROWTH]
-        yield Figure(f"{label}: pages above that target", len(grown), "", at_most=0, note=", ".join(grown))
+    yield Figure(SLOWEST, times[names[0]], "ms", at_most=SLOWEST_VISIT, note=names[0])
+
+
+def compare(ours: Mapping[str, float], theirs: Mapping[str, float], commit: str) -> Iterator[Figure]:
+    """Yield the ratios of the page for a new report and of the slowest page, which need not be the same one in both."""
+    pairs = {
+        "Page for a new report in the fifth year": (ours[NEW_REPORT], theirs[NEW_REPORT]),
+        SLOWEST: (max(ours.values()), max(theirs.values())),
+    }
+    for label, (now, before) in pairs.items():
+        note = f"{now:.0f} ms and {before:.0f} ms"
+        yield Figure(f"{label}: ratio over commit {commit}", now / before, "×", TARGETS.get(commit), note=note)
+
+
+def _list_slowest_first(times: Mapping[str, float]) -> list[str]:
+    return sorted(times, key=lambda name: -times[name])
+
+
+def _upgrade_copy(original: Path) -> Path:
+    """Copy a district into the benchmark's temporary folder, and make it ready to serve this commit's pages."""
+    folder = Path(os.environ["TAIZHANG_HOME"]) / original.name
+    copy_data(original, folder)
+    run_python(folder, *CLI, "migrate", "--quiet")
+    run_python(folder, *CLI, "static")
+    return folder

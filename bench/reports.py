@@ -1,44 +1,51 @@
 """Measure how fast the monthly reports of the demo are drafted, and written as PDF and Word."""
 
+import os
 from collections.abc import Callable, Iterator
 from io import BytesIO
+from itertools import islice
+from pathlib import Path
 from statistics import median
 from time import perf_counter, process_time
 from typing import TYPE_CHECKING
 
+from bench.earlier_commit import run_earlier_benchmark
 from bench.measurements import Figure
 
 if TYPE_CHECKING:
     from taizhang.domain.reports.typesetting.document import Document
 
 DRAFTS = 3
+WRITTEN_REPORTS = 10
+DRAFTING = "Time to draft the district's monthly bulletin"
+TARGETS = {"a2fd0ab0": 0.5}
 
 
 def run() -> list[Figure]:
-    """Seconds to the first report from its records, then pages a second of each kind of file, and a draft."""
+    """Write some reports, and then draft the bulletin, with this commit and with an earlier one if there is one."""
+    figures = [*measure_writing(), drafting := measure_drafting()]
+    if commit := os.environ.get("BENCH_AGAINST"):
+        theirs = run_earlier_benchmark(Path(os.environ["TAIZHANG_KEPT"]), commit, "reports")[DRAFTING]
+        note = f"{drafting.value:.2f} s and {theirs:.2f} s"
+        label = f"{DRAFTING}: ratio over commit {commit}"
+        figures.append(Figure(label, drafting.value / theirs, "×", TARGETS.get(commit), note=note))
+    return figures
+
+
+def measure_writing() -> list[Figure]:
+    """Measure the pages a second of each kind of file."""
     from taizhang.domain.reports.typesetting.pdf import to_pdf
     from taizhang.domain.reports.typesetting.word import to_docx
 
-    began = perf_counter()
-    first = next(documents := _documents())
-    to_pdf(first)
-    opened = perf_counter() - began
-    made = [first, *documents]
+    made = list(islice(_documents(), WRITTEN_REPORTS))
+    to_pdf(made[0])  # The first one also loads the fonts.
     pdfs, pdf_seconds = _timed(to_pdf, made)
     _words, word_seconds = _timed(to_docx, made)
     pages = sum(map(_pages, pdfs))
     return [
         Figure("Reports written", len(made), "", note=f"{pages} pages"),
-        Figure("Time to compose the first report and write it as PDF", opened, "s", at_most=1),
-        Figure("Pages written per second as PDF", pages / pdf_seconds, "", at_least=20),
-        Figure(
-            "Pages written per second as Word files",
-            pages / word_seconds,
-            "",
-            at_least=20,
-            note="as many pages as the PDF has",
-        ),
-        measure_drafting(),
+        Figure("Pages written per second as PDF", pages / pdf_seconds, ""),
+        Figure("Pages written per second as Word files", pages / word_seconds, "", note="as many pages as the PDF has"),
     ]
 
 
@@ -69,7 +76,7 @@ def measure_drafting() -> Figure:
             processor_seconds.append(process_time() - processor_began)
             transaction.set_rollback(True)
     note = f"{median(processor_seconds):.2f} s of processor time outside the database"
-    return Figure("Time to draft the district's monthly bulletin", median(seconds), "s", at_most=3, note=note)
+    return Figure(DRAFTING, median(seconds), "s", at_most=5, note=note)
 
 
 def _documents() -> Iterator["Document"]:

@@ -228,10 +228,12 @@ def test_only_a_hash_is_accepted_as_the_earlier_commit(monkeypatch):
     assert os.environ["BENCH_AGAINST"] == "7e724e97"
 
 
-def test_a_page_that_grows_with_the_years_is_named_although_it_is_fast():
-    steady = {"home": five_years.Times(800, 900), "wall": five_years.Times(50, 50)}
-    figures = five_years.summarise({**steady, "ledger": five_years.Times(20, 30)}, {**steady, "ledger": steady["wall"]})
-    assert [(figure.value, figure.note) for figure in figures if figure.missed] == [(1.5, ""), (1, "ledger 20 → 30 ms")]
+def test_the_slowest_page_of_the_fifth_year_is_compared_with_whichever_was_slowest():
+    ours = {five_years.NEW_REPORT: 400, "home": 2001}
+    theirs = {five_years.NEW_REPORT: 4000, "home": 900}
+    assert [figure.note for figure in five_years.summarise(ours) if figure.missed] == ["home"]
+    ratios = five_years.compare(ours, theirs, "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in ratios] == [(0.1, False), (2001 / 4000, True)]
 
 
 def test_maintenance_may_grow_as_fast_as_the_records_and_no_faster():
