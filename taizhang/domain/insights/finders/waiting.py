@@ -45,11 +45,9 @@ def weigh_reviewers(survey: Survey) -> dict[str, float]:
     limits = get_thresholds()
     if not survey.counter.has(late.code):
         return {}
-    backlog = [late, replace(late, code="reviews.waiting")]
-    survey.counter.load([*backlog, received])
+    # Counted one by one, each reads only its own few rows; together they would read two years of records.
     if survey.counter.count(late) < limits.least_rows:
         return {}
-    survey.counter.load(replace(cell, known_on=survey.light_day) for cell in backlog)
     areas = {path: Area.of(path) for path in survey.units} | {survey.place.path: _find_own_area(survey)}
     weights = {}
     for path, area in areas.items():
