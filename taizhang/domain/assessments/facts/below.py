@@ -90,12 +90,15 @@ def _apply_changes(before: FactTable, after: FactTable, changes: Mapping[str, In
 
 def _add_to_ancestors(facts: FactTable, counts: Iterable[PlacedCount]) -> IntArray:
     """Return numerators and denominators, by months × organisations. Labels find a committee that has moved itself."""
-    by_path = defaultdict[str, IntArray](lambda: np.zeros((2, 12), np.int64))
+    by_path = defaultdict[str, list[list[int]]](lambda: [[0] * 12, [0] * 12])  # Arrays are slow for single numbers.
     for path, month, numerator, denominator in counts:
-        by_path[path][:, month - 1] += (numerator, denominator)
+        numerators, denominators = by_path[path]
+        numerators[month - 1] += numerator
+        denominators[month - 1] += denominator
     places = {trees.label(facts.paths[place]): place for place in np.flatnonzero(facts.is_committee)}
     sums = np.zeros((2, 12, len(facts)), np.int64)
-    for path, months in by_path.items():
+    for path, lists in by_path.items():
+        months = np.array(lists, np.int64)
         for label in places.keys() & map(trees.label, trees.above(path)):
             sums[:, :, places[label]] += months
     return sums
