@@ -25,7 +25,7 @@ class WrittenCondition(Func):
         self.sql = sql
         self.parameters = parameters
 
-    def as_sql(self, compiler: Any, *_arguments: Any, **_options: Any) -> tuple[str, list[Any]]:
+    def as_sql(self, compiler: Any, connection: Any, *_arguments: Any, **_options: Any) -> Any:
         """Fill in the names that the columns have in this query."""
         columns = [compiler.compile(column)[0] for column in self.get_source_expressions()]
         return f"({self.sql.format(*columns)})", list(self.parameters)

@@ -4,10 +4,11 @@ from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
-from django.db.models import OuterRef
+from django.db.models import OuterRef, QuerySet
 
 from taizhang.domain.assignments.models import Recipient, RecipientQuerySet, Repetition, WatchedRow
 from taizhang.domain.assignments.watches import PlacedRow, find_open_rows
@@ -36,7 +37,7 @@ def list_open_demands(office_id: UUID, watch: str, on: date) -> dict[UUID, OpenD
     """List by unit those of an office about one kind of rows."""
     owed = find_owed_demands(on).filter(assignment__organization=office_id, assignment__watch=watch)
     watched = WatchedRow.objects.filter(recipient=OuterRef("pk")).values("row_id")
-    recipients = owed.annotate(
+    recipients: QuerySet[Any] = owed.annotate(
         row_ids=ArraySubquery(watched),
         open_ids=ArraySubquery(watched.filter(is_open=True)),
         repeated_in=ArraySubquery(Repetition.objects.filter(recipient=OuterRef("pk")).values("report_id")),

@@ -143,7 +143,7 @@ def _select_rows(grouping: Grouping, _detail: PlaceDetail) -> QuerySet[Any, Any]
     columns = {"test_results": grouping.select_results(source.extent)}
     for number, aggregate in enumerate(grouping.aggregates):
         columns[f"aggregate_{number}"] = _select_row_amount(aggregate, source.extent)
-    rows = grouping.select_rows(source).annotate(**columns)
+    rows: QuerySet[Any] = grouping.select_rows(source).annotate(**columns)
     return rows.values_list("pk", "org_path", *columns)
 
 

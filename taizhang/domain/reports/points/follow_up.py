@@ -41,7 +41,7 @@ def _follow_older(
     """Yield one sentence about the open rows of some reports, except for those that were `told` already."""
     today = scope.viewer.today
     demands = [demand for demand in values.list_demands(watch).values() if demand.due_on < today]
-    report_ids = {key for demand in demands for key in demand.report_ids}
+    report_ids = {key for demand in demands for key in demand.report_ids if key}
     citations = _find_overdue_citations(reports.filter(pk__in=report_ids), watch, today)
     remembered = Remembered(tuple(citations), say("rows_older"), is_among=True, watch=watch, without=tuple(told))
     rows = values.select(remembered).rows if citations else ()
