@@ -67,8 +67,9 @@ SECTIONS = {
         "Pages after five years",
         "The demo district is continued through actions until the end of its fifth year, and four years are assessed "
         "and locked. It gains duties, records, points, transfers and the dues of one street, but no further register "
-        "entries, exams, visits, reports or photographs. Every page is opened on 31 December of the first year and of "
-        "the fifth. A time is the shortest of two requests, or of up to seven if the page seems to have grown.",
+        "entries, exams, visits, reports or photographs. Every page is opened once with empty caches on 31 December "
+        "of that year. The ten slowest and the page for a new report are opened twice more, and their shortest time "
+        "counts. Beside an earlier commit, both read that commit's district, of which this one upgrades a copy.",
     ),
     "maintenance": Section(
         "Maintenance after five years",
@@ -89,13 +90,13 @@ SECTIONS = {
     ),
     "activity_day": Section(
         "The activity day",
-        "On 16 June, all 955 secretaries arrive within 13 minutes. Each signs in with a password, fills in a theme day "
-        "for about 100 seconds, and submits it with a photograph of 12 megapixels. Meanwhile the offices approve, one "
-        "member of each branch opens their page, and a wall screen refreshes. Chromium first makes one such record with "
-        "an empty cache, and the simulated secretaries repeat its static files, drafts, previews and upload. They do "
-        "not retry a refused page. The response time is that of pages, forms and previews. The server, the database "
-        "and the simulated users share the machine, and the benchmark fails if a write is lost. An overloaded server "
-        "refuses work, so the ratios are measured on 48 branches, one request at a time.",
+        "On 16 June, all 955 secretaries arrive within 13 minutes. Each signs in with a password, fills in a theme "
+        "day for about 100 seconds, and submits it with a photograph of 12 megapixels. Meanwhile the offices approve, "
+        "one member of each branch opens their page, and a wall screen refreshes. Chromium first makes one such "
+        "record with an empty cache, and the simulated secretaries repeat its static files, drafts, previews and "
+        "upload. They do not retry a refused page. The response time is that of pages, forms and previews. The "
+        "server, the database and the simulated users share the machine, and the benchmark fails if a write is lost. "
+        "An overloaded server refuses work, so the ratios are measured on 48 branches, one request at a time.",
     ),
     "exams": Section(
         "Online exams",
@@ -165,9 +166,9 @@ SECTIONS = {
     ),
     "reports": Section(
         "Writing reports",
-        "In a single run, the monthly reports of all villages and communities of the demo district are written in both "
-        "formats. A Word file counts as many pages as its PDF. The time to draft the district's bulletin of May is the "
-        "median of three drafts.",
+        "The time to draft the district's bulletin of May is the median of three drafts. An earlier commit drafts it "
+        "in its own demo in the same run. The monthly reports of ten villages and communities are also written once "
+        "in both formats; a Word file counts as many pages as its PDF.",
     ),
 }
 COMPARISONS = {
