@@ -9,6 +9,7 @@ from taizhang.config.installed_apps import PACKAGE
 from taizhang.core.tracking import tracked_tables
 from taizhang.domain.orgs.spelling import search_text
 from taizhang.web.help.topics import load_topics
+from taizhang.web.ui.discovery import load_extensions
 
 TEMPLATES = PACKAGE / "web" / "templates"
 # The pages of every day. All templates would take several seconds more at each start.
@@ -24,12 +25,13 @@ DAILY = (
 
 
 def warm_up() -> None:
-    """Compile the templates of the daily pages, and read the addresses, the texts and the dictionaries."""
+    """Load the templates of the daily pages, the addresses, what apps add to pages, the texts and dictionaries."""
     for pattern in DAILY:
         for path in TEMPLATES.glob(pattern):
             get_template(path.relative_to(TEMPLATES).as_posix())
     with translation.override(settings.LANGUAGE_CODE):
         reverse("home")
         search_text(translation.gettext("Ledger"))  # any Chinese word: a roll needs the dictionaries of pinyin
+    load_extensions()
     load_topics()
     tracked_tables()

@@ -1,6 +1,6 @@
 """Lines that modules add to the homes and to other pages, such as that of a gathering or an organisation.
 
-A module registers a source in `AppConfig.ready()`. A source checks the user's rights and runs no query: it yields
+A module registers a source in its `extensions.py`. A source checks the user's rights and runs no query: it yields
 finished lines, or lookups. The lookups of all modules are sent to the database together. Those of the home page are
 prepared statements.
 """
@@ -31,6 +31,7 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
 from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, identify_reader
 
 Row = TypeVar("Row")
@@ -150,6 +151,7 @@ class Slot(Generic[Subject]):
         def read_anew(names: list[str]) -> list[list[ToDo]]:
             return read_groups(self.sources[name][1](request, subject) for name in names)
 
+        load_extensions()
         tables = {name: self.tables.get(name, ()) for name in sorted(self.sources, key=lambda n: self.sources[n][0])}
         tables = {name: own_facts if reads == OWN_FACTS else reads for name, reads in tables.items()}
         lines = cached_parts(("lines", key, identify_reader(request)), tables, read_anew)
@@ -157,6 +159,7 @@ class Slot(Generic[Subject]):
 
     def collect(self, request: PageRequest, subject: Subject) -> list[Addition]:
         """Ask all sources what they add for the subject of a page."""
+        load_extensions()
         ordered = sorted(self.sources.values(), key=lambda entry: entry[0])
         return [addition for _order, source in ordered for addition in source(request, subject)]
 

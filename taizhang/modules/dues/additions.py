@@ -12,7 +12,6 @@ from django.db.models import Count, Exists, F, OuterRef, QuerySet, Sum, Value
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
-from taizhang.core.editions import SuppliedRule
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -21,7 +20,6 @@ from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.dues.amounts import format_yuan
-from taizhang.kernel.dues.bands import list_supplied_tables
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.actions.payments import find_dues_requirement
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
@@ -57,11 +55,6 @@ class Unassessed:
     """A member whose dues were never assessed."""
 
     person_id: UUID
-
-
-def list_supplied_rules() -> Iterator[SuppliedRule]:
-    """Yield the newest supplied table with the editions that it follows."""
-    yield SuppliedRule(gettext("Dues rates"), list_supplied_tables()[-1].editions)
 
 
 def list_own_lines(request: PageRequest) -> Iterator[Line]:

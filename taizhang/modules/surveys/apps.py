@@ -2,31 +2,17 @@
 
 from django.apps import AppConfig
 
-HOME_TABLES = ("ballots_ballot", "surveys_survey")  # which its lines on homes read
-
 
 class SurveysConfig(AppConfig):
-    """Registers the module with the pages and documents on which it appears."""
+    """Registers the module."""
 
     name = "taizhang.modules.surveys"
     label = "surveys"
 
     def ready(self) -> None:
-        """Add surveys to the page of ratings, to homes, to a member's page and to reports."""
+        """Add surveys to the fields of reports."""
         from taizhang.domain.reports.fields.catalogue import register_fields
-        from taizhang.modules.surveys import additions, reports
-        from taizhang.modules.surveys.models import Survey
-        from taizhang.modules.surveys.views import lists
-        from taizhang.web.additions import home_page, organization_page
-        from taizhang.web.assessments.review_meetings.ratings import register_rating_part
-        from taizhang.web.me.cards import register_lines
-        from taizhang.web.reports.views.verification import RowSource, register_row_source
+        from taizhang.modules.surveys import reports
 
-        register_rating_part(lists.SURVEYS, lists.build_rating_part())
-        home_page.register("surveys", additions.add_to_home, order=60, reads=HOME_TABLES)
-        organization_page.register("surveys", additions.add_to_organization, order=60)
-        register_lines("surveys", additions.list_own_lines, order=60)
         for name, group in reports.build_survey_fields().items():
             register_fields(name, group)
-        rows = Survey.objects.select_related("ballot")
-        register_row_source(reports.NOUN, RowSource(rows, lambda survey, _request: str(survey), "audience", "last_day"))

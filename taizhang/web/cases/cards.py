@@ -1,7 +1,8 @@
-"""The cards that modules add to the page of requests for help; a module registers one in `AppConfig.ready()`."""
+"""The cards that modules add to the page of requests for help; a module registers one in its `extensions.py`."""
 
 from collections.abc import Callable
 
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
 Source = Callable[[PageRequest], object | None]
@@ -16,5 +17,6 @@ def register_card(template: str, source: Source) -> None:
 
 def read_cards(request: PageRequest) -> dict[str, object]:
     """Read the content of each card that a reader sees, by its template."""
+    load_extensions()
     contents = {template: source(request) for template, source in _sources.items()}
     return {template: content for template, content in contents.items() if content is not None}

@@ -29,6 +29,7 @@ from taizhang.web.orgs.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reports.lookups import visible_reports
 from taizhang.web.reviews.lists import find_reviewable_submissions
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, within_or_past
 
 # The kinds of record whose history others have, where the column that leads there is not called like it.
@@ -343,6 +344,7 @@ def _may_see(request: PageRequest, kind: str, key: UUID, entry: AuditEntry | Non
 
 
 def _is_refused_by_page(request: PageRequest, kind: str, key: UUID) -> bool:
+    load_extensions()
     if kind not in PAGE_LOOKUPS or _row(SUBJECT_KINDS[kind], key) is None:
         return False
     try:

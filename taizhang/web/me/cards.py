@@ -1,10 +1,11 @@
-"""What modules add to a person's own page and data. Each registers its part in `AppConfig.ready()`."""
+"""What modules add to a person's own page and data. Each registers its part in its `extensions.py`."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
 NEAR = timedelta(weeks=3)  # before and after its day, an event is news
@@ -61,6 +62,7 @@ def register_sheets(name: str, source: SheetSource) -> None:
 
 def list_lines(request: PageRequest, *, permanent: bool) -> list[Line]:
     """List either the permanent lines of all modules or the others, in their order."""
+    load_extensions()
     sources = sorted(_line_sources.values(), key=lambda entry: entry[0])
     return [line for _order, is_permanent, source in sources if is_permanent == permanent for line in source(request)]
 
@@ -72,5 +74,6 @@ def is_near(day: date | None, on: date) -> bool:
 
 def list_module_sheets(request: PageRequest) -> Iterator[Sheet]:
     """Yield the sheets of all modules."""
+    load_extensions()
     for name in sorted(_sheet_sources):
         yield from _sheet_sources[name](request)

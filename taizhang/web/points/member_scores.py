@@ -13,6 +13,7 @@ from taizhang.domain.assessments.member_points import (
 )
 from taizhang.kernel.periods import Period
 from taizhang.web.me.cards import Line
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
 _scorers: list["Scorer"] = []
@@ -34,7 +35,7 @@ class ShownScore(NamedTuple):
 
 
 def register_scorer(scorer: Scorer) -> None:
-    """Name the module that scores members; call it in `AppConfig.ready()`."""
+    """Name the module that scores members, which calls this in its `extensions.py`."""
     _scorers[:] = [scorer]
 
 
@@ -43,10 +44,15 @@ def find_score(request: PageRequest, person_id: UUID, year: int) -> ShownScore |
     period = find_scored_period(year, request.on)
     if period is None:
         return None
-    line = _scorers[0].describe(request, person_id, period)
+    line = _find_scorer().describe(request, person_id, period)
     return ShownScore(line, explain_activity_points(period), counts_activity_points(period.first))
 
 
 def render_own_score(request: PageRequest, period: Period) -> HttpResponse:
     """Render the page that explains the reader's score of a period."""
-    return _scorers[0].render_own(request, period)
+    return _find_scorer().render_own(request, period)
+
+
+def _find_scorer() -> Scorer:
+    load_extensions()
+    return _scorers[0]

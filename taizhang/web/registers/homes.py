@@ -21,6 +21,7 @@ from taizhang.domain.registers.supplied import REPLACED
 from taizhang.domain.registers.versions import find_live_versions
 from taizhang.web.additions import Addition, Counted, Lookup, ToDo
 from taizhang.web.registers.lookups import PUBLISH, WRITE, find_visible_entries
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
 _homes: dict[str, "Home"] = {}
@@ -43,6 +44,7 @@ def register_home(code: str, home: Home) -> None:
 
 def find_home(code: str, on: date) -> Home | None:
     """Find the place of a register, if it is not its own. A register is replaced only while its successor is kept."""
+    load_extensions()
     if code not in REPLACED:
         return _homes.get(code)
     successors = [register for register in find_live_versions(on).values() if register.code == REPLACED[code]]
@@ -52,6 +54,7 @@ def find_home(code: str, on: date) -> Home | None:
 
 def find_home_url(code: str) -> str:
     """Return the address of the module's page for a register; "" if there is none."""
+    load_extensions()
     return _homes[code].url if code in _homes else ""
 
 

@@ -20,7 +20,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.orgs.context import organization_url
 from taizhang.web.search.how_to import Advice, find_advice
 from taizhang.web.search.places import Gazetteer, Place, find_place_scope, load_gazetteer
-from taizhang.web.search.registry import Examples, Subject, subject_sources
+from taizhang.web.search.registry import Examples, Subject, list_subject_sources
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.search.subjects import pages
 from taizhang.web.search.understanding import MOST_PLACES, Choice, Part, describe_parts, describe_places
@@ -44,7 +44,7 @@ class Answer:
     @cached_property
     def subjects(self) -> dict[str, Subject]:
         """All subjects by their codes; those that the user may ask about come first."""
-        sources = (source for _order, source in sorted(subject_sources.items()))
+        sources = list_subject_sources()
         subjects = [subject for source in sources for subject in source(self.request, normalize(self.text))]
         return {subject.code: subject for subject in sorted(subjects, key=lambda subject: not self._may_ask(subject))}
 

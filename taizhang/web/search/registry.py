@@ -1,6 +1,6 @@
 """The subjects that the search box answers about, and the further pages that it leads to.
 
-A module registers both in `AppConfig.ready()`, and has its words in a data file.
+A module registers both in its `extensions.py`, and has its words in a data file.
 """
 
 import tomllib
@@ -16,6 +16,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.kernel.asking.vocabulary import Vocabulary
 from taizhang.web.me.cards import Line
 from taizhang.web.search.replies import Asked, Reply
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest
 
 WORDS_FILE = "words.toml"
@@ -65,19 +66,32 @@ class FurtherPage(NamedTuple):
 
 SubjectSource = Callable[[PageRequest, str], Iterable[Subject]]  # of a request and its normalised text
 
-subject_sources: dict[int, SubjectSource] = {}
-further_pages: list[FurtherPage] = []
+_subject_sources: dict[int, SubjectSource] = {}
+_further_pages: list[FurtherPage] = []
 
 
 def register_subjects(source: SubjectSource, *, order: int) -> None:
     """Add subjects; of two that read a question equally well, the one of the lower order answers."""
-    subject_sources[order] = source
+    _subject_sources[order] = source
 
 
 def register_pages(beside: str, pages: Mapping[str, tuple[StrOrPromise, Permission | None]]) -> None:
     """Add pages by their addresses; their words are the table `pages` of the data file beside a source file."""
     words = load_words(beside)["pages"]
-    further_pages.extend(FurtherPage(url, title, permission, words[url]) for url, (title, permission) in pages.items())
+    for url, (title, permission) in pages.items():
+        _further_pages.append(FurtherPage(url, title, permission, words[url]))
+
+
+def list_subject_sources() -> list[SubjectSource]:
+    """List the sources of subjects in their order."""
+    load_extensions()
+    return [source for _order, source in sorted(_subject_sources.items())]
+
+
+def list_further_pages() -> list[FurtherPage]:
+    """List the registered pages."""
+    load_extensions()
+    return list(_further_pages)
 
 
 @cache

@@ -13,6 +13,7 @@ from taizhang.core.statements import fetch_each, prepare
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Organization
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.page_request import PageRequest
 
 Source = Callable[[PageRequest], "QuerySet[Any, Any] | bool"]
@@ -43,6 +44,7 @@ def concern(name: str, *, reads: Iterable[Any] | None = None) -> Callable[[Sourc
 
 def find_concerns(reader: PageRequest, names: Iterable[str]) -> frozenset[str]:
     """Return those of some concerns that hold for a reader today; no query while they are cached."""
+    load_extensions()
     tables = {name: CONCERNS[name].tables for name in sorted(names)}
     key = "concerns", reader.account.pk, policy.held(reader.account, reader.today), reader.today
     answers = cached_parts(key, tables, lambda missing: _read(reader, missing))

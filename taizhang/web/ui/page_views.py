@@ -12,6 +12,7 @@ from django_stubs_ext import StrPromise
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.page_names import VIEW_NAMES
 from taizhang.web.ui.page_request import PageRequest
 
@@ -53,7 +54,7 @@ _views = [
 
 
 def register_view(view: PageView) -> None:
-    """Add a tab to a page; a module calls this in `AppConfig.ready()`."""
+    """Add a tab to a page; a module calls this in its `extensions.py`."""
     _views.append(view)
     _views.sort(key=lambda registered: registered.order)
 
@@ -81,6 +82,7 @@ def get_view_query(request: HttpRequest) -> str:
 
 def list_views(request: PageRequest, path: str = "/") -> list[PageView]:
     """List the views that a user may open and whose addresses begin with `path`; no query."""
+    load_extensions()
     permissions = policy.permissions(request.account, request.today)
     return [view for view in _views if view.url.startswith(path) and view.permission in permissions]
 

@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import Act, ToDo
 from taizhang.web.assessments.review_meetings import lists
 from taizhang.web.assessments.review_meetings.lookups import VIEW
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.page_views import View
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -45,12 +46,13 @@ _parts = {
 
 
 def register_rating_part(view: str, part: RatingPart) -> None:
-    """Add a part, whose list opens with ?view=; call it in `AppConfig.ready()`."""
+    """Add a part, whose list opens with ?view=; a module calls this in its `extensions.py`."""
     _parts[view] = part
 
 
 def get_list_views() -> dict[str, View]:
     """Return the lists of the parts, by their values of ?view=."""
+    load_extensions()
     return {view: part.list_view for view, part in _parts.items()}
 
 
@@ -59,6 +61,7 @@ def ratings(request: PageRequest) -> HttpResponseBase:
     """Show the latest rows of each part. A filter without a view is that of the meetings."""
     if request.GET.keys() - {"on", "view"}:
         return lists.render_meetings(request)
+    load_extensions()
     permissions = policy.permissions(request.account, request.today)
     cards = [
         (view, part, list(part.list_latest(request, MOST_LINES)), part.find_start(request))

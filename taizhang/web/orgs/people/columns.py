@@ -1,4 +1,4 @@
-"""Columns that modules add to the members of a branch. Each registers its own in `AppConfig.ready()`."""
+"""Columns that modules add to the members of a branch. Each registers its own in its `extensions.py`."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,6 +10,7 @@ from uuid import UUID
 from django_stubs_ext import StrPromise
 
 from taizhang.core.cache import Sources, cached_parts
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, identify_reader
 
 _columns: dict[str, "ModuleColumn"] = {}
@@ -47,6 +48,7 @@ def register_column(column: ModuleColumn) -> None:
 
 def list_module_columns() -> list[ModuleColumn]:
     """List the columns of all modules, in their order."""
+    load_extensions()
     return sorted(_columns.values(), key=lambda column: column.order)
 
 

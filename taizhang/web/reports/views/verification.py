@@ -45,6 +45,7 @@ from taizhang.web.reports import labels
 from taizhang.web.reports.forms import CodeForm, FileForm
 from taizhang.web.reports.lookups import find_report
 from taizhang.web.reports.views.indicators import describe_citation, render_traced_rows
+from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import download_response, see_other
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -143,12 +144,13 @@ def report_measurements(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def register_row_source(noun: str, source: RowSource) -> None:
-    """Add the rows that the document fields of a module count; it calls this in `ready()`."""
+    """Add the rows that the document fields of a module count; it calls this in its `extensions.py`."""
     _module_sources[noun] = source
 
 
 def row_sources() -> Mapping[str, RowSource]:
     """Map the type of record that a citation names to its rows; the table of histories says who may read them where."""
+    load_extensions()
     return {
         **_module_sources,
         "duty": RowSource(Duty.objects.all(), _duty_label, "institution", "due_on"),

@@ -15,7 +15,7 @@ from taizhang.domain.duties.packfile.programme import QUOTED, list_names
 from taizhang.domain.duties.programmes import find_programme
 from taizhang.kernel.asking.vocabulary import split_words
 from taizhang.web.duties.lookups import list_own_places
-from taizhang.web.search.registry import Examples, FurtherPage, Subject, further_pages, load_vocabulary, load_words
+from taizhang.web.search.registry import Examples, FurtherPage, Subject, list_further_pages, load_vocabulary, load_words
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.ui import navigation
 from taizhang.web.ui.page_views import list_views
@@ -77,7 +77,7 @@ def list_pages(request: PageRequest) -> dict[str, FurtherPage]:
     menu = [FurtherPage(page.url, page.title, None, words.get(page.url, ())) for page in listed]
     views = [view for view in list_views(request) if "?view=" in view.url]  # Other addresses are pages of their own.
     menu += [FurtherPage(view.url, str(view.label), None, words.get(view.url, ())) for view in views]
-    further = [page for page in further_pages if page.permission is None or page.permission in permissions]
+    further = [page for page in list_further_pages() if page.permission is None or page.permission in permissions]
     if Permission.DUTIES_VIEW in permissions:
         further += _list_programme_pages(request.today)
     return {page.url: page for page in (*menu, *further)}

@@ -1,0 +1,13 @@
+"""Name the editions of the regulations that the supplied rates of dues follow."""
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext
+
+from taizhang.core.editions import SuppliedRule
+from taizhang.kernel.dues.bands import list_supplied_tables
+
+
+def list_supplied_rules() -> Iterator[SuppliedRule]:
+    """Yield the newest supplied table with the editions that it follows."""
+    yield SuppliedRule(gettext("Dues rates"), list_supplied_tables()[-1].editions)

@@ -1,0 +1,27 @@
+"""Add dues to a member's page and data, to the homes, to gatherings and organisations, and to the search box."""
+
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.modules.dues import additions, asking, columns
+from taizhang.web.additions import gathering_page, home_page, organization_page
+from taizhang.web.me.cards import register_lines, register_sheets
+from taizhang.web.orgs.people.additions import member_page
+from taizhang.web.orgs.people.columns import ModuleColumn, register_column
+
+HOME_TABLES = (
+    "dues_assessment",
+    "dues_payment",
+    "dues_relief",
+    "dues_remittance",
+    "orgs_membership",
+    "orgs_person",
+)  # which its lines on homes read
+
+register_lines("dues", additions.list_own_lines, order=20, is_permanent=True)
+register_sheets("dues", additions.list_own_sheets)
+home_page.register("dues", additions.add_to_home, order=40, reads=HOME_TABLES)
+gathering_page.register("dues", additions.add_to_gathering, order=40)
+organization_page.register("dues", additions.add_to_organization, order=40)
+member_page.register("dues", additions.add_to_member, order=40)
+register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20, reads=columns.TABLES))
+asking.register()

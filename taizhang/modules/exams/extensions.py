@@ -1,0 +1,16 @@
+"""Add exams to the homes, the history, the page of learning, a member's own page and the search box."""
+
+from taizhang.modules.exams import additions, asking
+from taizhang.modules.exams.bank_lookups import find_bank, find_paper, find_question
+from taizhang.web.additions import home_page
+from taizhang.web.history.subject_kinds import PAGE_LOOKUPS
+from taizhang.web.me.cards import register_lines, register_sheets
+
+HOME_TABLES = ("exams_exam",)  # which its lines on homes read
+
+PAGE_LOOKUPS.update(bank=find_bank, bankquestion=find_question, paper=find_paper)
+register_lines("exams", additions.list_own_lines, order=30)
+register_sheets("exams", additions.list_own_sheets)
+home_page.register("exams", additions.add_to_home, order=50, reads=HOME_TABLES)
+additions.register_views()
+asking.register()
