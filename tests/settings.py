@@ -2,14 +2,11 @@
 
 import os
 from pathlib import Path
-
-from jinja2 import FileSystemBytecodeCache
-from jinja2 import __version__ as jinja_version
+from urllib.parse import quote
 
 from taizhang.config.settings import *  # noqa: F403
 
 ROOT = Path(__file__).parent
-UI = ROOT.parent / "taizhang" / "web" / "ui"
 STATIC_ROOT.mkdir(parents=True, exist_ok=True)  # noqa: F405  # the server warns about a missing folder
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher", "taizhang.domain.access.hashers.CodeHasher"]
 STORAGES = {
@@ -18,21 +15,9 @@ STORAGES = {
 }
 STATICFILES_DIRS = [("axe", ROOT / "web" / "vendor")]  # served, so that a browser keeps it compiled
 STATICFILES_FINDERS.append("django.contrib.staticfiles.finders.FileSystemFinder")  # noqa: F405
-
-
-class KeptTemplates(FileSystemBytecodeCache):
-    """Compiled templates of all runs, each good while it and all it was compiled with stay the same."""
-
-    compiler = jinja_version + "".join(path.read_text("utf-8") for path in sorted(UI.glob("*.py")))
-
-    def get_source_checksum(self, source: str) -> str:
-        """Names the source, and our filters too: what they make of fixed words is compiled in."""
-        return super().get_source_checksum(source + self.compiler)
-
-
-COMPILED = Path.home() / ".cache" / "taizhang" / "templates"
-COMPILED.mkdir(parents=True, exist_ok=True)
-TEMPLATES[0]["OPTIONS"]["bytecode_cache"] = KeptTemplates(str(COMPILED))  # noqa: F405
+# The data folder of the tests is temporary, so the compiled templates of each checkout are stored elsewhere.
+COMPILED_TEMPLATES = Path.home() / ".cache" / "taizhang" / "compiled-templates" / quote(str(ROOT.parent), safe="")
+COMPILED_TEMPLATES.parent.mkdir(parents=True, exist_ok=True)
 GALLERY = True
 MFA_TOTP_TOLERANCE = 1  # a code may be computed in the last moment of its half minute
 API_MISSES = API_PER_MINUTE = 1_000_000  # all tests come from one place, as fast as the machine is

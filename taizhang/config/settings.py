@@ -132,6 +132,7 @@ TEMPLATES = [
         },
     },
 ]
+COMPILED_TEMPLATES = HOME / "compiled-templates"
 STATIC_URL = "/static/"
 STATIC_ROOT = HOME / "static"
 STATICFILES_FINDERS = [

@@ -42,6 +42,7 @@ NOT_BACKED_UP = {
     "archives": "built from the data on request, and deleted after some days",
     "made": "built from the source",
     "static": "built from the source",
+    "compiled-templates": "built from the source, and executable",
     "cache": "counters of minutes",
 }
 

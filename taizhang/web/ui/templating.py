@@ -23,6 +23,7 @@ from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES
 from taizhang.web.ui.badge import find_badge_count, find_decision_count
 from taizhang.web.ui.browsers import OLDEST, identify_browser
+from taizhang.web.ui.compiled_templates import CompiledTemplates
 from taizhang.web.ui.formats import (
     format_day,
     format_days_in,
@@ -88,7 +89,7 @@ def organization_options(places: PlacementQuerySet | Statement, chosen: str = ""
 
 def environment(**options: Any) -> Environment:
     """Create the environment of Django's Jinja2 backend for every page."""
-    options = DEFAULT_OPTIONS | options
+    options = DEFAULT_OPTIONS | {"bytecode_cache": CompiledTemplates(settings.COMPILED_TEMPLATES)} | options
     extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do", WithoutIndentation]
     env = PageEnvironment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
     env.policies["ext.i18n.trimmed"] = True
