@@ -57,7 +57,7 @@ pathlib.Path("{HOME}/names.pdf").write_bytes(to_pdf(document))
 """
 COMPILED_LIBRARIES = (
     *("pyarrow.parquet", "numpy", "typst", "pypdfium2", "quickjs", "opencc", "PIL.Image", "lxml.etree", "psycopg"),
-    *("python_calamine", "pydantic_core", "cryptography.fernet", "psutil", "yaml", "ssl", "lzma", "ctypes"),
+    *("python_calamine", "pydantic_core", "cryptography.fernet", "argon2", "psutil", "yaml", "ssl", "lzma", "ctypes"),
 )
 
 
