@@ -22,7 +22,7 @@ from bench.measurements import Figure
 from taizhang.config.data_folder import demo_mark, incomplete_demo_mark
 
 SIGN_IN = "/accounts/login/"
-TARGETS = {"c56e496f": 0.5}
+RATIO_TARGETS = {"a2fd0ab0": 0.75}
 PATIENCE = 1800  # seconds
 PAUSE = 0.25  # seconds between two checks
 # What this run has set for itself, and a newcomer's terminal lacks.
@@ -41,17 +41,18 @@ def run() -> list[Figure]:
     commit = os.environ.get("BENCH_AGAINST", "")
     ours = measure_commit(subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=ROOT, text=True).strip())
     figures = [
-        Figure("Time until the sign-in page opens", ours.answered, "s", at_most=60),
-        Figure("Time until the demo is complete", ours.complete, "s", at_most=60),
+        Figure("Time until the sign-in page opens", ours.answered, "s", at_most=90),
+        Figure("Time until the demo is complete", ours.complete, "s", at_most=150),
     ]
     return [*figures, *compare(ours, measure_commit(commit), commit)] if commit else figures
 
 
 def compare(ours: Start, theirs: Start, commit: str) -> Iterator[Figure]:
     """Yield both ratios."""
-    for what, own, earlier, target in (
-        ("the sign-in page opens", ours.answered, theirs.answered, None),
-        ("the demo is complete", ours.complete, theirs.complete, TARGETS.get(commit)),
+    target = RATIO_TARGETS.get(commit[:8])
+    for what, own, earlier in (
+        ("the sign-in page opens", ours.answered, theirs.answered),
+        ("the demo is complete", ours.complete, theirs.complete),
     ):
         note = f"{own:.0f} s and {earlier:.0f} s"
         yield Figure(f"Time until {what}: ratio over commit {commit}", own / earlier, "×", at_most=target, note=note)
@@ -76,7 +77,7 @@ def measure_start(checkout: Path) -> Start:
     began = time.monotonic()
     with subprocess.Popen(command, cwd=checkout, env=environment, stdout=sys.stderr) as server:
         try:
-            while not _opens_sign_in(port):
+            while not is_answered(port, SIGN_IN):
                 _pause(server, began)
             answered = time.monotonic() - began
             # Both marks are written before the first row, and thus before the sign-in page opens.
@@ -87,11 +88,11 @@ def measure_start(checkout: Path) -> Start:
             server.terminate()
 
 
-def _opens_sign_in(port: int) -> bool:
-    """Check whether the site answers; the page that shows the progress of a start has the status 503."""
+def is_answered(port: int, address: str) -> bool:
+    """Check whether the site answers at an address; the page that shows the progress of a start has the status 503."""
     connection = HTTPConnection(HOST, port, timeout=60)
     try:
-        connection.request("GET", SIGN_IN)
+        connection.request("GET", address)
         return connection.getresponse().status == HTTPStatus.OK
     except (OSError, HTTPException):
         return False

@@ -23,6 +23,7 @@ from bench import (
     maintenance,
     pages,
     report,
+    server_start,
     streets,
     users,
 )
@@ -159,9 +160,14 @@ def test_a_first_start_counts_only_once_its_demo_is_complete(tmp_path, monkeypat
             first_start.measure_start(tmp_path)
 
 
-def test_a_first_start_is_compared_by_its_complete_demo():
-    figures = first_start.compare(first_start.Start(20, 120), first_start.Start(80, 200), "c56e496f")
-    assert [(figure.value, figure.missed) for figure in figures] == [(0.25, False), (0.6, True)]
+def test_a_first_start_is_compared_by_its_first_page_and_its_complete_demo():
+    figures = first_start.compare(first_start.Start(75, 160), first_start.Start(100, 200), "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in figures] == [(0.75, False), (0.8, True)]
+
+
+def test_the_start_of_the_server_is_judged_by_its_median_without_the_first_start():
+    figures = server_start.summarize({server_start.THIS_COMMIT: [30, 7, 8, 20], "a2fd0ab0": [40, 9, 10, 11]})
+    assert [(figure.value, figure.missed) for figure in figures] == [(8, False), (30, False), (0.8, True)]
 
 
 def test_a_figure_says_whether_it_meets_its_target():
@@ -234,11 +240,19 @@ def test_a_page_that_grows_with_the_years_is_named_although_it_is_fast():
     assert [(figure.value, figure.note) for figure in figures if figure.missed] == [(1.5, ""), (1, "ledger 20 → 30 ms")]
 
 
-def test_maintenance_may_grow_as_fast_as_the_records_and_no_faster():
-    first = {maintenance.RECORDS: (100, ""), "Backup": (2, "s"), "Restore": (2, "s")}
-    fifth = {maintenance.RECORDS: (500, ""), "Backup": (10, "s"), "Restore": (11, "s")}
-    missed = [figure.what for figure in maintenance.compare(first, fifth) if figure.missed]
-    assert missed == ["Restore after five years"]
+def test_a_backup_and_its_restore_may_each_take_ten_minutes(tmp_path, monkeypatch):
+    def run_python(_home: Path, *words: str | Path) -> str:
+        if "backup" in words:
+            Path(words[words.index("backup") + 1]).write_bytes(bytes(500_000))
+        return "3000000"
+
+    monkeypatch.setenv("TAIZHANG_HOME", str(tmp_path))
+    monkeypatch.setenv("TAIZHANG_KEPT", str(tmp_path))
+    monkeypatch.setattr(maintenance, "copy_folder", lambda *_arguments: None)
+    monkeypatch.setattr(maintenance, "run_python", run_python)
+    monkeypatch.setattr(maintenance, "perf_counter", iter([0, 600, 1000, 1601]).__next__)
+    figures = [(figure.value, figure.missed) for figure in maintenance.run()]
+    assert figures == [(600, False), (601, True), (3, False), (0.5, False)]
 
 
 def recorded_run(day: str, processor: str = "EPYC", **benchmarks: list[Figure]) -> report.Run:
