@@ -16,8 +16,9 @@ from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.identity import IdNumber, check_phone, mask_phone
 from taizhang.kernel.periods import add_years
 
+PERSON_LABELS: Mapping[str, str] = list_labels(PersonDetails)
 FIELD_LABELS: Mapping[str, str] = {
-    **list_labels(PersonDetails),
+    **PERSON_LABELS,
     **list_labels(OrganizationDetails),
     "name": N_("Name"),
     "short_name": N_("Short name"),
@@ -43,7 +44,7 @@ def field_label(name: str) -> Word:
 
 def label_detail(name: str) -> Word:
     """Return the label of a detail of a person, whose name has another word in Chinese than an organisation's."""
-    return Word(list_labels(PersonDetails).get(name) or field_label(name))
+    return Word(PERSON_LABELS.get(name) or field_label(name))
 
 
 def require_of_age(name: str, born_on: date | None, on: date) -> None:

@@ -67,7 +67,8 @@ def _has_left(state: EntryState, field: FieldDefinition, rows: Sequence[Membersh
         return True
     if field.among and field.among.within == DISTRICT:
         return False
-    keeper_id = find_keeper(state) if has_later_moves(state.on) else state.entry.organization_id
+    may_move_later = state.entry.has_moved and has_later_moves(state.on)
+    keeper_id = find_keeper(state) if may_move_later else state.entry.organization_id
     if where.is_within(rows[-1].organization_id, keeper_id):
         return False
     return state.entry.has_moved or any(where.is_within(row.organization_id, keeper_id) for row in rows)
