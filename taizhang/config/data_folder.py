@@ -81,7 +81,7 @@ def demo_mark(folder: Path) -> Path:
 
 
 def incomplete_demo_mark(folder: Path) -> Path:
-    """Return the path of the file that exists until the demo has its reports, forms and registers."""
+    """Return the path of the file that exists until the demo has its second part, such as visits and reports."""
     return folder / "demo.incomplete"
 
 

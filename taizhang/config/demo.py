@@ -23,7 +23,7 @@ from taizhang.seeds import TODAY
 Progress = Callable[[float, str], None]
 SEEDS = "taizhang.seeds.demo"
 LOCK = "demo.lock"
-FIRST_PART = 0.55  # its share of the time of both parts
+FIRST_PART = 0.45  # its share of the time of both parts
 EMPTYING = 0.15  # share of the first part that it takes to throw an earlier demo away
 
 
@@ -53,7 +53,7 @@ def load(*, again: bool = False, first_part: bool = False) -> None:
 
 
 def is_incomplete(folder: Path) -> bool:
-    """Return whether this is a demo that lacks all or some of its second part: reports, forms and registers."""
+    """Return whether this is a demo that lacks all or some of its second part, such as visits and reports."""
     return demo_mark(folder).exists() and incomplete_demo_mark(folder).exists()
 
 
@@ -75,8 +75,9 @@ def complete(folder: Path) -> None:
                 code="demo.unfinished",
             )
         if is_incomplete(folder):
-            print(format_message(N_("Loading the demo's reports, forms and registers …")), file=sys.stderr, flush=True)
-            with timed(N_("Reports, forms and registers")):
+            sentence = N_("Loading the demo's visits, results, reports and registers …")
+            print(format_message(sentence), file=sys.stderr, flush=True)
+            with timed(N_("Visits, results, reports and registers")):
                 _load_second_part(folder, lambda _share, _step: None, in_use=True)
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime, time
+from functools import partial
 from typing import Any
 
 from django.db.models import QuerySet
@@ -29,14 +30,24 @@ from taizhang.domain.assessments.actions.review_reports import (
     submit_self_report,
 )
 from taizhang.domain.assessments.actions.schemes import publish_scheme
-from taizhang.domain.assessments.models import Assessment, Mark, ReviewGrade, ReviewMeeting
+from taizhang.domain.assessments.models import (
+    Assessment,
+    Mark,
+    Objection,
+    ReviewGrade,
+    ReviewMeeting,
+    SchemeVersion,
+    Stage,
+)
 from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
 from taizhang.seeds.gatherings import ZONE
+from taizhang.seeds.steps import Step
 from taizhang.seeds.visits import DISTRICT, STREET
 
 ARTICLE = {
@@ -103,18 +114,53 @@ def publish_all(*, by: Actor) -> None:
         publish_scheme(scheme_file=from_content(content, rules=find_pack), by=by)
 
 
-def furnish() -> None:
-    """Create the three default schemes and a quarter assessed as far as possible without a lock; a dozen acts."""
-    officer, colleague = _officers()
-    publish_all(by=_on(officer, date(2017, 12, 21)))
+def list_steps() -> list[Step]:
+    """List the steps of the three default schemes, and of a quarter that is assessed as far as possible without a lock.
+
+    Each step is short, because it blocks the actions of users until it ends.
+    """
+    label = N_("Quarterly assessment")
+    quarter = Assessment.objects.filter(organization__code=DISTRICT, period=str(Q1))
+    return [
+        Step("schemes", label, SchemeVersion.objects.all(), _publish_schemes),
+        Step("marks of visits", label, Mark.objects.filter(measure=VISIT), _mark_visits),
+        Step("preview", label, quarter, _close_quarter),
+        Step("objection", label, Objection.objects.all(), partial(_object, quarter)),
+        Step("second preview", label, quarter.exclude(stage=Stage.PREVIEW), partial(_preview_again, quarter)),
+        Step("results", label, quarter.filter(published_at__isnull=False), partial(_publish_results, quarter)),
+    ]
+
+
+def _publish_schemes() -> None:
+    publish_all(by=_act_as_closer(date(2017, 12, 21)))
+
+
+def _mark_visits() -> None:
     street = _of_street()
-    branches = _branches(street)
-    _enter_visits(branches, _on(street, date(2018, 3, 29)))
-    office = Organization.objects.get(code=DISTRICT)
-    assessment = close_period(office=office, period=Q1, by=_on(officer, date(2018, 4, 9)))
-    _raise_objection(assessment, branches[0], street, colleague)
-    publish_second_preview(assessment=assessment, by=_on(officer, date(2018, 4, 17)))
-    publish_results(assessment=assessment, by=_on(officer, date(2018, 4, 18)))
+    _enter_visits(_branches(street), _on(street, date(2018, 3, 29)))
+
+
+def _close_quarter() -> None:
+    close_period(office=Organization.objects.get(code=DISTRICT), period=Q1, by=_act_as_closer(date(2018, 4, 9)))
+
+
+def _object(quarter: QuerySet[Assessment]) -> None:
+    street = _of_street()
+    _closer, colleague = _officers()
+    _raise_objection(quarter.get(), _branches(street)[0], street, colleague)
+
+
+def _preview_again(quarter: QuerySet[Assessment]) -> None:
+    publish_second_preview(assessment=quarter.get(), by=_act_as_closer(date(2018, 4, 17)))
+
+
+def _publish_results(quarter: QuerySet[Assessment]) -> None:
+    publish_results(assessment=quarter.get(), by=_act_as_closer(date(2018, 4, 18)))
+
+
+def _act_as_closer(day: date) -> Actor:
+    closer, _colleague = _officers()
+    return _on(closer, day)
 
 
 def _enter_visits(branches: Sequence[Organization], by: Actor) -> None:

@@ -41,18 +41,16 @@ from taizhang.kernel.periods import Period
 from taizhang.seeds import (
     TODAY,
     appraisals,
-    assessments,
     assignments,
     burden,
-    cases,
     committees,
     dues,
     elections,
     exams,
-    findings,
     integrations,
     learning,
     movements,
+    oversight,
     planning,
     published_form,
     registers,
@@ -61,13 +59,9 @@ from taizhang.seeds import (
     staffing,
     study_groups,
     surveys,
-    visits,
 )
-from taizhang.seeds.assessments import furnish_review_meetings
 from taizhang.seeds.birthdays import name_birthdays
-from taizhang.seeds.draws import furnish as by_lot
-from taizhang.seeds.experts import furnish as consult
-from taizhang.seeds.findings import arrange_anomalies, furnish_anomalies
+from taizhang.seeds.findings import arrange_anomalies
 from taizhang.seeds.gatherings import ZONE, Gathering, Group, build_group, plan_gatherings
 from taizhang.seeds.organizations import DemoOrganization, build_district, describe_organization
 from taizhang.seeds.people import (
@@ -81,9 +75,8 @@ from taizhang.seeds.people import (
     upper_posts,
 )
 from taizhang.seeds.records import BranchLife, list_reviewers, settle_decisions
-from taizhang.seeds.reports import furnish_notices, read_notices
+from taizhang.seeds.reports import read_notices
 from taizhang.seeds.steps import Step, run_steps, share_stages
-from taizhang.seeds.visits import furnish_inspections, furnish_supervision
 
 Row = TypeVar("Row")
 Message = TypeVar("Message")
@@ -297,16 +290,16 @@ def load_first_part(owner: Owner) -> Steps:
     root = build_district(random)
     organizations = load_organizations(root, by)
     with owner.postpone_foreign_keys(LARGE_TABLES):
-        yield 0.03, N_("Members")
+        yield 0.04, N_("Members")
         rosters = load_people(root, organizations, random, by, register=_register_in_halves)
-        yield 0.16, N_("Posts and accounts")
+        yield 0.19, N_("Posts and accounts")
         groups = study_groups.list_study_groups(rosters, organizations)
 
         def appoint() -> Steps:
             _hurry()
             _appoint_officers(rosters, organizations, root, by)
             study_groups.appoint_groups(groups, SINCE, by)
-            yield 0.2, N_("Duties")
+            yield 0.24, N_("Duties")
             owner.analyze(())
 
         yield from run_in_parallel(appoint(), _move_members(rosters))
@@ -322,25 +315,24 @@ def load_first_part(owner: Owner) -> Steps:
         yield from run_in_parallel(*halves)
         owner.analyze(())
     study_groups.record_sessions(groups, rosters)
-    yield from run_in_parallel(_create_assessed_data(), _create_other_data())  # the first takes longer
     read_notices()
-    trust_day(TODAY)  # This comes last, because the steps above act on earlier days.
 
 
 def load_second_part(*, in_use: bool) -> Steps:
-    """Build what is missing of the reports, forms and registers; people may work meanwhile.
+    """Build what is missing of the visits, results, reports and registers; people may work meanwhile.
 
     Two processes share the steps. Those of a stage read nothing of each other, so timing does not change the demo.
     """
     books = _list_steps_of(burden, registers, appraisals, committees, assignments, learning, exams)
     in_may = _list_steps_of(elections, planning, returned, integrations, staffing, published_form)
     first = [books, _list_steps_of(surveys), reports.list_first_steps(), dues.list_steps()]
-    # Reports come last, because they count what the others enter for earlier days.
-    stages = [first, *reports.list_stages(beside_january=in_may)]
+    # The quarter is assessed from the records alone. Reports count what all the others enter for earlier days.
+    stages = [*oversight.list_stages(), first, *reports.list_stages(beside_january=in_may)]
     yield from run_in_parallel(*(run_steps(steps, in_use=in_use) for steps in share_stages(stages)))
     reports.end_met_demands()
     follow_all_turns(by=BEFORE.later(datetime.combine(TODAY, time(0, 10), ZONE)))
     read_notices()
+    trust_day(TODAY)  # This comes last, because the steps above act on earlier days.
 
 
 def _list_steps_of(*modules: ModuleType) -> list[Step]:
@@ -417,33 +409,12 @@ def _months(life: BranchLife, gatherings: Sequence[Gathering], owner: Owner) -> 
     person = Grant.objects.filter(role=Role.DISTRICT_OFFICE).earliest("person__account__username").person
     district_officer = Actor(person.name, BEFORE.at, person.pk, Channel.SEED)
     for month in ACTIVITY_DAYS:
-        share = 0.28 + 0.085 * (month - 1)
+        share = 0.32 + 0.11 * (month - 1)
         yield share, MONTHS[month][0]
         life.record([gathering for gathering in gatherings if gathering.recorded_at.month == month])
-        yield share + 0.04, MONTHS[month][1]
+        yield share + 0.05, MONTHS[month][1]
         life.review(Period.parse(f"2018-M{month:02d}"), district_officer)
         if month == 1:  # The planner would go on taking these tables for empty, and choose nested loops.
             owner.analyze(RECORD_TABLES)
-    yield 0.7, N_("Closures and explanations")
+    yield 0.87, N_("Closures and explanations")
     settle_decisions(life, gatherings, Random(SEED))
-
-
-def _create_assessed_data() -> Steps:
-    """Create visits and the assessed first quarter; numpy is loaded here."""
-    _hurry()
-    yield 0.83, N_("Visits")
-    visits.furnish()
-    by_lot()
-    furnish_inspections()
-    findings.furnish()
-    visits.plan_visit_of_unit()
-    yield 0.97, N_("Quarterly assessment")
-    assessments.furnish()
-
-
-def _create_other_data() -> Iterator[None]:
-    """Create questions with answers, circulars, review meetings and anomalies; none of it is assessed."""
-    _hurry()
-    for furnish in (cases.furnish, consult, furnish_notices, furnish_supervision, furnish_review_meetings):
-        yield furnish()
-    furnish_anomalies()

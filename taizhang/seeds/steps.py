@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeAlias
 
+from django.core.exceptions import ObjectDoesNotExist
 from django.db import IntegrityError, OperationalError
 from django.db.models import QuerySet
 from psycopg.errors import DeadlockDetected
@@ -43,12 +44,13 @@ def run_steps(steps: Sequence[Step], *, in_use: bool) -> Iterator[tuple[float, s
     """Create what is missing; yield before each step the share done and its label.
 
     In a demo that is `in_use`, a step that conflicts with what a user has done is left out, with a line in the log.
+    So is a step that needs the rows of such a step.
     """
     for number, step in enumerate(steps):
         yield number / len(steps), step.label
         try:
             _run(step)
-        except (Refused, IntegrityError) as conflict:
+        except (Refused, IntegrityError, ObjectDoesNotExist) as conflict:
             if not in_use:
                 raise
             log.warning("Left out of the demo, which was changed meanwhile: %s. %s", step.name, conflict)

@@ -21,7 +21,7 @@ READ_REMEDY = N_(
     "Wait a few seconds, then open the page again."
 )
 WRITE_REMEDY = N_("Your form has not been submitted yet. Wait a few seconds, then submit it again.")
-DEMO_NOTE = N_("The demo is still loading its reports, forms and registers, which slows the server down.")
+DEMO_NOTE = N_("The demo is still loading visits, results, reports and registers, which slows the server down.")
 
 
 def busy_response(request: HttpRequest) -> HttpResponse:

@@ -8,6 +8,7 @@ from taizhang.domain.assessments.models import Assessment, Mark, Objection, Sche
 from taizhang.domain.assessments.scores import compare_revisions
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.seeds import assessments
+from taizhang.seeds.steps import run_steps
 from tests.domain.assessments.quarter import owed
 from tests.factories import access, orgs
 from tests.people import assemble
@@ -24,7 +25,7 @@ def test_the_first_quarter_was_previewed_objected_to_answered_and_published(db):
     for branch in branches:
         access.grant(over=branch)
     owed()
-    assessments.furnish()
+    list(run_steps(assessments.list_steps(), in_use=False))
     assert SchemeVersion.objects.count() == 3
     quarter = Assessment.objects.get()
     assert (quarter.stage, quarter.revision) == (Stage.PUBLISHED, 2)

@@ -47,7 +47,7 @@ def test_an_interrupted_step_leaves_nothing_and_the_next_run_creates_what_is_mis
 def test_a_step_that_is_refused_is_left_out_only_where_users_may_be_the_cause(db, caplog):
     with pytest.raises(Refused):
         list(run_steps([step("A", Refused("Taken."))], in_use=False))
-    list(run_steps([step("A", Refused("Taken.")), step("B")], in_use=True))
+    list(run_steps([step("A", Refused("Taken.")), step("B"), step("C", Organization.DoesNotExist())], in_use=True))
     assert codes() == ["B"]
     assert "step A" in caplog.text
 

@@ -492,5 +492,5 @@ def _ribbon() -> str:
     day = date_format(clock.today(), "DATE_FORMAT")
     sentences = [gettext("Demo district on %(day)s: every person here is fictional.") % {"day": day}]
     if settings.INCOMPLETE_DEMO_MARK.exists():
-        sentences.append(str(gettext("Reports, forms and registers are still loading.")))
+        sentences.append(str(gettext("Visits, results, reports and registers are still loading.")))
     return join_sentences(*sentences)
