@@ -47,8 +47,16 @@ SCHEMAS = "#/components/schemas/"
 
 
 @cache
+def load_endpoints() -> None:
+    """Import the endpoints of all apps, which add themselves to `ENDPOINTS`."""
+    for path in sorted(FOLDER.glob("[a-z]*.py")):
+        import_module(f"taizhang.web.api.endpoints.{path.stem}")
+    autodiscover_modules("endpoints", "calls")  # Modules written for versions up to 0.5 name the file calls.py.
+
+
+@cache
 def load_api() -> NinjaAPI:
-    """Load all endpoints of all apps."""
+    """Let django-ninja build the models of all endpoints. No page needs them, so the start does not wait for this."""
     api = NinjaAPI(
         title="Taizhang",
         version="1",
@@ -57,9 +65,7 @@ def load_api() -> NinjaAPI:
         urls_namespace="api",
         parser=StrictParser(),
     )
-    for path in sorted(FOLDER.glob("[a-z]*.py")):
-        import_module(f"taizhang.web.api.endpoints.{path.stem}")
-    autodiscover_modules("endpoints", "calls")  # Modules written for versions up to 0.5 name the file calls.py.
+    load_endpoints()
     for call in ENDPOINTS:
         api.default_router.add_api_operation(
             "/" + call.path,

@@ -2,7 +2,8 @@
 
 import logging
 from collections.abc import Callable
-from functools import wraps
+from functools import cache, wraps
+from threading import Lock
 from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
@@ -15,12 +16,14 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api import problems
 from taizhang.web.api.authentication import authenticate, authorize
 from taizhang.web.api.endpoint import ENDPOINTS, Endpoint
-from taizhang.web.api.openapi import load_api
+from taizhang.web.api.openapi import load_api, load_endpoints
 from taizhang.web.api.problems import ApiError, api_error
 from taizhang.web.ui.pages import PAGES, Gate, limit_caching
 
 log = logging.getLogger("taizhang.api")
 View = Callable[..., HttpResponseBase]
+
+_loading = Lock()  # The first requests of a worker build the views only once.
 
 
 def _calls() -> dict[str, list[Endpoint]]:
@@ -31,14 +34,14 @@ def _calls() -> dict[str, list[Endpoint]]:
     return endpoints
 
 
-def _build_view(endpoint: Endpoint, endpoints: list[Endpoint], view: View) -> View:
+def _build_view(endpoint: Endpoint, endpoints: list[Endpoint]) -> View:
     """Build the view of an address, for one of its endpoints."""
 
     @csrf_exempt
     @wraps(endpoint.view)  # type: ignore[arg-type]
     def answer(request: HttpRequest, **values: Any) -> HttpResponseBase:
         try:
-            response = _run(view, authorize(request, _meant(request, endpoints)), **values)
+            response = _run(endpoint, authorize(request, _meant(request, endpoints)), **values)
         except ApiError as found:
             response = problems.error_problem(found)
         except Refused as refusal:
@@ -54,8 +57,10 @@ def _build_view(endpoint: Endpoint, endpoints: list[Endpoint], view: View) -> Vi
     return answer
 
 
-def _run(view: View, request: HttpRequest, **values: Any) -> HttpResponseBase:
+def _run(endpoint: Endpoint, request: HttpRequest, **values: Any) -> HttpResponseBase:
     """Answer by django-ninja, which has no HEAD: it is a GET whose body the server leaves out."""
+    with _loading:
+        view = _load_views()[endpoint.name]
     method = request.method
     request.method = "GET" if method == "HEAD" else method
     try:
@@ -75,12 +80,15 @@ def _meant(request: HttpRequest, endpoints: list[Endpoint]) -> Endpoint:
     raise error
 
 
+@cache
+def _load_views() -> dict[str, View]:
+    return {one.name: one.callback for one in load_api().urls[0] if isinstance(one, URLPattern) and one.name}
+
+
 def _patterns() -> list[URLPattern]:
-    views: dict[str, Any] = {
-        one.name: one.callback for one in load_api().urls[0] if isinstance(one, URLPattern) and one.name
-    }
+    load_endpoints()
     return [
-        path(replace_path_param_notation(where), _build_view(call, calls, views[call.name]), name=call.name)
+        path(replace_path_param_notation(where), _build_view(call, calls), name=call.name)
         for where, calls in _calls().items()
         for call in calls
     ]
