@@ -3,13 +3,14 @@
 import os
 import shutil
 import stat
-from pathlib import Path
 
 import pytest
 from jinja2 import DictLoader, Environment
 
 from taizhang.web.ui import compiled_templates
 from taizhang.web.ui.templating import environment
+
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -76,7 +77,7 @@ def test_a_folder_that_others_could_write_is_neither_read_nor_written(folder, mo
     assert file.read_bytes() == content
 
 
-def test_pages_are_rendered_where_the_folder_cannot_be_created(folder: Path):
+def test_pages_are_rendered_where_the_folder_cannot_be_created(folder):
     shutil.rmtree(folder)
     folder.touch()
     assert (is_compiled(), is_compiled()) == (True, True)
