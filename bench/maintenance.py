@@ -26,8 +26,8 @@ def run() -> list[Figure]:
         return [
             Figure("Time to back up after five years", backing_up, "s", at_most=TARGET),
             Figure("Time to restore and verify after five years", restoring, "s", at_most=TARGET),
-            Figure("Size of the database after five years", size / 1e6, "MB"),
-            Figure("Size of a backup after five years", backup.stat().st_size / 1e6, "MB"),
+            Figure("Size of the database after five years", size / 1e6, "MB", is_published=True),
+            Figure("Size of a backup after five years", backup.stat().st_size / 1e6, "MB", is_published=True),
         ]
 
 

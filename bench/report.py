@@ -73,11 +73,15 @@ SECTIONS = {
     ),
     "maintenance": Section(
         "Maintenance after five years",
-        "Each task runs once in the district of the fifth year.",
+        "A copy of the district of the fifth year is backed up once, and restored into a new data folder. The restore "
+        "includes its verification.",
     ),
     "server_start": Section(
         "Starting the server",
-        "`taizhang serve` is started on existing data.",
+        "`taizhang serve` is started on a copy of the demo district with its database stopped, and timed until the "
+        "sign-in page opens. The workers then go on preparing the daily pages for a few seconds. The result is the "
+        "median of five starts, in turn with those of an earlier commit on its own demo. The first start also "
+        "collects static files and compiles templates, and is shown apart.",
     ),
     "concurrent_users": Section(
         "Concurrent users",
@@ -161,8 +165,10 @@ SECTIONS = {
     ),
     "first_start": Section(
         "First start",
-        "`./dev run` is started once in a fresh clone. The times include installing the libraries and PostgreSQL from "
-        "the machine's package sources. The demo is complete when its pages no longer say that something is loading.",
+        "`./dev run` is started once in a fresh clone, and then once at an earlier commit. The times include "
+        "installing the libraries and PostgreSQL from the machine's package sources. Visits, results, reports and "
+        "registers load after the sign-in page has opened. The demo is complete when its pages no longer say that "
+        "something is loading.",
     ),
     "reports": Section(
         "Writing reports",

@@ -1,4 +1,4 @@
-"""Measure `taizhang serve` on the demo district, from the command with the database stopped until /healthz answers."""
+"""Measure `taizhang serve` on the demo district, from the command with the database stopped to the sign-in page."""
 
 import os
 import subprocess
@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from bench.district_folders import CLI, ROOT, SMALL, copy_data, copy_folder
 from bench.earlier_commit import install_with_demo
-from bench.first_start import is_answered
+from bench.first_start import SIGN_IN, is_answered
 from bench.http_load import find_free_port
 from bench.measurements import Figure
 from bench.timing import spread
@@ -60,7 +60,9 @@ def summarize(seconds: Mapping[str, Sequence[float]]) -> Iterator[Figure]:
     first, *later = seconds[THIS_COMMIT]
     ours = median(later)
     yield Figure("Time until the server answers", ours, "s", at_most=TARGET, note=spread(later))
-    yield Figure("Time until the server answers for the first time after an installation", first, "s")
+    yield Figure(
+        "Time until the server answers for the first time after an installation", first, "s", is_published=True
+    )
     for commit in seconds.keys() - {THIS_COMMIT}:
         theirs = median(seconds[commit][1:])
         label = f"Time until the server answers: ratio over commit {commit}"
@@ -76,7 +78,7 @@ def _time_start(installation: Installation) -> float:
     began = time.monotonic()
     with subprocess.Popen(command, cwd=checkout, env=environment, stdout=subprocess.DEVNULL) as server:
         try:
-            while not is_answered(port, "/healthz"):
+            while not is_answered(port, SIGN_IN):
                 if server.poll() is not None or time.monotonic() - began > PATIENCE:
                     raise RuntimeError("The server did not start; the lines above say why.")
                 time.sleep(PAUSE)

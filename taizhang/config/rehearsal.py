@@ -1,4 +1,4 @@
-"""Render the daily pages once in a new web worker, so that their prepared statements exist before its first visitors.
+"""Render the daily pages once in a new web worker, so that its visitors soon find their statements prepared.
 
 The pages are read as one user of each common kind, and discarded. No session is opened, and nothing is written.
 """
@@ -35,14 +35,14 @@ PAGES = {
     ),
     Role.OFFICE: ("/", "/reviews/", "/ledger/", "/ledger/?view=records", "/wall/"),
 }
-FEWEST_USERS = 10  # of one role and depth in the tree; for fewer, the start is not delayed
-LONGEST = 10  # seconds, well within those after which gunicorn replaces a silent worker
+FEWEST_USERS = 10  # of one role and depth in the tree; for fewer, the work does not pay
+LONGEST = 10  # seconds for which the first visitors share the worker with it
 
 log = logging.getLogger(__name__)
 
 
 def rehearse(is_wanted: Callable[[], bool]) -> None:
-    """Render the pages while `is_wanted` holds. Whatever fails, the worker starts all the same."""
+    """Render the pages while `is_wanted` holds. Whatever fails, the worker goes on."""
     end = monotonic() + LONGEST
     try:
         for account_id, address in _list_visits(clock.today()):

@@ -7,6 +7,7 @@ import socket
 import sys
 from importlib import import_module
 from pathlib import Path
+from threading import Thread
 from typing import Any
 
 import psutil
@@ -256,12 +257,18 @@ def _announce(host: str, port: int) -> None:
 def _prepare_worker(worker: Any, folder: Path) -> None:
     """Connect a web worker to the database, and start what runs beside its requests."""
     from taizhang.config.audit_copy.sending import start_copying
-    from taizhang.config.rehearsal import rehearse
 
     _watch_database(folder)
-    rehearse(lambda: worker.alive and not demo.is_incomplete(folder))  # A demo that is still loading opens at once.
-    gc.freeze()
+    Thread(target=_rehearse, args=(worker, folder), name="rehearsal").start()
     start_copying()
+
+
+def _rehearse(worker: Any, folder: Path) -> None:
+    """Prepare the daily pages while the worker already answers. A demo that is still loading needs the processor."""
+    from taizhang.config.rehearsal import rehearse
+
+    rehearse(lambda: worker.alive and not demo.is_incomplete(folder))
+    gc.freeze()
 
 
 def _watch_database(folder: Path) -> None:

@@ -30,7 +30,7 @@ def test_the_statements_are_written_by_reading_alone(cast, monkeypatch, caplog):
 
 
 @pytest.mark.parametrize(("fewest", "is_alive"), [(10, True), (1, False)])
-def test_a_small_district_or_a_stopping_worker_is_not_delayed(cast, monkeypatch, fewest, is_alive):
+def test_a_small_district_or_a_stopping_worker_prepares_nothing(cast, monkeypatch, fewest, is_alive):
     monkeypatch.setattr(rehearsal, "FEWEST_USERS", fewest)
     rehearsal.rehearse(lambda: is_alive)
     assert find_writer.cache_info().currsize == 0
