@@ -89,6 +89,7 @@ def test_a_large_photo_is_sent_smaller_unless_the_original_is_wanted(form, wants
     form.get_by_label("照片和附件").set_input_files([photo, *others])
     choice.set_checked(wants_original)
     expect(choice).to_be_visible()
+    expect(form.locator("[data-draft-status]")).to_contain_text("所选文件尚未上传")
     form.get_by_role("button", name="提交审核").click()
     expect(form.locator(".tz-states")).to_contain_text("待审核")
 

@@ -6,6 +6,7 @@ from html import unescape
 from uuid import UUID
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Group, Membership
@@ -318,10 +319,15 @@ def test_a_draft_is_saved_as_typed_and_continued(signed_in, cast):
     assert "只填了一半" in client.get("/records/drafts/").content.decode()
 
 
-def test_a_draft_saved_without_script_shows_what_would_follow(signed_in, cast):
+def test_a_draft_saved_by_its_button_keeps_its_files_and_shows_what_would_follow(signed_in, cast):
+    client = signed_in("secretary")
     key = uuid7()
-    page = signed_in("secretary").post(f"/records/drafts/{key}/", typed(key), follow=True).content.decode()
+    files = [SimpleUploadedFile("签到表.txt", "周建华".encode()), SimpleUploadedFile("坏图.jpg", bytes(100))]
+    page = client.post(f"/records/drafts/{key}/", typed(key) | {"files": files}, follow=True).content.decode()
     assert "应到9人，实到9人" in page
+    assert "“坏图.jpg”" in page
+    client.post(NEW, typed(key))
+    assert [file.name for file in Activity.objects.get(pk=key).evidence.all()] == ["签到表.txt"]
 
 
 def test_a_draft_is_nobody_elses(signed_in, cast):

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from django.contrib import messages
 from django.core.signing import BadSignature, TimestampSigner
 from django.http import HttpResponse
 from django.urls import reverse
@@ -33,6 +34,7 @@ from taizhang.web.records.lookups import (
     find_record_to_revise,
     record_not_found,
 )
+from taizhang.web.records.uploads import store_files
 from taizhang.web.ui.editing import BASELINE, Edit, edits, is_autosave
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
@@ -56,9 +58,14 @@ def drafts(request: PageRequest) -> HttpResponse:
 
 
 @page(WRITE, methods=("POST",))
-@edits
 def draft(request: PageRequest, key: UUID) -> HttpResponse:
-    """Save a draft: silently for the script, else go back to the form with what would follow."""
+    """Save a draft: silently for the script, else with its files, and go back to the form with what would follow."""
+    _store_sent_files(request, key)
+    return _save_draft(request, key=key)
+
+
+@edits
+def _save_draft(request: PageRequest, *, key: UUID) -> HttpResponse:
     sheet, edit = _save_typed(request, key)
     if edit.conflicts:
         return HttpResponse(status=409) if is_autosave(request) else _render_draft_conflicts(sheet, edit)
@@ -98,13 +105,12 @@ def draft_restoration(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 @page(WRITE, methods=("GET", "POST"))
-@edits
 def check_in_code(request: PageRequest, key: UUID) -> HttpResponse:
     """Show the check-in code of a gathering being recorded; its draft is saved first."""
     require_check_in_enabled(request.today)
     if request.method == "POST":
-        sheet, edit = _save_typed(request, key)
-        return _render_draft_conflicts(sheet, edit) if edit.conflicts else see_other(request.path)
+        _store_sent_files(request, key)
+        return _save_for_check_in(request, key=key)
     draft = first_or_refuse(find_drafts(request.account.person).filter(pk=key), record_not_found())
     address = find_public_address(request, f"/check-in/{SIGNER.sign(str(draft.pk))}/")
     drawn = address and draw_qr_code(address)
@@ -130,6 +136,20 @@ def check_in_page(request: PageRequest, token: str) -> HttpResponse:
     return render_page(
         request, "records/here.html", {"draft": draft, "done": is_checked_in, "title": draft.body.get("title", [""])[0]}
     )
+
+
+@edits
+def _save_for_check_in(request: PageRequest, *, key: UUID) -> HttpResponse:
+    sheet, edit = _save_typed(request, key)
+    return _render_draft_conflicts(sheet, edit) if edit.conflicts else see_other(request.path)
+
+
+def _store_sent_files(request: PageRequest, key: UUID) -> None:
+    """Store the files that come with a button. The script sends none."""
+    if request.FILES:
+        place = find_organization(request, request.POST.get("organization", ""))
+        for refusal in store_files(request, place, key):
+            messages.warning(request, refusal)
 
 
 def _save_typed(request: PageRequest, key: UUID) -> tuple[FormPage, Edit]:

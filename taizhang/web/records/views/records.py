@@ -4,7 +4,6 @@ from typing import Any
 from uuid import UUID
 
 from django.contrib import messages
-from django.core.files.uploadedfile import UploadedFile
 from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -21,10 +20,10 @@ from taizhang.domain.records.actions.records import REVISABLE, revise_record, su
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.corrections import OPEN_STATES
 from taizhang.domain.records.entry import RecordEntry
-from taizhang.domain.records.evidence import keep, served
+from taizhang.domain.records.evidence import served
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Evidence
 from taizhang.domain.reports.fields.scope import Subject
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import gathering_page, read_lines
 from taizhang.web.records import labels
@@ -51,11 +50,11 @@ from taizhang.web.records.lookups import (
     find_readable_record,
     find_record,
     find_record_to_revise,
-    is_of_other_organization,
     read_id,
     record_not_found,
 )
 from taizhang.web.records.second_looks import build_second_look_card
+from taizhang.web.records.uploads import store_files
 from taizhang.web.records.views.corrections import try_form
 from taizhang.web.ui.documents import list_printouts
 from taizhang.web.ui.editing import BASELINE, edits
@@ -200,10 +199,8 @@ def _open(request: PageRequest, place: Placement, key: UUID) -> HttpResponse:
 
 def _submit_form(request: PageRequest, sheet: FormPage) -> HttpResponse:
     """Submit it, or show the form again with every error beside its input and nothing lost."""
-    if is_of_other_organization(sheet.id, sheet.place):
-        raise _elsewhere()
-    for upload in request.FILES.getlist("files"):
-        _keep(request, sheet, upload)
+    if refusals := store_files(request, sheet.place, sheet.id):
+        sheet.typed.wrong["files"] = refusals
     return _submit_merged(request, sheet, key=sheet.id)
 
 
@@ -255,22 +252,6 @@ def _problems(sheet: FormPage, refusal: Refused) -> list[Refused]:
     """List everything that would be refused, at least what was."""
     refusals = list(sheet.preview.problems) if sheet.preview else []
     return refusals if any(refused.code == refusal.code for refused in refusals) else [refusal, *refusals]
-
-
-def _keep(request: PageRequest, sheet: FormPage, upload: UploadedFile[Any]) -> None:
-    try:
-        keep(upload=upload, organization=sheet.place.organization, draft_id=sheet.id, by=request.by)
-    except Refused as refusal:
-        sheet.typed.wrong.setdefault("files", []).append(refusal.sentence(gettext))
-
-
-def _elsewhere() -> Refused:
-
-    return Refused(
-        N_("This form belongs to a record of another organisation."),
-        N_("Open the record page again."),
-        code="records.unknown",
-    )
 
 
 def _waits_for(request: PageRequest, activity: Activity) -> bool:

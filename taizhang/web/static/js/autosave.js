@@ -5,6 +5,7 @@ const INTERVAL = 30000; // between two requests, unless one failed or the page i
 const LONGEST = 60000;
 const KEEPALIVE_BYTES = 60000; // A browser refuses to send more than 64 KiB for a page that may close.
 const CONFLICT = 409;
+const SAFE = new Set(["saved", "waiting"]); // states that must not be taken to include the chosen files
 const SKIPPED = new Set(["csrfmiddlewaretoken"]);
 
 export function enhance(form) {
@@ -12,7 +13,9 @@ export function enhance(form) {
   const status = form.querySelector("[data-draft-status]");
   const say = (name, values = {}) => {
     if (!status) return;
-    status.textContent = (status.dataset[name] ?? "").replace(/\{(\w+)\}/g, (_, word) => values[word]);
+    const text = (status.dataset[name] ?? "").replace(/\{(\w+)\}/g, (_, word) => values[word]);
+    const hasFiles = [...form.querySelectorAll("[type=file]")].some((input) => input.files.length);
+    status.textContent = hasFiles && SAFE.has(name) ? `${text} · ${status.dataset.files}` : text;
     status.dataset.state = name;
   };
   const draft = { timer: 0, wait: PAUSE, sentAt: -Infinity, isSending: false, isChanged: false };
@@ -56,7 +59,7 @@ export function enhance(form) {
   const changed = () => {
     const isKept = keep(key, form);
     schedule();
-    if (status?.dataset.state === "saved") say(isKept ? "waiting" : "saving");
+    if (SAFE.has(status?.dataset.state)) say(isKept ? "waiting" : "saving");
   };
   const stop = () => {
     cancel();

@@ -1,0 +1,31 @@
+"""Store the files that come with the record form, whichever of its buttons was pressed."""
+
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.evidence import keep
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.records.lookups import is_of_other_organization
+from taizhang.web.ui.pages import PageRequest
+
+
+def store_files(request: PageRequest, place: Placement, key: UUID) -> list[str]:
+    """Store them for a draft or record, and return a sentence for each that is refused.
+
+    This takes long, so call it before the draft is locked.
+    """
+    if is_of_other_organization(key, place):
+        raise Refused(
+            N_("This form belongs to a record of another organisation."),
+            N_("Open the record page again."),
+            code="records.unknown",
+        )
+    refusals = []
+    for upload in request.FILES.getlist("files"):
+        try:
+            keep(upload=upload, organization=place.organization, draft_id=key, by=request.by)
+        except Refused as refusal:
+            refusals.append(refusal.sentence(gettext))
+    return refusals
