@@ -14,9 +14,13 @@ from taizhang.domain.records.models import Activity, Draft, Evidence, PaperUploa
 
 @retention_sweep("drafts")
 def drafts(at: datetime) -> int:
-    """Delete drafts untouched for the retention period, and what interrupted uploads left behind."""
+    """Delete drafts untouched for the retention period with their files, and what interrupted uploads left behind."""
     store.clear_cut_off(at)
-    return Draft.objects.filter(updated_at__lt=find_retention_rule("drafts").before(at)).delete()[0]
+    expired = Draft.objects.filter(updated_at__lt=find_retention_rule("drafts").before(at))
+    revised = Activity.objects.filter(pk=OuterRef("draft_id"))  # Its files may once have been a part of the record.
+    files = Evidence.objects.filter(~Exists(revised), draft_id__in=expired.values("pk"), activity=None)
+    forget(*(content for file in files for content in file.contents))
+    return files.delete()[0] + expired.delete()[0]
 
 
 @retention_sweep("paper")

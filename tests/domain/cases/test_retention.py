@@ -52,11 +52,13 @@ def test_the_audit_trail_stays_a_year_at_least_and_for_good():
 
 
 def test_a_draft_goes_after_its_time_and_not_before():
-    kept = records.draft()
+    branch = records.branch()
+    kept = records.draft(branch)
+    Evidence.objects.filter(pk=records.evidence(branch).pk).update(draft_id=kept.pk)
     sweep(kept.updated_at + 90 * DAY)
-    assert Draft.objects.exists()
-    assert sweep(kept.updated_at + 91 * DAY)["drafts"] == 1
-    assert not Draft.objects.exists()
+    assert (Draft.objects.count(), Evidence.objects.count()) == (1, 1)
+    assert sweep(kept.updated_at + 91 * DAY)["drafts"] == 2
+    assert (Draft.objects.count(), Evidence.objects.count()) == (0, 0)
 
 
 def test_a_draft_of_a_scheme_goes_after_a_year_and_what_judged_stays():
