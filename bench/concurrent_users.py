@@ -8,9 +8,9 @@ import time
 from collections.abc import Sequence
 from statistics import median
 
+from bench.daily_work import READING, choose_step, gather_users, take_step
 from bench.measurements import Figure
-from bench.served_districts import READING, ServedDistrict, choose_step, serve_this_commit
-from bench.users import Tally, User, p95
+from bench.users import Tally, User, p95, serving_district
 from taizhang.domain.access.roles import Role
 
 USERS = 30
@@ -25,11 +25,11 @@ Crowd = Sequence[tuple[Role, User]]
 def run() -> list[Figure]:
     """Warm the server up, and then let all users start at the same moment."""
     tally = Tally()
-    with serve_this_commit() as district:
-        crowd = district.gather_users(USERS, tally)
-        asyncio.run(_warm_up(district, crowd))
+    with serving_district() as (port, _server):
+        crowd = gather_users(USERS, port, tally)
+        asyncio.run(_warm_up(crowd))
         tally.times.clear()
-        asyncio.run(_work_together(district, crowd, SECONDS))
+        asyncio.run(_work_together(crowd, SECONDS))
         return list_figures(tally)
 
 
@@ -46,20 +46,20 @@ def list_figures(tally: Tally) -> list[Figure]:
     ]
 
 
-async def _warm_up(district: ServedDistrict, crowd: Crowd) -> None:
+async def _warm_up(crowd: Crowd) -> None:
     """Open each page several times at once, so that no worker meets a rare one first while it is timed."""
     for role, user in dict(crowd).items():
         for address in READING[role].split():
-            await asyncio.gather(*(district.take_step(user, address) for _visit in range(WARMING_VISITS)))
-    await _work_together(district, crowd, WARMING_SECONDS)
+            await asyncio.gather(*(take_step(user, address) for _visit in range(WARMING_VISITS)))
+    await _work_together(crowd, WARMING_SECONDS)
 
 
-async def _work_together(district: ServedDistrict, crowd: Crowd, seconds: float) -> None:
+async def _work_together(crowd: Crowd, seconds: float) -> None:
     until = time.monotonic() + seconds
-    await asyncio.gather(*(_work(district, role, user, until) for role, user in crowd))
+    await asyncio.gather(*(_work(role, user, until) for role, user in crowd))
 
 
-async def _work(district: ServedDistrict, role: Role, user: User, until: float) -> None:
+async def _work(role: Role, user: User, until: float) -> None:
     while time.monotonic() < until:
-        await district.take_step(user, choose_step(role, user.random), PAUSE)
+        await take_step(user, choose_step(role, user.random), PAUSE)
         await user.pause(PAUSE)

@@ -8,15 +8,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from bench.district_folders import ROOT, SMALL, STAMP
-from bench.page_timer import THIS_TIMER, Site
 
 MAKE_FOLDERS = "from pathlib import Path; from bench.district_folders import folders; folders(Path.cwd() / 'var'{})"
-
-
-def start_demo_site(kept: Path, commit: str) -> Site:
-    """Start the demo district of a commit, and let today's timer measure it."""
-    checkout, python = install_with_demo(kept, commit)
-    return Site(checkout / "var" / SMALL, checkout, python, THIS_TIMER)
 
 
 def install_with_demo(kept: Path, commit: str) -> tuple[Path, Path]:

@@ -1,6 +1,5 @@
 """Load one district in a separate process that finds its pages and times requests for a benchmark."""
 
-import ctypes
 import gc
 import json
 import logging
@@ -12,7 +11,7 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from html import unescape
 from pathlib import Path
-from time import clock_gettime, perf_counter, process_time
+from time import perf_counter, process_time
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
@@ -21,11 +20,8 @@ from bench.district_folders import ROOT, environment
 LINK = re.compile(r'href="(/[^"#]*)"')
 LATER_PART = re.compile(r'hx-get="(/[^"]*)"[^>]* hx-trigger="(?:load|toggle)')
 EVERYWHERE = ("home", "ledger", "duties", "records", "people", "organizations", "organization", "calendar")
-OWN_TIMER = ("-m", "bench.page_timer")
-THIS_TIMER = ("-c", f"import runpy; runpy.run_path({__file__!r}, run_name='__main__')")  # for another checkout
 HTMX = {"HX-Request": "true"}
 PART = "part:"  # begins the address of a part that a page fetches after it has loaded
-COLD = "cold"
 Page = tuple[str, str]  # the sign-in of a visitor, and an address
 
 
@@ -37,16 +33,14 @@ class Site:
         folder: Path,
         checkout: Path = ROOT,
         python: Path | str = sys.executable,
-        timer: tuple[str, ...] = OWN_TIMER,
     ) -> None:
-        self.timer = timer
         self.folder = folder
         self.checkout = checkout
         self.python = python
         self.process = self._started()
 
     def _started(self) -> subprocess.Popen[str]:
-        words = [self.python, *self.timer]
+        words = [self.python, "-m", "bench.page_timer"]
         pipe = subprocess.PIPE
         return subprocess.Popen(
             words, cwd=self.checkout, env=environment(self.folder), stdin=pipe, stdout=pipe, text=True
@@ -95,95 +89,20 @@ def visit(username: str, address: str) -> float:
     return 1000 * (perf_counter() - start)
 
 
-def cost(post: str, address: str) -> float:
-    """Seconds of processor time that this process spends on a visit by the holder of a post; the database's are not."""
-    return user_cost(find_username(post), address, statuses=(200, 403))
-
-
-def user_cost(username: str, address: str, statuses: tuple[int, ...] = (200,)) -> float:
-    """The same for a visit by one user."""
+def user_cost(username: str, address: str) -> float:
+    """Seconds of processor time that this process spends on a visit; the database's are not counted."""
     browser = _browser(username)
     start = process_time()
     answer = browser.get(address, follow=True)
     took = process_time() - start
-    if answer.status_code not in statuses:
-        raise RuntimeError(f"{address} answered {answer.status_code}.")
-    return took
-
-
-def whole_cost(post: str, address: str, state: str) -> float:
-    """The same with the page's later parts and the database's time. If COLD, the cached counts are dropped first."""
-    from django.core.cache import caches
-
-    username = find_username(post)
-    browser = _browser(username)
-    if state == COLD:
-        caches["counts"].clear()
-    start = _read_database_time() + process_time()
-    answer = browser.get(address)
     if answer.status_code != 200:
         raise RuntimeError(f"{address} answered {answer.status_code}.")
-    list(_follow_parts(username, answer.content.decode(), set()))
-    return process_time() + _read_database_time() - start
-
-
-def _read_database_time() -> float:
-    """Read the seconds of processor time that the database has spent on this connection."""
-    from django.db import connection
-
-    clock = ctypes.c_int()
-    if ctypes.CDLL(None).clock_getcpuclockid(connection.connection.info.backend_pid, ctypes.byref(clock)):
-        raise RuntimeError("The database does not run on this machine.")
-    return clock_gettime(clock.value)
+    return took
 
 
 def find_username(post: str) -> str:
     """Return the sign-in of somebody of the demo who holds a post."""
     return _usernames()[post]
-
-
-def street_offices() -> list[str]:
-    """List the sign-in of one officer of each street."""
-    from taizhang.domain.access.models import Grant
-    from taizhang.domain.access.roles import Role
-
-    grants = Grant.objects.filter(role=Role.OFFICE, organization__placements__kind="street")
-    officers = grants.filter(person__account__is_active=True).values_list(
-        "organization__code", "person__account__username"
-    )
-    return list(dict(sorted(officers)).values())
-
-
-def pace() -> float:
-    """Milliseconds of a piece of work that is the same each time: how fast the machine itself is just now."""
-    start = perf_counter()
-    words: dict[str, int] = {}
-    for number in range(30_000):
-        word = str(number % 997)
-        words[word] = words.get(word, 0) + len(word)
-    return 1000 * (perf_counter() - start)
-
-
-def look(username: str, address: str) -> dict[str, float | bool]:
-    """Return the number of queries of a page, its size, and whether it opens.
-
-    Slow counts are cached by then, as they are for nearly every visit.
-
-    Once a minute a visit also writes that its session is alive; of two looks one at least is not that visit.
-    """
-    one = _looked(username, address)
-    other = _looked(username, address)
-    return min(one, other, key=lambda told: told["queries"])
-
-
-def _looked(username: str, address: str) -> dict[str, float | bool]:
-    from django.db import connection
-    from django.test.utils import CaptureQueriesContext
-
-    browser = _browser(username)
-    with CaptureQueriesContext(connection) as asked:
-        answer = browser.get(address)
-    return {"queries": len(asked), "size": len(answer.content) / 1024, "there": answer.status_code == 200}
 
 
 def _posts() -> Iterator[tuple[str, str]]:
@@ -277,8 +196,7 @@ def _browser(username: str) -> Any:
 
 
 VERBS: Mapping[str, Callable[..., Any]] = {
-    each.__name__: each
-    for each in (pages, first, visit, cost, user_cost, whole_cost, find_username, street_offices, pace, look)
+    each.__name__: each for each in (pages, first, visit, user_cost, find_username)
 }
 
 
