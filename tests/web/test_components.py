@@ -1,6 +1,7 @@
 """The components in a real browser: what they do while one taps and types, with eyes closed, and with a thumb."""
 
 import re
+from urllib.parse import parse_qs
 
 import pytest
 from django.template import engines
@@ -75,7 +76,7 @@ def test_a_draft_is_saved_as_one_types(page: Page) -> None:
     shown.visit(page, "forms")
     page.fill("[name=place]", "二楼")
     expect(page.locator("[data-draft-status]")).to_have_text(re.compile(r"已保存 \d\d:\d\d"))
-    assert len(sent) == 1 and "二楼" in sent[0]
+    assert [parse_qs(body)["place"] for body in sent] == [["二楼"]]
     assert page.evaluate("localStorage.length") == 0
 
 
