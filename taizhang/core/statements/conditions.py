@@ -6,9 +6,8 @@ the query. A written condition keeps its SQL, and leaves only the columns of the
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NoReturn
 
-from django.db import connection
 from django.db.models import BooleanField, F, Func, Model, Q
 
 OUTER_COLUMN = re.compile(r'"\w+"\."\w+"')  # Django quotes the names of tables, but not the aliases of subqueries.
@@ -31,19 +30,37 @@ class WrittenCondition(Func):
         return f"({self.sql.format(*columns)})", list(self.parameters)
 
 
+class _Compiled(Exception):
+    """Carries the SQL and its parameters out of Django's compiler, before any query is sent."""
+
+
+class _Intercepted(Func):
+    output_field = BooleanField()
+
+    def as_sql(self, compiler: Any, *_arguments: Any, **_options: Any) -> NoReturn:
+        raise _Compiled(*compiler.compile(self.get_source_expressions()[0]))
+
+
 def write_condition(model: type[Model], condition: Q) -> Q:
     """Return an equal condition that is cheap to use; the caller keeps it.
 
     Outside its subqueries, it may read the model's own columns and those of its one-to-one relations.
     """
-    query = model._base_manager.all().query
-    sql, parameters = query.get_compiler(connection=connection).compile(condition.resolve_expression(query))
+    sql, parameters = _compile(model, condition)
     columns = list(dict.fromkeys(OUTER_COLUMN.findall(sql)))
     sql = sql.replace("{", "{{").replace("}", "}}")
     sql = OUTER_COLUMN.sub(lambda column: f"{{{columns.index(column[0])}}}", sql)
     sql = INNER_ALIAS.sub(r"written_\g<0>", sql)  # They must not hide the aliases of an outer query.
     lookups = _list_lookups(model)
     return Q(WrittenCondition(sql, tuple(parameters), *(F(lookups[column]) for column in columns)))
+
+
+def _compile(model: type[Model], condition: Q) -> tuple[Any, ...]:
+    try:
+        list(model._base_manager.values_list(_Intercepted(condition)))
+    except _Compiled as compiled:
+        return compiled.args
+    raise RuntimeError("Django did not write the SQL of a condition.")
 
 
 def _list_lookups(model: type[Model]) -> Mapping[str, str]:
