@@ -6,7 +6,7 @@ from tests.harness.durations import Cost
 from tests.harness.selection import DEFAULT, RELEASE, REST
 
 # Both are sums over all processes, in the scaled seconds of tests/durations.txt.
-BUDGETS = {"the default run": (270, {DEFAULT}), "continuous integration": (6400, {DEFAULT, REST})}
+BUDGETS = {"the default run": (270, {DEFAULT}), "continuous integration": (6500, {DEFAULT, REST})}
 RECORD = "Record their durations:  ./dev test --record-durations {files}"
 
 
