@@ -197,28 +197,26 @@ COMPARISONS = {
 }
 SEPARATE_RUNS = "The two products were measured in separate runs, so a small difference means little."
 NO_REASON = "The cause has not been examined yet."
-OVERLOAD = "These two cores cannot keep up, so the server refuses requests with 503. The simulated users do not retry."
 DEMO_WORK = "The demo is built through the product's actions, which keeps both cores busy. No single step dominates."
+LARGER_DEMO = f"{DEMO_WORK} It holds more than the demo of that commit."
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
     "Slowest page with empty caches in the fifth year": (
-        "The page for a new report counts the district's duties, in one long query whose SQL is built in Python."
+        "This result is older than a change that made the slowest page, that for a new report, much cheaper."
     ),
     "Page response time with 30 concurrent users, p95": (
         "All users start at the same moment, and a secretary's home page reads from about twenty sources."
     ),
-    "In real time: secretaries who signed in and recorded": OVERLOAD,
-    "In real time: errors and refused requests": f"{OVERLOAD} All are refusals, and none is an error.",
-    "In real time: response time, p95": (
-        "Requests queue up, and about one in eleven is a sign-in, which checks a password."
-    ),
-    "Time to save an answer, p95": (
-        "A hundred answers a second need nearly both cores for the web server alone, so they queue up."
+    "Time to draft the district's monthly bulletin: ratio over commit a2fd0ab0": (
+        "The bulletin also reports long silence, doubted duties and open demands, which that commit did not. Its "
+        "queries alone take almost half of that commit's time."
     ),
     "Time to preview and import 20,000 meetings": (
         "Other work shared the two cores during this run, and the steps of an import run one after another."
     ),
     "Time until the sign-in page opens": DEMO_WORK,
     "Time until the demo is complete": DEMO_WORK,
+    "Time until the sign-in page opens: ratio over commit a2fd0ab0": LARGER_DEMO,
+    "Time until the demo is complete: ratio over commit a2fd0ab0": LARGER_DEMO,
 }
 RATIO = "over commit "  # marks the label of a result that is compared with an earlier commit
 WIDTH = 120
