@@ -29,7 +29,7 @@ def build_state_filters(on: date) -> Mapping[str, Q]:
 
 @lru_cache(maxsize=256)
 def write_state_filter(state: str, on: date) -> Q:
-    """Return one of these filters with its SQL written, for queries that are built anew and test many states."""
+    """Return one of these filters with its SQL written, for queries that are built each time and test many states."""
     return write_condition(Duty, build_state_filters(on)[state])
 
 
