@@ -1,10 +1,14 @@
 """Measure how the work and the memory of a job grow with its size, without reading a clock."""
 
 import cProfile
+import threading
 import tracemalloc
 from collections.abc import Callable
+from contextlib import suppress
 
 from django.db import transaction
+
+from taizhang.core import time_limits
 
 Job = Callable[[int], object]  # is called with its number of rows
 TOLERANCE = 1.05
@@ -29,8 +33,19 @@ def measure_peak_memory(job: Job, rows: int) -> int:
 
 def _count_calls(job: Job, rows: int) -> int:
     """Count the calls of a job, and undo its writes."""
+    _reset_interruptions()
     with transaction.atomic():
         with cProfile.Profile() as profile:
             job(rows)
         transaction.set_rollback(True)
     return sum(entry.callcount for entry in profile.getstats())
+
+
+def _reset_interruptions() -> None:
+    """Deliver one interruption to this thread.
+
+    After a time limit has withdrawn an interruption, Python 3.11 keeps its signal set until one is delivered. Under a
+    profiler it would check that signal again and again, and never enter the next function.
+    """
+    with suppress(time_limits.TimeLimitExceeded):
+        time_limits._interrupt(threading.get_ident(), time_limits.TimeLimitExceeded)

@@ -1,9 +1,11 @@
 """The work of an import grows no faster than its rows, and the largest documented jobs fit into memory."""
 
+import threading
 from datetime import date, timedelta
 
 import pytest
 
+from taizhang.core import time_limits
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.questions.papers import read_paper
@@ -24,6 +26,12 @@ BYTES_PER_ROW = 20_000  # With 20,000 rows, that is 400 MB.
 def files(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     settings.TODAY = DAY
+
+
+def test_quadratic_work_is_noticed_also_after_an_earlier_test_has_reached_a_time_limit():
+    time_limits._interrupt(threading.get_ident(), None)
+    with pytest.raises(AssertionError):
+        assert_linear_work(lambda rows: [abs(cell) for cell in range(rows * rows)])
 
 
 def test_the_import_of_entries_is_linear():
