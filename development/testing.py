@@ -13,6 +13,8 @@ from development.processes import BIN, ROOT, VENV
 
 # Before a release, these tests also run on the oldest supported PostgreSQL.
 STORAGE_TESTS = ("tests/core", "tests/domain", "tests/config/test_schema_file_loading.py")
+# A test that hangs prints the stacks of its threads and ends the run. A new process would only start it again.
+HANGING = ("-o", "faulthandler_timeout=900", "-o", "faulthandler_exit_on_timeout=true", "--max-worker-restart=0")
 SPARK_TESTS = "tests/domain/assessments/engine/test_spark.py"
 SMOKE_TESTS = (  # together they use every library
     "tests/config/test_catalogues.py",
@@ -80,12 +82,12 @@ def run_checks(options: list[str]) -> list[str]:
 
 def run_default(options: list[str]) -> list[str]:
     """Run the test files that have no mark; return the names of what failed."""
-    return run_pytest(N_("default tests"), "--part=default", *options)
+    return run_pytest(N_("default tests"), "--part=default", *HANGING, *options)
 
 
 def run_rest(options: list[str]) -> list[str]:
     """Run the test files that are marked slow; return the names of what failed."""
-    return run_pytest(N_("remaining tests"), "--part=rest", "--no-repetitions", *options)
+    return run_pytest(N_("remaining tests"), "--part=rest", "--no-repetitions", *HANGING, *options)
 
 
 def run_release(options: list[str]) -> list[str]:
