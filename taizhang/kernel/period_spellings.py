@@ -1,6 +1,6 @@
 """The one reader of the spellings of periods: 2018年4月, 2018.04, 201804, 2018Q1, 上半年, 1至3月.
 
-It says what some words name. Its callers decide about a missing year, the allowed lengths and each `Doubt`.
+It says what some words name. Its callers decide about a missing year, the allowed lengths and each `Ambiguity`.
 """
 
 import re
@@ -101,7 +101,7 @@ OPEN_MONTH = re.compile(f"(?:年|月份?{TO})[0-9]{{1,2}}(?:(?:{TO}|{AND})[0-9]{
 OPEN_DAY = re.compile("月[0-9]{1,2}$")  # 4月5
 
 
-class Doubt(Enum):
+class Ambiguity(Enum):
     """What else some words may mean. Only the caller knows whether they can do so where they stand."""
 
     NUMBER = auto()  # 2018 may be any number.
@@ -121,7 +121,7 @@ class WrittenPeriod:
     first: int = 1  # the first month, or the number of the week
     count: int = 12  # of months, or 1 for a week; 0 if the words name no such run: 13月, 1、3月
     days: tuple[int, int] | None = None  # the first and the last day within the month
-    doubt: Doubt | None = None
+    ambiguity: Ambiguity | None = None
 
     @property
     def years(self) -> range:
@@ -183,11 +183,12 @@ def match_single(text: str, start: int) -> WrittenPeriod | None:
     number = _read_year(year["long"] or year["short"])
     if part := _match_part_after(year):
         is_october = text[start : part.end] == f"{number}.1"
-        return replace(part, start=start, year=number, doubt=Doubt.OCTOBER if is_october else None)
+        return replace(part, start=start, year=number, ambiguity=Ambiguity.OCTOBER if is_october else None)
     if year["short"]:
-        return WrittenPeriod(start, year.end(), Kind.YEAR, number, doubt=None if year["formal"] else Doubt.DURATION)
+        ambiguity = None if year["formal"] else Ambiguity.DURATION
+        return WrittenPeriod(start, year.end(), Kind.YEAR, number, ambiguity=ambiguity)
     if year["unit"] or YEAR_ENDS.match(text, year.end()):
-        return WrittenPeriod(start, year.end(), Kind.YEAR, number, doubt=None if year["unit"] else Doubt.NUMBER)
+        return WrittenPeriod(start, year.end(), Kind.YEAR, number, ambiguity=None if year["unit"] else Ambiguity.NUMBER)
     return None
 
 
@@ -245,8 +246,8 @@ def _read_part(kind: Kind, match: re.Match[str]) -> WrittenPeriod:
     elif "last" in numbers:
         count = (numbers["last"] - first) % 12 + 1
     days = (numbers["day"], numbers.get("last_day", numbers["day"])) if "day" in numbers else None
-    doubt = Doubt.RECENT if "opening" in groups else None
-    return WrittenPeriod(match.start(), match.end(), kind, year, first, count, days, doubt)
+    ambiguity = Ambiguity.RECENT if "opening" in groups else None
+    return WrittenPeriod(match.start(), match.end(), kind, year, first, count, days, ambiguity)
 
 
 def _read_number(written: str) -> int:
@@ -271,7 +272,7 @@ def _can_join(run: WrittenPeriod, following: WrittenPeriod, *, is_range: bool) -
 def _join(run: WrittenPeriod, following: WrittenPeriod, *, is_range: bool) -> WrittenPeriod:
     """Join two periods. Where one has no year, the second is the next of its name: 2017年11月至2月 ends in 2018."""
     if (run.kind is Kind.YEAR) != (following.kind is Kind.YEAR):  # 2017-2018年3月 may be a month of a school year.
-        return replace(run, end=following.end, kind=Kind.MONTH, count=0, doubt=None)
+        return replace(run, end=following.end, kind=Kind.MONTH, count=0, ambiguity=None)
     distance = following.first - run.first
     if run.year and following.year:
         distance += 12 * (following.year - run.year)
@@ -281,5 +282,6 @@ def _join(run: WrittenPeriod, following: WrittenPeriod, *, is_range: bool) -> Wr
     is_in_order = distance >= 0 if is_range else distance == run.count
     count = distance + following.count if run.count and following.count and is_in_order else 0
     # 2018.1-2018.3 begins in January, as it would otherwise run backwards. 2018.1-2018.12 may begin in October.
-    may_be_october = following.doubt is Doubt.OCTOBER or (run.doubt is Doubt.OCTOBER and distance >= 9)
-    return replace(run, end=following.end, year=year, count=count, doubt=Doubt.OCTOBER if may_be_october else None)
+    may_be_october = following.ambiguity is Ambiguity.OCTOBER or (run.ambiguity is Ambiguity.OCTOBER and distance >= 9)
+    ambiguity = Ambiguity.OCTOBER if may_be_october else None
+    return replace(run, end=following.end, year=year, count=count, ambiguity=ambiguity)

@@ -13,7 +13,7 @@ from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.units import find_typed_unit
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import Doubt, WrittenPeriod, match_whole, normalize
+from taizhang.kernel.period_spellings import Ambiguity, WrittenPeriod, match_whole, normalize
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.tables.units import find_unit
 from taizhang.kernel.tables.values import january_or_october, read_amount, read_day
@@ -49,7 +49,7 @@ def read_pasted_rows(text: str, definition: LogDefinition, today: date) -> list[
 def _settle_january(days: Sequence[str], place: int) -> str:
     """Return the text of a day. 2018.1 is January beside 2018.2 and October beside 2018.9, if the rows agree."""
     written = match_whole(days[place])
-    if not written or not written.year or written.doubt is not Doubt.OCTOBER or written.count != 1:
+    if not written or not written.year or written.ambiguity is not Ambiguity.OCTOBER or written.count != 1:
         return days[place]
     year = written.year
     month_beside = {(year - 1, 12): 1, (year, 2): 1, (year, 9): 10, (year, 11): 10}
@@ -150,9 +150,9 @@ def read_log_day(text: str, every: Kind | None, today: date) -> date:
 
 def _find_span(written: WrittenPeriod, text: str, today: date) -> Span | None:
     """Return the days of a period; refuse one without a year that is ahead this year, as it may be last year's."""
-    if written.doubt is Doubt.OCTOBER and written.year:
+    if written.ambiguity is Ambiguity.OCTOBER and written.year:
         raise january_or_october(written.year)
-    span = None if written.doubt is Doubt.RECENT else written.find_span(written.year or today.year)
+    span = None if written.ambiguity is Ambiguity.RECENT else written.find_span(written.year or today.year)
     if span and written.year is None and span.first > Period.containing(today, Kind.MONTH).last:
         rule = N_("“{text}” lies ahead this year.")
         remedy = N_("Write the year too: {year}-{month}.")

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from taizhang.kernel.asking.vocabulary import SHARED, Meaning, Role
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import Doubt, WrittenPeriod, find_singles, match_single
+from taizhang.kernel.period_spellings import Ambiguity, WrittenPeriod, find_singles, match_single
 from taizhang.kernel.periods import Period, Span, add_months, add_years
 from taizhang.kernel.tables.values import in_digits
 
@@ -176,7 +176,8 @@ class PeriodReader:
 
     def _is_clear(self, written: WrittenPeriod) -> bool:
         """Check whether some words can only be a period in a question."""
-        if written.doubt is Doubt.RECENT:  # 前3个月 are the first or the last three months, unless these are the same.
+        if written.ambiguity is Ambiguity.RECENT:
+            # 前3个月 are the first or the last three months, unless these are the same.
             return written.count in (self.today.month - 1, self.today.month)
         if written.kind is Kind.WEEK:  # 4月第2周 is no week of the year, as weekly bulletins number them.
             return not PATTERNS["within_part"].search(self.text, 0, written.start)
@@ -216,7 +217,7 @@ def list_written_years(text: str) -> set[int]:
 
 def _names_year(written: WrittenPeriod) -> bool:
     """Check the year of a period. 18年 alone is rather a number of years, as in 党龄18年."""
-    return written.year in YEARS and written.doubt is not Doubt.DURATION
+    return written.year in YEARS and written.ambiguity is not Ambiguity.DURATION
 
 
 def merge_spans(spans: list[Span]) -> list[Span]:

@@ -9,7 +9,7 @@ from itertools import accumulate, pairwise
 from typing import Self
 
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import AND, TO, Doubt, WrittenPeriod, find_periods, find_singles, normalize
+from taizhang.kernel.period_spellings import AND, TO, Ambiguity, WrittenPeriod, find_periods, find_singles, normalize
 
 YEARS = range(2000, 2100)  # 1921年 in a title is history.
 NUMBERS_ALONE = re.compile(rf"\d\d?(?:(?:{TO}|{AND})\d\d?){{0,24}}")  # A cell 4 or 1-3 names months.
@@ -123,7 +123,7 @@ def names_months(text: str) -> bool:
 
 def find_doubtful_january(text: str, today: date) -> int | None:
     """Return the year of a month such as 2018.1, unless its October is too far ahead to be meant."""
-    years = (written.year for written in find_periods(normalize(text)) if written.doubt is Doubt.OCTOBER)
+    years = (written.year for written in find_periods(normalize(text)) if written.ambiguity is Ambiguity.OCTOBER)
     return next((year for year in years if year and date(year, 10, 1) <= today + AHEAD), None)
 
 
@@ -132,7 +132,7 @@ def list_years(text: str, *, of_days: bool = True) -> list[int]:
     text = normalize(text)
     years: list[int] = []
     for written in find_periods(text):
-        is_number = written.doubt is Doubt.NUMBER and written.end < len(text)
+        is_number = written.ambiguity is Ambiguity.NUMBER and written.end < len(text)
         if not is_number and (of_days or not written.days):
             years += written.years
     return [year for year in years if year in YEARS]
@@ -141,7 +141,7 @@ def list_years(text: str, *, of_days: bool = True) -> list[int]:
 def strip_years(text: str) -> str:
     """Return a normalised heading without its years: 月收入 of 2018年月收入."""
     for written in reversed(list(find_periods(text))):
-        if written.kind is Kind.YEAR and written.doubt is not Doubt.NUMBER:
+        if written.kind is Kind.YEAR and written.ambiguity is not Ambiguity.NUMBER:
             text = text[: written.start] + text[written.end :]
     return text
 
@@ -158,7 +158,11 @@ def _list_parts(text: str) -> list[WrittenPeriod]:
 
 def _build_months(written: WrittenPeriod, text: str) -> Months | None:
     months = Months(written.first, written.count, written.year)
-    if written.kind is Kind.WEEK or written.doubt is Doubt.RECENT or (written.year and written.year not in YEARS):
+    if (
+        written.kind is Kind.WEEK
+        or written.ambiguity is Ambiguity.RECENT
+        or (written.year and written.year not in YEARS)
+    ):
         return None
     is_backward = months.wraps and months.count > LONGEST_WRAP and not _ends_with_year(written, text)
     return months if 0 < months.count <= MOST_MONTHS and not is_backward else None

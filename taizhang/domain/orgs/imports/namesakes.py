@@ -38,7 +38,7 @@ Place = tuple[str, UUID | None]  # a name within a branch
 
 
 @dataclass(frozen=True, slots=True)
-class Doubt:
+class PossibleMatch:
     """A row with the records, and the other rows, that may be of the same person."""
 
     row: RosterRow
@@ -83,12 +83,12 @@ class _Matcher:
         for place, group in groups.items():
             self._match_certain(group[:MOST_COMPARED], self._placed[place])
         settled = defaultdict[str, list[RosterRow]](list)
-        doubts = []
+        matches = []
         for row in sorted(rows, key=lambda row: row.known is None):
-            if row.known is None and not self._settle(doubt := self._find_doubt(row, settled[row.said["name"]])):
-                doubts.append(doubt)
+            if row.known is None and not self._settle(match := self._find_match(row, settled[row.said["name"]])):
+                matches.append(match)
             settled[row.said["name"]].append(row)
-        self._ask(doubts)
+        self._ask(matches)
 
     def _match_certain(self, rows: Sequence[RosterRow], people: Sequence[KnownPerson]) -> None:
         """Match a row and a record of its branch that each fit the other best; a name alone gives no number."""
@@ -113,7 +113,7 @@ class _Matcher:
         has_left = "ending" in row.said or any(hint.fact in Ending.values for hint in row.hints)
         return not has_left and person.membership(self._today) is None
 
-    def _find_doubt(self, row: RosterRow, earlier: Sequence[RosterRow]) -> Doubt:
+    def _find_match(self, row: RosterRow, earlier: Sequence[RosterRow]) -> PossibleMatch:
         """Find who else a row may be. In its branch it may correct details; with a number, only the day of birth."""
         traits = row.traits
         here = self._list_free(row, self._placed[_place(row)])
@@ -122,44 +122,47 @@ class _Matcher:
         compared = traits._replace(born_on=None)
         corrected = (person for person in here if not row.index or are_alike(compared, person.traits))
         people += [person for person in corrected if person not in people]
-        return Doubt(row, people, [other for other in earlier[-MOST_COMPARED:] if are_alike(traits, other.traits)])
+        alike = [other for other in earlier[-MOST_COMPARED:] if are_alike(traits, other.traits)]
+        return PossibleMatch(row, people, alike)
 
-    def _settle(self, doubt: Doubt) -> bool:
+    def _settle(self, match: PossibleMatch) -> bool:
         """Follow the answers about a row; return whether nothing is left to ask."""
-        row = doubt.row
-        answer = self._roster.answers.get(_build_key(doubt.row))
-        offered = self._list_offered(doubt)
-        chosen = {str(person.key): person for person in doubt.people}
+        row = match.row
+        answer = self._roster.answers.get(_build_key(match.row))
+        offered = self._list_offered(match)
+        chosen = {str(person.key): person for person in match.people}
         chosen |= {SAME: offered[0]} if len(offered) == 1 else {}
         if answer in chosen:
             self._take(row, chosen[answer])
         elif answer == ANOTHER:
-            row.other_than = [*doubt.people, *doubt.rows]
+            row.other_than = [*match.people, *match.rows]
         elif self._by_branch:
             here = self._list_free(row, self._placed[_place(row)])
             self._take(row, next((person for person in here if are_alike(row.traits, person.traits)), None))
         else:
-            return not (doubt.people or doubt.rows)
+            return not (match.people or match.rows)
         return True
 
-    def _ask(self, doubts: Sequence[Doubt]) -> None:
-        rows = [doubt.row for doubt in doubts]
+    def _ask(self, matches: Sequence[PossibleMatch]) -> None:
+        rows = [match.row for match in matches]
         if len(rows) > MOST_ASKED_AT_ONCE and self._roster.answers.get(NAMESAKES_QUESTION) != EACH:
             self._roster.ask(_ask_for_all([row.said["name"] for row in rows]), rows)
             return
         for row in rows:
             row.waits_for = _build_key(row)
-        self._roster.questions += [_ask(doubt, self._list_offered(doubt), self._today) for doubt in doubts[:MOST_ASKED]]
+        self._roster.questions += [
+            _ask(match, self._list_offered(match), self._today) for match in matches[:MOST_ASKED]
+        ]
 
     def _list_free(self, row: RosterRow, people: Iterable[KnownPerson]) -> list[KnownPerson]:
         """List the records that no row has yet, and that have no other number than the row."""
         free = (person for person in islice(people, MOST_COMPARED) if person.key not in self._taken)
         return [person for person in free if not (row.index and person.columns["id_index"])]
 
-    def _list_offered(self, doubt: Doubt) -> list[KnownPerson]:
+    def _list_offered(self, match: PossibleMatch) -> list[KnownPerson]:
         """List the records that a row can change: a roster moves nobody out of another branch."""
-        memberships = ((person, person.membership(self._today)) for person in doubt.people)
-        return [person for person, held in memberships if held is None or held.organization_id == _place(doubt.row)[1]]
+        memberships = ((person, person.membership(self._today)) for person in match.people)
+        return [person for person, held in memberships if held is None or held.organization_id == _place(match.row)[1]]
 
     def _take(self, row: RosterRow, person: KnownPerson | None) -> None:
         if person is not None:
@@ -198,21 +201,21 @@ def _build_key(row: RosterRow) -> str:
     return f"person:{row.index[:12] or row.tag}"
 
 
-def _ask(doubt: Doubt, offered: Sequence[KnownPerson], today: date) -> Question:
-    shown = doubt.people[:MOST_OFFERED]
+def _ask(match: PossibleMatch, offered: Sequence[KnownPerson], today: date) -> Question:
+    shown = match.people[:MOST_OFFERED]
     records = Person.objects.in_bulk([person.key for person in shown])
     described = {person: describe_record(records[person.key], today) for person in shown}
     in_row = gettext("the person in row %(row)s")
-    others = [*described.values(), *(in_row % {"row": row.position} for row in doubt.rows[:MOST_OFFERED])]
+    others = [*described.values(), *(in_row % {"row": row.position} for row in match.rows[:MOST_OFFERED])]
     text = gettext("%(name)s (row %(row)s) may be %(others)s. No identity number settles it. Who is this?")
-    text %= {"name": doubt.row.said["name"], "row": doubt.row.position, "others": gettext(", ").join(others)}
+    text %= {"name": match.row.said["name"], "row": match.row.position, "others": gettext(", ").join(others)}
     same = gettext("The same person: %(person)s")
     options = [
         (SAME if len(offered) == 1 else str(person.key), same % {"person": description})
         for person, description in described.items()
         if person in offered
     ]
-    return Question(_build_key(doubt.row), text, 1, (*options, (ANOTHER, gettext("Another person of the same name"))))
+    return Question(_build_key(match.row), text, 1, (*options, (ANOTHER, gettext("Another person of the same name"))))
 
 
 def _ask_for_all(names: Sequence[str]) -> Question:

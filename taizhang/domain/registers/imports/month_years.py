@@ -11,7 +11,7 @@ from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.registers.imports.months import MONTH, FileMonth, find_year, split_month
 from taizhang.domain.registers.imports.periods import YEARS
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import Doubt, find_periods, find_singles, match_whole
+from taizhang.kernel.period_spellings import Ambiguity, find_periods, find_singles, match_whole
 from taizhang.kernel.tables.cells import readable_text
 from taizhang.kernel.tables.rows import ZEROS
 from taizhang.kernel.tables.sheets import Table
@@ -103,7 +103,7 @@ def _read_heading(table: Table, column: int) -> str:
     left = next((area.left for area in merged), column)
     above = "".join(map(readable_text, table.sheet.rows[row][left : left + 1])) if row >= 0 else ""
     written = match_whole(above)
-    is_year = written and written.kind is Kind.YEAR and written.doubt is None
+    is_year = written and written.kind is Kind.YEAR and written.ambiguity is None
     return "|".join([above if is_year else "", *table.head.parts[column]])
 
 
@@ -115,7 +115,7 @@ def _find_span(titles: Sequence[str]) -> int | None:
 
 def _find_year(heading: str) -> int | None:
     """Return the year in a heading or in the one above it, if it names only one."""
-    named = (written for written in find_singles(plain_word(heading)) if written.doubt is not Doubt.DURATION)
+    named = (written for written in find_singles(plain_word(heading)) if written.ambiguity is not Ambiguity.DURATION)
     years = {written.year for written in named if written.year in YEARS}
     return years.pop() if len(years) == 1 else None
 

@@ -7,7 +7,7 @@ from datetime import date
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.imports.periods import YEARS
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import Doubt, find_periods, normalize
+from taizhang.kernel.period_spellings import Ambiguity, find_periods, normalize
 from taizhang.kernel.tables.vocabulary import Item, plain_heading
 
 MONTH = "month:"  # before log, field and month, in the key of a column
@@ -45,7 +45,9 @@ class FileMonth:
 def find_year(titles: Iterable[str]) -> int | None:
     """Return the first year that some normalised titles name. A number such as 2018 or 18年 may be anything."""
     named = (written for title in titles for written in find_periods(title) if written.year in YEARS)
-    return next((written.year for written in named if written.doubt not in (Doubt.NUMBER, Doubt.DURATION)), None)
+    return next(
+        (written.year for written in named if written.ambiguity not in (Ambiguity.NUMBER, Ambiguity.DURATION)), None
+    )
 
 
 def list_monthly_logs(definition: RegisterDefinition) -> Iterator[LogDefinition]:

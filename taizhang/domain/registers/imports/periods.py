@@ -13,7 +13,7 @@ from taizhang.domain.registers.imports.rows import Finding
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_spellings import Doubt, WrittenPeriod, find_periods, match_whole, normalize
+from taizhang.kernel.period_spellings import Ambiguity, WrittenPeriod, find_periods, match_whole, normalize
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import in_digits
 
@@ -53,13 +53,15 @@ class Period(NamedTuple):
 def read_period(text: str) -> Period:
     """Return the period that a text names; the day on which a list was filled in is none."""
     text = normalize(text)
-    named = [written for written in find_periods(text) if not written.days and written.doubt is not Doubt.DURATION]
+    named = [
+        written for written in find_periods(text) if not written.days and written.ambiguity is not Ambiguity.DURATION
+    ]
     year = next((written.year for written in named if written.year in YEARS), None)
     parts = [written for written in named if written.kind not in (Kind.YEAR, Kind.WEEK)]
     part = min(parts, key=lambda written: written.kind is not Kind.QUARTER, default=None)  # 4-6月(第二季度)
     if part is None:
         return Period(year)
-    if not part.count or part.doubt is Doubt.RECENT:
+    if not part.count or part.ambiguity is Ambiguity.RECENT:
         return Period()
     year = part.year if part.year in YEARS else year
     if part.count == 1:
