@@ -111,4 +111,4 @@
 
 - reason: It decides whether two periods can be compared, and its numbers are shown nowhere.
   functions:
-    - domain.insights.survey:Survey._was_imported_later
+    - domain.insights.survey:Situation._was_imported_later

@@ -1,4 +1,4 @@
-"""What the how-tos for authors of modules named in version 0.1 can still be imported from the same places.
+"""What the how-tos for authors of modules named in a release can still be imported from the same places.
 
 Files that they named only as examples, or as places to edit, have nothing to import and may move.
 """
@@ -76,6 +76,11 @@ PROMISED = {
     "taizhang.web.api.parameters": "asked",
     "taizhang.web.api.responses": "Created Page paginate",
     "taizhang.web.api.schemas": "Sent",
+    # insights.md
+    "taizhang.domain.insights.cells": "Cell",
+    "taizhang.domain.insights.insight": "Insight Request Section",
+    "taizhang.domain.insights.selection": "list_insights",
+    "taizhang.domain.insights.survey": "Survey",
     # scores.md
     "taizhang.kernel.periods": "Period",
     "taizhang.kernel.scoring.changing": "ways",
@@ -93,6 +98,12 @@ PARAMETERS = {
     "domain.duties.actions.decisions.from_decisions": "*decisions *by",
     "domain.duties.actions.fulfil.Claimed": "duty_id approved source_kind source_id held_on learnt_at",
     "domain.duties.actions.fulfil.fulfil": "*claims *by",
+    "domain.insights.insight.Insight": (
+        "kind subject= weight= cells= words= units= request= is_minor= fixed_key= items="
+    ),
+    "domain.insights.insight.Request": "watch cell due_on= is_assigned= is_later=",
+    "domain.insights.selection.list_insights": "survey section topic=",
+    "domain.insights.survey.Survey": "viewer place period *is_brief= *catalogue=",
     "domain.notices.actions.contacts.check_address": "door text",
     "domain.notices.connectors.door.Message": "id to subject text link=",
     "domain.notices.connectors.door.Receipt": "sent reason= away=",

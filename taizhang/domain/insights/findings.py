@@ -11,10 +11,10 @@ from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.indicators.extents import Days
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
-from taizhang.domain.insights.insight import Insight, Request
+from taizhang.domain.insights.insight import Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.quotations import Quoter
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import name_day
 from taizhang.domain.inspections.indicators.finding_conditions import (
     CLAUSE,
@@ -36,7 +36,7 @@ KIND_WEIGHT = 10_000  # The kinds add up to all findings, so they stand together
 class Findings:
     """The findings that were raised on some days, with a condition that all of them meet."""
 
-    survey: Survey
+    situation: Situation
     days: Days
     condition: str = ""
     known_on: date | None = None
@@ -48,17 +48,17 @@ class Findings:
 
     def count(self, *conditions: str) -> int:
         """Count some of them."""
-        return self.survey.counter.count(self.find_cell(*conditions))
+        return self.situation.counter.count(self.find_cell(*conditions))
 
     def keep_counted(self, conditions: dict[str, str]) -> dict[str, Cell]:
         """Return by name the cells of those of some conditions that any finding meets."""
         cells = {name: self.find_cell(condition) for name, condition in conditions.items()}
-        self.survey.counter.load(cells.values())
-        return {name: cell for name, cell in cells.items() if self.survey.counter.count(cell)}
+        self.situation.counter.load(cells.values())
+        return {name: cell for name, cell in cells.items() if self.situation.counter.count(cell)}
 
     def find_units(self, *conditions: str) -> list[str]:
         """Find the paths of the units of some of them, if these are few and have them all."""
-        by_unit = self.survey.count_units(self.find_cell(*conditions))
+        by_unit = self.situation.count_units(self.find_cell(*conditions))
         is_named = sum(by_unit.values()) == self.count(*conditions) and len(by_unit) <= get_thresholds().most_names
         return list(by_unit) if is_named else []
 
@@ -68,14 +68,14 @@ class Findings:
         for state, cell in self.keep_counted({state: STATE + state for state in STATE_LABELS}).items():
             states.add("findings_of", state.replace("-", ""), name=str(STATE_LABELS[state]), count=cell)
         if states:
-            words = self.survey.words | states.words | {"day": name_day(self.survey.period_known_on)}
+            words = self.situation.words | states.words | {"day": name_day(self.situation.period_known_on)}
             yield Insight(kind, "", 0, {"found": self.find_cell(), **states.cells}, words, items=states.join())
 
     def find_kinds(self) -> Iterator[Insight]:
         """Yield the most frequent kinds, and all others as one."""
-        names = name_clauses(self.survey.catalogue)
+        names = name_clauses(self.situation.catalogue)
         cells = self.keep_counted({code: CLAUSE + code for code in names}) if self.count() else {}
-        order = sorted(cells, key=lambda code: -self.survey.counter.count(cells[code]))
+        order = sorted(cells, key=lambda code: -self.situation.counter.count(cells[code]))
         most = get_thresholds().most_finding_kinds
         named = order if len(order) <= most else order[: most - 1]
         for position, code in enumerate(named):
@@ -86,25 +86,25 @@ class Findings:
 
     def require_corrections(self, *, with_overdue: bool = False) -> Iterator[Insight]:
         """Yield what is still to do today. Each finding is on a to-do list already, and keeps its own last day."""
-        survey = self.survey
-        today = replace(self, known_on=survey.viewer.today if survey.period_known_on != survey.on else None)
-        request = Request("findings", "count", is_assigned=False)
+        situation = self.situation
+        today = replace(self, known_on=situation.viewer.today if situation.period_known_on != situation.on else None)
+        request = RequestedWork("findings", "count", is_assigned=False)
         if with_overdue and (cells := today.keep_counted({"count": STATE + OVERDUE})):
-            yield Insight("correct_overdue", "", 3, cells, survey.words, request=replace(request, is_assigned=True))
+            yield Insight("correct_overdue", "", 3, cells, situation.words, request=replace(request, is_assigned=True))
         if today.count(IN_TIME):
             cells = today.keep_counted({"count": IN_TIME, "unplanned": STATE + FindingState.TOLD})
             last = today.select(IN_TIME).aggregate(last=Max("rectification__due_on"))["last"]
-            yield Insight("correct_in_time", "", 2, cells, survey.words, request=replace(request, due_on=last))
+            yield Insight("correct_in_time", "", 2, cells, situation.words, request=replace(request, due_on=last))
         if cells := today.keep_counted({"count": STATE + FindingState.HANDED_IN}):
-            yield Insight("accept_corrections", "", 1, cells, survey.words, request=request)
+            yield Insight("accept_corrections", "", 1, cells, situation.words, request=request)
 
     def select(self, *conditions: str) -> FindingQuerySet:
         """Select the rows of a cell, to read their words and days."""
-        rows = self.survey.counter.read(self.find_cell(*conditions)).list_rows()
+        rows = self.situation.counter.read(self.find_cell(*conditions)).list_rows()
         return Finding.objects.filter(pk__in=[row.key for row in rows])
 
     def _describe_kind(self, kind: str, subject: str, condition: str, words: dict[str, str], weight: int) -> Insight:
-        survey = self.survey
+        situation = self.situation
         cells = {"count": self.find_cell(condition)}
         count = self.count(condition)
         say_word = get_patterns()["finding_kind"].say
@@ -114,9 +114,9 @@ class Findings:
             elif self.count(condition, mark):
                 cells[name] = self.find_cell(condition, mark)
         paths = [] if len(self.find_units()) == 1 else self.find_units(condition)  # The judgement names a single one.
-        words |= survey.name_units(paths) if paths else survey.words
+        words |= situation.name_units(paths) if paths else situation.words
         rows = self.select(condition).order_by("year", "serial").values_list("severity", "words")
         gravest_first = sorted(rows, key=lambda row: -Severity.values.index(row[0]))
-        for example in Quoter(survey.place).select(text for _severity, text in gravest_first):
+        for example in Quoter(situation.place).select(text for _severity, text in gravest_first):
             words["example"] = say_word("such_as" if count > 1 else "namely") + say("quotation", text=example)
-        return Insight(kind, subject, weight, cells, words, survey.list_units(paths))
+        return Insight(kind, subject, weight, cells, words, situation.list_units(paths))

@@ -31,7 +31,7 @@ class Section(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class RequestedWork:
     """What must be done about the rows of one cell. Without a day of its own, it gets the working days of its watch."""
 
     watch: str
@@ -39,6 +39,9 @@ class Request:
     due_on: date | None = None
     is_assigned: bool = True  # false if the rows themselves are on the to-do lists of the same units
     is_later: bool = False  # whether it is about the duties since a locked period
+
+
+Request = RequestedWork  # the earlier name, which extensions may import
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +54,7 @@ class Insight:
     cells: Mapping[str, Cell] = field(default_factory=dict)
     words: Mapping[str, str] = field(default_factory=dict)
     units: Sequence[Placement] = ()  # directly below the office
-    request: Request | None = None
+    request: RequestedWork | None = None
     is_minor: bool = False  # whether a problem has too few rows to mark the whole period
     fixed_key: str = ""  # of one that stays the same statement when its kind changes
     items: str = ""  # the patterns of an enumeration, which take the place of {items}

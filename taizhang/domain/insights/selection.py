@@ -19,9 +19,9 @@ from taizhang.domain.insights.finders import (
     years,
 )
 from taizhang.domain.insights.insight import Insight, Section
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 
-Finder: TypeAlias = Callable[[Survey], Iterable[Insight]]
+Finder: TypeAlias = Callable[[Situation], Iterable[Insight]]
 GENERAL = "general"
 GENERAL_FINDERS: Mapping[Section, Sequence[Finder]] = {
     Section.JUDGEMENT: [judgements.judge_duties],
@@ -107,17 +107,22 @@ TOPICS: Mapping[str, Mapping[Section, Sequence[Finder]]] = {
 }
 
 
-def iterate_duty_insights(survey: Survey) -> Iterator[tuple[Section, list[Insight]]]:
+def iterate_duty_insights(situation: Situation) -> Iterator[tuple[Section, list[Insight]]]:
     """Yield the insights about duties in groups of falling rank, so that a caller who wants one can stop early."""
-    for insight in grave.find_grave_problems(survey):
+    for insight in grave.find_grave_problems(situation):
         if not insight.is_minor:
             yield Section.PROBLEMS, [insight]
-    problems = [*gaps.find_gaps(survey), *quality.find_late_entries(survey), *waiting.find_slow_reviews(survey)]
+    problems = [
+        *gaps.find_gaps(situation),
+        *quality.find_late_entries(situation),
+        *waiting.find_slow_reviews(situation),
+    ]
     yield Section.PROBLEMS, sorted(problems, key=lambda insight: -insight.weight)
-    yield Section.ACHIEVEMENTS, list_insights(survey, Section.ACHIEVEMENTS)
+    yield Section.ACHIEVEMENTS, list_insights(situation, Section.ACHIEVEMENTS)
 
 
-def list_insights(survey: Survey, section: Section, topic: str = GENERAL) -> list[Insight]:
+# The guide to insights shows this function, so its parameters keep their names.
+def list_insights(survey: Situation, section: Section, topic: str = GENERAL) -> list[Insight]:
     """List the insights of a section, the weightiest first. Those of equal weight keep the order of their finders."""
     finders = TOPICS[topic].get(section, GENERAL_FINDERS.get(section, ()))
     return sorted((insight for find in finders for insight in find(survey)), key=lambda insight: -insight.weight)

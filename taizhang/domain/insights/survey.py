@@ -39,10 +39,10 @@ MOST_FEW = 2  # units that are called a few
 DUTY_TERMS = (RATE, *(remark.code for remark in OTHER_UNMET), "duties.recorded_rate", "duties.unrecorded")
 
 
-class Survey:
+class Situation:
     """An office and a period, as a viewer knows them.
 
-    That of a page `is_brief`: it reads no earlier periods, and while its month runs it judges the month before.
+    Pages set `is_brief`. It then reads no earlier periods, and while its month runs it judges the month before.
     """
 
     def __init__(
@@ -78,7 +78,7 @@ class Survey:
 
     @cached_property
     def light_day(self) -> date | None:
-        """The day of the lights that an office sees, if that is earlier and the survey is brief (burden rule 6)."""
+        """The day of the lights that an office sees, if that is earlier and the situation is brief (burden rule 6)."""
         day = find_published_day(self.on) if self.is_brief else self.on
         return day if day < self.on else None
 
@@ -186,19 +186,23 @@ class Survey:
         return calculation
 
 
-def _load_duties(survey: Survey) -> Parts:
+def _load_duties(situation: Situation) -> Parts:
     """Count the parts together with what insights say about them, so that a long period is read only once."""
-    conditions = ["", *(f"+{code}" for code in survey.rules)]
+    conditions = ["", *(f"+{code}" for code in situation.rules)]
     terms = [
         "duties.entered_late",
         "duties.doubted",
         *(term + condition for term in DUTY_TERMS for condition in conditions),
     ]
-    survey.counter.load(map(survey.find_cell, terms))
+    situation.counter.load(map(situation.find_cell, terms))
     sums = {}
-    for code in survey.rules:
-        rate = survey.counter.read(survey.find_cell(f"{RATE}+{code}"))
+    for code in situation.rules:
+        rate = situation.counter.read(situation.find_cell(f"{RATE}+{code}"))
         sums[code] = dict(rate.column.sums)
         for remark in OTHER_UNMET:
-            sums[code][remark.code] = survey.counter.read(survey.find_cell(f"{remark.code}+{code}")).column.sums[PART]
-    return build_parts(survey.place.path, sums)
+            unmet = situation.counter.read(situation.find_cell(f"{remark.code}+{code}"))
+            sums[code][remark.code] = unmet.column.sums[PART]
+    return build_parts(situation.place.path, sums)
+
+
+Survey = Situation  # the earlier name, which extensions may import

@@ -13,10 +13,10 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import queries
 from taizhang.domain.duties.indicators.progress import count_months
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.insights.current import list_open_problems, select_problems, survey_running_month
+from taizhang.domain.insights.current import build_current_situation, list_open_problems, select_problems
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.selection import list_insights
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
@@ -57,24 +57,26 @@ def find_concerns(request: PageRequest, desk: Desk) -> Concerns | None:
 
 
 def _build_concerns(request: PageRequest, desk: Desk) -> Concerns:
-    survey = survey_running_month(find_viewer(request), desk.place)
-    problems = list_open_problems(survey)
-    selected = select_problems(survey, problems, is_reviewer=desk.may(Permission.RECORDS_REVIEW))
-    rows = [_present_problem(request, survey, insight) for insight in selected]
+    situation = build_current_situation(find_viewer(request), desk.place)
+    problems = list_open_problems(situation)
+    selected = select_problems(situation, problems, is_reviewer=desk.may(Permission.RECORDS_REVIEW))
+    rows = [_present_problem(request, situation, insight) for insight in selected]
     rows += _list_struggling(request, desk.place, MOST_ROWS - len(rows))
     if not rows:
         reason = gettext("Apart from the reviews on your to-do list.") if problems else ""
         rows.append(Concern(ShownInsight(gettext("No notable problem"), "", [Piece(reason)]), "check", "good"))
     if len(rows) < MOST_ROWS:
-        for insight in list_insights(survey, Section.ACHIEVEMENTS)[:1]:
-            rows.append(Concern(_shorten(present_insight(survey, insight)), "medal", "good", gettext("See the list")))
-    months = count_months(survey.viewer, desk.place).items()
+        for insight in list_insights(situation, Section.ACHIEVEMENTS)[:1]:
+            rows.append(
+                Concern(_shorten(present_insight(situation, insight)), "medal", "good", gettext("See the list"))
+            )
+    months = count_months(situation.viewer, desk.place).items()
     return Concerns(rows, {month: met for month, met in months if (request.on - month.first).days >= FIRST_DAYS})
 
 
-def _present_problem(request: PageRequest, survey: Survey, insight: Insight) -> Concern:
+def _present_problem(request: PageRequest, situation: Situation, insight: Insight) -> Concern:
     """Lead to the rows of a problem. That of a single unit leads to its page, which has its telephone number."""
-    shown = _shorten(present_insight(survey, insight))
+    shown = _shorten(present_insight(situation, insight))
     is_late = insight.kind.startswith("overdue") or insight.kind.endswith("review")
     concern = Concern(shown, "clock" if is_late else "warn", "wrong" if is_late else "warn", gettext("See the list"))
     if len(insight.units) != 1 or insight.kind == "gap" or request.on != request.today:

@@ -10,7 +10,7 @@ from typing import NamedTuple, TypeVar
 
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import Insight
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.indicators.addresses import RowAddresses
 from taizhang.web.ui.http import is_htmx
@@ -37,11 +37,11 @@ class ShownInsight:
     pieces: list[Piece]
 
 
-def present_insight(survey: Survey, insight: Insight) -> ShownInsight:
+def present_insight(situation: Situation, insight: Insight) -> ShownInsight:
     """Write an insight for a page."""
-    addresses = RowAddresses(survey.place, ignores_locks=survey.viewer.ignores_locks)
-    survey.load_cells([insight])
-    counter = survey.counter
+    addresses = RowAddresses(situation.place, ignores_locks=situation.viewer.ignores_locks)
+    situation.load_cells([insight])
+    counter = situation.counter
     pieces = [
         Piece(counter.format(piece), addresses.build(counter.read(piece))) if isinstance(piece, Cell) else Piece(piece)
         for piece in insight.list_pieces()

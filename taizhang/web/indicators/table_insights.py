@@ -13,7 +13,7 @@ from taizhang.domain.indicators.terms import Term
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.selection import iterate_duty_insights, list_insights
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period, Span
 from taizhang.web.indicators.insights import ShownInsight, find_when_asked, present_insight
@@ -53,9 +53,9 @@ def find_table_insights(request: PageRequest, query: Query, viewer: Viewer) -> l
 
 def _find_first_about_duties(viewer: Viewer, query: Query, period: Period) -> list[ShownInsight]:
     """Find that of the ledger, which is opened too often to calculate the insights of all tables."""
-    survey = Survey(viewer, query.place, period)
-    for section, insights in iterate_duty_insights(survey) if survey.counter.has("duties.owed") else ():
-        if chosen := _choose(list(_present_true_ones(survey, {section: insights})), query):
+    situation = Situation(viewer, query.place, period)
+    for section, insights in iterate_duty_insights(situation) if situation.counter.has("duties.owed") else ():
+        if chosen := _choose(list(_present_true_ones(situation, {section: insights})), query):
             return chosen
     return []
 
@@ -73,37 +73,37 @@ def _choose(candidates: list[Candidate], query: Query) -> list[ShownInsight]:
 
 def _list_candidates(viewer: Viewer, place: Placement, period: Period) -> list[Candidate]:
     """List those of all tables of a place and a period, so that a change of the columns finds them cached."""
-    survey = Survey(viewer, place, period)
-    if not survey.counter.has("duties.owed"):
+    situation = Situation(viewer, place, period)
+    if not situation.counter.has("duties.owed"):
         return []
-    return list(_present_true_ones(survey, {section: list_insights(survey, section) for section in SECTIONS}))
+    return list(_present_true_ones(situation, {section: list_insights(situation, section) for section in SECTIONS}))
 
 
-def _present_true_ones(survey: Survey, by_section: dict[Section, list[Insight]]) -> Iterator[Candidate]:
-    survey.load_cells(chain(*by_section.values()))
+def _present_true_ones(situation: Situation, by_section: dict[Section, list[Insight]]) -> Iterator[Candidate]:
+    situation.load_cells(chain(*by_section.values()))
     for section, insights in by_section.items():
         for insight in insights:
             cells = [piece for piece in insight.list_pieces() if isinstance(piece, Cell)]
-            if _are_of_period(survey, cells):
+            if _are_of_period(situation, cells):
                 terms = {
-                    term.subject.code: term for term in reversed([survey.counter.read(cell).term for cell in cells])
+                    term.subject.code: term for term in reversed([situation.counter.read(cell).term for cell in cells])
                 }
                 rows = list(map(_find_rows, terms.values()))  # of the first number of each subject
-                yield Candidate(rows, section, bool(insight.units), present_insight(survey, insight))
+                yield Candidate(rows, section, bool(insight.units), present_insight(situation, insight))
 
 
-def _are_of_period(survey: Survey, cells: list[Cell]) -> bool:
+def _are_of_period(situation: Situation, cells: list[Cell]) -> bool:
     """Check that some numbers stay the same without the rows of other days, as a backlog may not."""
     shortened = []
     for cell in cells:
-        days = cell.find_days(survey.on)
-        first = max(days.first, survey.period.first)
-        last = min(days.last, survey.period.last)
+        days = cell.find_days(situation.on)
+        first = max(days.first, situation.period.first)
+        last = min(days.last, situation.period.last)
         if first > last:
             return False
         if (first, last) != (days.first, days.last):
             shortened.append((cell, replace(cell, days=name_days(Span(first, last)))))
-    counter = survey.counter
+    counter = situation.counter
     counter.load(short for _cell, short in shortened)
     return all(counter.format(short) == counter.format(cell) for cell, short in shortened)
 

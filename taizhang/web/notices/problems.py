@@ -13,9 +13,9 @@ from taizhang.domain.access.staffing import OFFICE_KINDS
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.insights.cells import Cell
-from taizhang.domain.insights.current import list_open_problems, select_problems, survey_running_month
+from taizhang.domain.insights.current import build_current_situation, list_open_problems, select_problems
 from taizhang.domain.insights.insight import Insight
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.notices.digests import DigestLine, DigestReaders
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.preferences.actions import find_languages
@@ -40,7 +40,7 @@ def list_problems(circle: DigestReaders) -> list[tuple[UUID, DigestLine]]:
                 key = office.organization_id
                 if people := [person for person in dict.fromkeys(readers[key]) if languages.get(person) == language]:
                     lines += _tell_readers(
-                        survey_running_month(viewer, office, catalogue), people, reviewers.get(key, [])
+                        build_current_situation(viewer, office, catalogue), people, reviewers.get(key, [])
                     )
     return lines
 
@@ -55,16 +55,16 @@ def _find_languages(circle: DigestReaders, people: Sequence[UUID]) -> dict[UUID,
 
 
 def _tell_readers(
-    survey: Survey, people: Sequence[UUID], reviewers: Sequence[UUID]
+    situation: Situation, people: Sequence[UUID], reviewers: Sequence[UUID]
 ) -> Iterator[tuple[UUID, DigestLine]]:
-    problems = list_open_problems(survey)
+    problems = list_open_problems(situation)
     for person in people:
-        for insight in select_problems(survey, problems, is_reviewer=person in reviewers):
-            yield person, _write_line(survey, insight)
+        for insight in select_problems(situation, problems, is_reviewer=person in reviewers):
+            yield person, _write_line(situation, insight)
 
 
-def _write_line(survey: Survey, insight: Insight) -> DigestLine:
-    pieces = (survey.counter.format(piece) if isinstance(piece, Cell) else piece for piece in insight.list_pieces())
-    values = {"organization": survey.place.short_name, "heading": insight.heading, "text": "".join(pieces)}
-    link = f"/?organization={quote(survey.place.organization.code)}"
+def _write_line(situation: Situation, insight: Insight) -> DigestLine:
+    pieces = (situation.counter.format(piece) if isinstance(piece, Cell) else piece for piece in insight.list_pieces())
+    values = {"organization": situation.place.short_name, "heading": insight.heading, "text": "".join(pieces)}
+    link = f"/?organization={quote(situation.place.organization.code)}"
     return DigestLine(N_("{organization}: {heading}. {text}"), values, link)

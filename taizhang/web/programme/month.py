@@ -6,7 +6,7 @@ from typing import NamedTuple
 from taizhang.core.language import in_words
 from taizhang.domain.duties.indicators.programme import list_requirements
 from taizhang.domain.duties.indicators.progress import Progress
-from taizhang.domain.insights.current import list_open_problems, select_problems, survey_running_month
+from taizhang.domain.insights.current import build_current_situation, list_open_problems, select_problems
 from taizhang.domain.insights.insight import Section
 from taizhang.domain.insights.selection import list_insights
 from taizhang.kernel.period_kind import Kind
@@ -45,7 +45,7 @@ def count_month(numbers: YearNumbers) -> Month | None:
 
 
 def _find_insights(numbers: YearNumbers) -> tuple[list[ShownInsight], list[ShownInsight]]:
-    survey = survey_running_month(numbers.viewer, numbers.place)
-    if problems := select_problems(survey, list_open_problems(survey), is_reviewer=False):
-        return [present_insight(survey, insight) for insight in problems], []
-    return [], [present_insight(survey, insight) for insight in list_insights(survey, Section.ACHIEVEMENTS)[:1]]
+    situation = build_current_situation(numbers.viewer, numbers.place)
+    if problems := select_problems(situation, list_open_problems(situation), is_reviewer=False):
+        return [present_insight(situation, insight) for insight in problems], []
+    return [], [present_insight(situation, insight) for insight in list_insights(situation, Section.ACHIEVEMENTS)[:1]]

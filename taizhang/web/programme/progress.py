@@ -170,7 +170,7 @@ def _encode(parameters: tuple[tuple[str, object], ...]) -> str:
 def count_progress(request: PageRequest, place: Placement, rules: PackRules, month: Period) -> MonthProgress:
     """Count the duties of a month at and below a place."""
     office = Part(place.path, place.kind, place.short_name, place.organization.code)
-    units, _total = _survey(place.organization_id, place.path, request.on, queries.find_published_day(request.on))
+    units, _total = _situation(place.organization_id, place.path, request.on, queries.find_published_day(request.on))
     return MonthProgress(request, month, count_parts(find_viewer(request), place, month), rules, office, units)
 
 
@@ -182,7 +182,7 @@ def describe_lights(request: PageRequest, place: Placement) -> list[tuple[str, i
     on = request.on
     seen = queries.find_published_day(on)
     counts = Counter(line.light for line in queries.calculate_lights([place.path], seen).values())
-    _children, total = _survey(place.organization_id, place.path, on, seen)
+    _children, total = _situation(place.organization_id, place.path, on, seen)
     if not total:
         return []
     counts[Light.GREEN] += total - counts.total()  # those without duties
@@ -203,7 +203,7 @@ def shorten_names(names: Sequence[str]) -> list[str]:
 
 
 @cached(*TREE_TABLES)
-def _survey(organization_id: UUID, path: str, on: date, seen: date) -> tuple[list[Part], int]:
+def _situation(organization_id: UUID, path: str, on: date, seen: date) -> tuple[list[Part], int]:
     """Return those right under a place, by name, and how many were at or below it on the day `seen`; one query."""
     places = Placement.objects.on(on).filter(Q(parent_id=organization_id) | Q(organization_id=organization_id))
     total = count_columns({"total": Placement.objects.on(seen).under(path)})["total"]

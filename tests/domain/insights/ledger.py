@@ -11,7 +11,7 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Standard
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.selection import list_insights
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.inspections.models import Finding, Rectification
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
@@ -120,7 +120,7 @@ def add_finding(branch: Placement, office: Placement, due_on: date, state: str =
 
 def find(section: Section, office: Placement, period: Period, on: date) -> list[Insight]:
     """List the insights of a section as the operator sees them on a day."""
-    return list_insights(Survey(Viewer(None, on, on), office, period), section)
+    return list_insights(Situation(Viewer(None, on, on), office, period), section)
 
 
 def _list_rows(record: Record) -> Iterable[object]:

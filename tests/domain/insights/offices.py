@@ -11,7 +11,7 @@ from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.insights.counter import CellCounter
 from taizhang.domain.insights.insight import Section
 from taizhang.domain.insights.selection import list_insights
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import Step, Submission
@@ -85,19 +85,21 @@ class Office:
         days = {"first_on": period.first, "last_on": period.last, "at": at_noon(on)}
         Seal.objects.create(organization=self.place.organization, categories="ABCD", source_id=uuid7(), **days)
 
-    def survey(self, period: Period = MAY, on: date | None = None, of: Placement | None = None) -> Survey:
-        """Survey the district or a place in it, by default on the last day of the period."""
-        return Survey(Viewer(None, on or period.last, on or period.last), of or self.place, period)
+    def build_situation(self, period: Period = MAY, on: date | None = None, of: Placement | None = None) -> Situation:
+        """Build the situation of the district or a place in it, by default on the last day of the period."""
+        return Situation(Viewer(None, on or period.last, on or period.last), of or self.place, period)
 
     def tell(
         self, section: Section, period: Period = MAY, on: date | None = None, of: Placement | None = None
     ) -> dict[str, str]:
         """Return the sentence of each insight by its key, with the numbers counted again as a document does."""
-        survey = self.survey(period, on, of)
-        counter = CellCounter(survey.catalogue, survey.viewer, partial(Calculation, place=survey.place, by_place=True))
+        situation = self.build_situation(period, on, of)
+        counter = CellCounter(
+            situation.catalogue, situation.viewer, partial(Calculation, place=situation.place, by_place=True)
+        )
         return {
             insight.key: "".join(
                 piece if isinstance(piece, str) else counter.format(piece) for piece in insight.list_pieces()
             )
-            for insight in list_insights(survey, section)
+            for insight in list_insights(situation, section)
         }

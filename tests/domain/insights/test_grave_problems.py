@@ -26,11 +26,11 @@ def test_a_township_names_its_silent_branches_and_the_county_counts_them(office)
     for month in MONTHS:
         office.live("A", month, missing=2)
         office.live("B", month, missing=int(month in MONTHS[3:]))
-    survey = office.survey(of=office.streets["A"])
-    [problem] = omit_told_gaps(survey, list_insights(survey, PROBLEMS))
+    situation = office.build_situation(of=office.streets["A"])
+    [problem] = omit_told_gaps(situation, list_insights(situation, PROBLEMS))
     assert (problem.heading, problem.words["who"]) == ("个别党组织连续五个月未登记", "A0、A1")
-    assert not list(find_untold_shortfall(survey, [problem]))
-    [first_month] = find_untold_shortfall(office.survey(JANUARY, of=office.streets["A"]), [])
+    assert not list(find_untold_shortfall(situation, [problem]))
+    [first_month] = find_untold_shortfall(office.build_situation(JANUARY, of=office.streets["A"]), [])
     assert (first_month.heading, first_month.words["who"]) == ("个别党组织登记滞后", "A0、A1")
     assert next(iter(office.tell(PROBLEMS).values())) == (
         "3个党组织（A2个、B1个）已至少连续两个月没有登记任何任务，其中2个连续五个月未登记；"
@@ -42,9 +42,9 @@ def test_the_duties_of_silent_branches_are_not_told_again_among_the_unrecorded(o
     office.add_streets(A=10)
     office.live("A", APRIL, missing=2)
     office.live("A", MAY, missing=5)
-    survey = office.survey()
-    silence, rest = omit_told_gaps(survey, list_insights(survey, PROBLEMS))
-    assert [survey.counter.count(problem.main_cell) for problem in (silence, rest)] == [12, 9]
+    situation = office.build_situation()
+    silence, rest = omit_told_gaps(situation, list_insights(situation, PROBLEMS))
+    assert [situation.counter.count(problem.main_cell) for problem in (silence, rest)] == [12, 9]
     assert rest.words["who"] == "A的3个党组织"
 
 
@@ -73,7 +73,7 @@ def test_the_demand_about_false_records_has_the_last_day_of_their_open_finding(o
     add_finding(office.branches["A"][0], office.place, date(2018, 7, 30), days=70)
     Finding.objects.update(shortfall=Shortfall.NOT_TRUE)
     judgement(Duty.objects.get(institution=COMMITTEE), JudgementKind.FALSE)
-    assert list_insights(office.survey(), PROBLEMS)[0].request.due_on == date(2018, 7, 30)
+    assert list_insights(office.build_situation(), PROBLEMS)[0].request.due_on == date(2018, 7, 30)
 
 
 def test_months_that_are_entered_at_once_are_told_and_a_single_late_month_is_not(office):

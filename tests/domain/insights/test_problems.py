@@ -112,13 +112,13 @@ def test_a_locked_period_asks_for_the_duties_since_instead_of_its_own(office):
         office.live("A", month, missing)
         office.live("B", month)
     day = date(2018, 5, 20)
-    [before] = list_insights(office.survey(APRIL, day), PROBLEMS)
+    [before] = list_insights(office.build_situation(APRIL, day), PROBLEMS)
     assert (before.request.cell, before.request.is_later) == ("missing", False)
     office.lock(APRIL, date(2018, 5, 3))
-    survey = office.survey(APRIL, day)
-    [after] = list_insights(survey, PROBLEMS)
+    situation = office.build_situation(APRIL, day)
+    [after] = list_insights(situation, PROBLEMS)
     assert (after.request.is_later, after.request.due_on, after.words["since"]) == (True, MAY.last, "5月")
-    assert survey.counter.count(after.cells[after.request.cell]) == 6
+    assert situation.counter.count(after.cells[after.request.cell]) == 6
 
 
 def test_a_locked_period_asks_for_nothing_if_nothing_has_been_missed_since(office):
@@ -127,7 +127,7 @@ def test_a_locked_period_asks_for_nothing_if_nothing_has_been_missed_since(offic
     office.live("B", APRIL)
     office.live("AB", MAY)
     office.lock(APRIL, date(2018, 5, 3))
-    [problem] = list_insights(office.survey(APRIL, date(2018, 5, 20)), PROBLEMS)
+    [problem] = list_insights(office.build_situation(APRIL, date(2018, 5, 20)), PROBLEMS)
     assert problem.request is None
 
 
@@ -195,10 +195,10 @@ def test_a_branch_that_was_merged_is_not_asked_for_its_records(office):
     street, _community, merged = add_community_and_branch(office, is_inside=False)
     office.live("B", APRIL)
     office.live("X", APRIL, missing=1)
-    assert list_insights(office.survey(APRIL, MAY.last, street), PROBLEMS)[0].request
+    assert list_insights(office.build_situation(APRIL, MAY.last, street), PROBLEMS)[0].request
     into = office.branches["B"][0].organization
     merge_organizations(organization=merged, into=into, on=MAY.first, because="合并", by=actor(at=at_noon(MAY.first)))
-    [problem] = list_insights(office.survey(APRIL, MAY.last, street), PROBLEMS)
+    [problem] = list_insights(office.build_situation(APRIL, MAY.last, street), PROBLEMS)
     assert (problem.kind, problem.request) == ("silent", None)
 
 
@@ -216,11 +216,11 @@ def test_a_branch_has_its_own_problems_and_no_units(office):
 @pytest.mark.parametrize("kind", PeriodKind)
 def test_a_district_without_duties_gets_a_judgement_and_nothing_else(office, kind):
     office.add_streets(A=1)
-    survey = office.survey(Period.containing(MAY.last, kind), date(2019, 1, 3))
+    situation = office.build_situation(Period.containing(MAY.last, kind), date(2019, 1, 3))
     # Results are not judged before they are published, and the year's theme needs no records.
     exceptions = {"results": set(), "year": {Section.JUDGEMENT, Section.EVENTS}}
     for topic in TOPICS:
-        found = {section for section in Section if list_insights(survey, section, topic)}
+        found = {section for section in Section if list_insights(situation, section, topic)}
         assert found == exceptions.get(topic, {Section.JUDGEMENT}), topic
 
 
@@ -264,5 +264,5 @@ def test_a_probation_is_overdue_a_month_after_its_year_and_no_unit_is_named(offi
     Membership.objects.update(standing="probationary")
     Person.objects.update(joined_on=date(2017, 6, 10))
     assert office.tell(PROBLEMS, JUNE) == {}
-    [problem] = list_insights(office.survey(JULY), PROBLEMS)
+    [problem] = list_insights(office.build_situation(JULY), PROBLEMS)
     assert (problem.kind, problem.units, "who" in problem.words) == ("overdue_probations", (), False)

@@ -1,1 +1,1 @@
-"""The functions that each find one kind of insight in a survey."""
+"""The functions that each find one kind of insight in a situation."""

@@ -13,7 +13,7 @@ from taizhang.domain.insights.finders.quality import find_low_attendance
 from taizhang.domain.insights.finders.waiting import find_overdue_elections, weigh_reviewers
 from taizhang.domain.insights.insight import Insight
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import name_days
 from taizhang.kernel.periods import Period
 
@@ -22,116 +22,119 @@ TARGETS = "register.annual-targets.entries"
 WEIGHTS = {"all_met": 9, "covered": 8, "ahead": 7, "recovered": 6, "on_course": 5, "rectified": 4, "more_covered": 3}
 
 
-def find_covered(survey: Survey) -> Iterator[Insight]:
+def find_covered(situation: Situation) -> Iterator[Insight]:
     """Yield that every duty is met, or else the requirements that are recorded almost everywhere."""
     limits = get_thresholds()
-    total = survey.parts.total
-    if find_barred_units(survey):
+    total = situation.parts.total
+    if find_barred_units(situation):
         return
     if total.done == total.owed >= limits.least_rows:
-        cells = {"owed": survey.find_cell("duties.owed")}
-        on_time = survey.find_cell("duties.on_time")
-        words = dict(survey.words)
-        if survey.counter.count(on_time) == total.owed:
+        cells = {"owed": situation.find_cell("duties.owed")}
+        on_time = situation.find_cell("duties.on_time")
+        words = dict(situation.words)
+        if situation.counter.count(on_time) == total.owed:
             words["all"] = get_patterns()["all_met"].say("all")
-        elif survey.counter.count(on_time):
+        elif situation.counter.count(on_time):
             cells["on_time"] = on_time
         yield Insight("all_met", "", WEIGHTS["all_met"], cells, words)
         return
     good = {
         code: progress
-        for code, progress in survey.parts.by_institution.items()
+        for code, progress in situation.parts.by_institution.items()
         if progress.owed >= limits.least_compared and progress.recorded >= limits.good * progress.owed
     }
-    order = sorted(good, key=lambda code: (-survey.rules[code].weight * good[code].recorded, code))
+    order = sorted(good, key=lambda code: (-situation.rules[code].weight * good[code].recorded, code))
     for position, code in enumerate(order):
-        cells = {name: survey.find_cell(f"duties.{name}+{code}") for name in ("owed", "recorded")}
-        cells["rate"] = survey.find_cell(f"duties.recorded_rate+{code}")
+        cells = {name: situation.find_cell(f"duties.{name}+{code}") for name in ("owed", "recorded")}
+        cells["rate"] = situation.find_cell(f"duties.recorded_rate+{code}")
         kind = "covered" if good[code].recorded < good[code].owed else "fully_covered"
         weight = WEIGHTS["more_covered"] / position if position else WEIGHTS["covered"]
-        yield Insight(kind, code, weight, cells, survey.words | {"name": survey.name_requirement(code)})
+        yield Insight(kind, code, weight, cells, situation.words | {"name": situation.name_requirement(code)})
 
 
-def find_units_ahead(survey: Survey) -> Iterator[Insight]:
+def find_units_ahead(situation: Situation) -> Iterator[Insight]:
     """Yield the units of some size that have met nearly everything, and clearly more than the office as a whole."""
     limits = get_thresholds()
-    total = survey.parts.total
+    total = situation.parts.total
     if not total.owed:
         return
     least_owed = max(limits.least_compared, limits.silent_size * total.owed)
     least_rate = max(limits.good, total.done / total.owed + limits.change)
     rates = {
         path: progress.done / progress.owed
-        for path, progress in survey.parts.by_child.items()
-        if path in survey.units and progress.owed >= least_owed
+        for path, progress in situation.parts.by_child.items()
+        if path in situation.units and progress.owed >= least_owed
     }
     rivals = list(rates.values())
-    complete = [path for path in survey.units if (own := survey.parts.by_child.get(path)) and 0 < own.owed == own.done]
-    blameless = _omit_blamed(survey, {*rates, *complete}) if rates else []
+    complete = [
+        path for path in situation.units if (own := situation.parts.by_child.get(path)) and 0 < own.owed == own.done
+    ]
+    blameless = _omit_blamed(situation, {*rates, *complete}) if rates else []
     rates = {path: rate for path, rate in rates.items() if path in blameless}
     best = max(rates.values(), default=0)
     least_rate = 1 if best == 1 else max(least_rate, best - limits.change)
-    paths = [path for path in survey.units if rates.get(path, 0) >= least_rate]
-    is_rare = sum(rate >= least_rate for rate in rivals) <= len(survey.parts.by_child) / 2
+    paths = [path for path in situation.units if rates.get(path, 0) >= least_rate]
+    is_rare = sum(rate >= least_rate for rate in rivals) <= len(situation.parts.by_child) / 2
     if paths and is_rare and total.done < total.owed:
-        if best == 1 and len(complete) <= limits.most_names and not survey.is_brief:
+        if best == 1 and len(complete) <= limits.most_names and not situation.is_brief:
             # So few are all named, except for a small one that may owe its result to waivers.
-            worthy = {*blameless} - survey.count_units(survey.find_cell("duties.waived")).keys()
+            worthy = {*blameless} - situation.count_units(situation.find_cell("duties.waived")).keys()
             paths = complete = [path for path in complete if path in paths or path in worthy]
-        yield _describe_ahead(survey, paths, len(complete), is_complete=best == 1)
+        yield _describe_ahead(situation, paths, len(complete), is_complete=best == 1)
 
 
-def _describe_ahead(survey: Survey, paths: list[str], count: int, *, is_complete: bool) -> Insight:
+def _describe_ahead(situation: Situation, paths: list[str], count: int, *, is_complete: bool) -> Insight:
     """Name the largest few. `count` is the number of the units that have met every duty."""
-    by_child = survey.parts.by_child
+    by_child = situation.parts.by_child
     largest = sorted(paths, key=lambda path: -by_child[path].done)[: get_thresholds().most_names]
     named = [path for path in paths if path in largest]
-    cells = {name: survey.find_cell(f"duties.{name}", Area.of(*named)) for name in ("owed", "met", "rate")}
-    words = survey.name_units(named)
+    cells = {name: situation.find_cell(f"duties.{name}", Area.of(*named)) for name in ("owed", "met", "rate")}
+    words = situation.name_units(named)
     kind = "complete" if is_complete else "ahead"
-    insight = Insight(kind, "", WEIGHTS["ahead"], cells, words, survey.list_units(named))
+    insight = Insight(kind, "", WEIGHTS["ahead"], cells, words, situation.list_units(named))
     if is_complete and count > len(named):
         return replace(insight, kind="among_complete", fixed_key=kind, words=words | {"count": str(count)})
     return insight
 
 
-def _omit_blamed(survey: Survey, paths: Collection[str]) -> list[str]:
+def _omit_blamed(situation: Situation, paths: Collection[str]) -> list[str]:
     """Leave out the units that a problem names, that let work wait, or of which only a part was weighed."""
     if not paths:
         return []
-    omitted = {*weigh_reviewers(survey), *list_moved_units(survey), *find_barred_units(survey)}
+    omitted = {*weigh_reviewers(situation), *list_moved_units(situation), *find_barred_units(situation)}
     for code in ("findings.unanswered", "key_items.overdue"):
-        if survey.counter.has(code):
-            omitted.update(survey.count_units(Cell(code, survey.backlog_days)))
-    if not survey.is_brief:  # The same document says that these are not made good yet.
-        omitted.update(survey.count_units(Cell("duties.false_record", survey.year_so_far)))
+        if situation.counter.has(code):
+            omitted.update(situation.count_units(Cell(code, situation.backlog_days)))
+    if not situation.is_brief:  # The same document says that these are not made good yet.
+        omitted.update(situation.count_units(Cell("duties.false_record", situation.year_so_far)))
     finders = (find_grave_problems, find_gaps, find_low_attendance, find_overdue_elections)
-    named = {unit for find in finders for problem in find(survey) for unit in problem.units}
-    return [path for path in paths if path not in omitted and survey.units[path] not in named]
+    named = {unit for find in finders for problem in find(situation) for unit in problem.units}
+    return [path for path in paths if path not in omitted and situation.units[path] not in named]
 
 
-def find_recovered(survey: Survey) -> Iterator[Insight]:
+def find_recovered(situation: Situation) -> Iterator[Insight]:
     """Yield the units that were behind in the period before, at the same age, and are now level with the rest."""
-    if survey.earlier is None:
+    if situation.earlier is None:
         return
-    previous, known_on = survey.earlier
+    previous, known_on = situation.earlier
     limits = get_thresholds()
-    were_behind = weigh_units(_narrow(count_earlier_parts(survey), list_like_requirements(survey)))
-    most_missing = min(survey.parts.total.missing_share, 1 - limits.normal)
+    were_behind = weigh_units(_narrow(count_earlier_parts(situation), list_like_requirements(situation)))
+    most_missing = min(situation.parts.total.missing_share, 1 - limits.normal)
     before = Cell("duties.recorded_rate", previous, known_on=known_on)
 
     def has_recovered(path: str) -> bool:
-        own = survey.parts.by_child.get(path, Progress())
+        own = situation.parts.by_child.get(path, Progress())
         if own.owed < limits.least_compared or own.missing_share > most_missing:
             return False
-        rate = survey.counter.read(replace(before, area=Area.of(path)))  # It includes what came after a lock.
+        rate = situation.counter.read(replace(before, area=Area.of(path)))  # It includes what came after a lock.
         return rate.part <= (own.recorded / own.owed - limits.gap_margin) * float(rate.whole or 0)
 
-    if paths := _omit_blamed(survey, [path for path in survey.units if path in were_behind and has_recovered(path)]):
+    recovered = [path for path in situation.units if path in were_behind and has_recovered(path)]
+    if paths := _omit_blamed(situation, recovered):
         area = Area.of(*paths)
-        cells = {"now": survey.find_cell(before.code, area), "before": replace(before, area=area)}
-        words = survey.name_units(paths) | {"previous": name_days(previous)}
-        yield Insight("recovered", "", WEIGHTS["recovered"], cells, words, survey.list_units(paths))
+        cells = {"now": situation.find_cell(before.code, area), "before": replace(before, area=area)}
+        words = situation.name_units(paths) | {"previous": name_days(previous)}
+        yield Insight("recovered", "", WEIGHTS["recovered"], cells, words, situation.list_units(paths))
 
 
 def _narrow(parts: Parts, codes: Collection[str]) -> Parts:
@@ -142,37 +145,37 @@ def _narrow(parts: Parts, codes: Collection[str]) -> Parts:
     return Parts(parts.cells, {code: parts.by_institution[code] for code in codes}, by_child)
 
 
-def find_programme_progress(survey: Survey) -> Iterator[Insight]:
+def find_programme_progress(situation: Situation) -> Iterator[Insight]:
     """Yield the key items of the year if most are completed, and the yearly targets that are reached."""
     limits = get_thresholds()
-    counter = survey.counter
-    year = Period.of_year(survey.until.year)
+    counter = situation.counter
+    year = Period.of_year(situation.until.year)
     targets = {
-        "reached": Cell(f"{TARGETS}.closed", survey.year_so_far),
-        "targets": Cell(f"{TARGETS}.kept", survey.year_so_far),
+        "reached": Cell(f"{TARGETS}.closed", situation.year_so_far),
+        "targets": Cell(f"{TARGETS}.kept", situation.year_so_far),
     }
-    items = {name: Cell(f"key_items.{name}", survey.year_so_far) for name in ("met", "issued")}
-    overdue = Cell("key_items.overdue", survey.year_so_far)
+    items = {name: Cell(f"key_items.{name}", situation.year_so_far) for name in ("met", "issued")}
+    overdue = Cell("key_items.overdue", situation.year_so_far)
     counter.load(cell for cell in (*targets.values(), *items.values(), overdue) if counter.has(cell.code))
     if not (counter.has(targets["reached"].code) and counter.count(targets["reached"])):
         targets = {}
     issued = counter.count(items["issued"]) if counter.has(items["issued"].code) else 0
-    words = survey.words | {"year": name_days(survey.year_so_far)}
+    words = situation.words | {"year": name_days(situation.year_so_far)}
     is_advanced = issued >= limits.least_rows and counter.count(items["met"]) >= limits.on_course * issued
     if is_advanced and counter.count(overdue) <= (1 - limits.normal) * issued:
         yield Insight("on_course", "", WEIGHTS["on_course"], items | targets, words)
-    elif targets and survey.until < year.last:
+    elif targets and situation.until < year.last:
         yield Insight("targets_reached", "", WEIGHTS["on_course"], targets, words)
 
 
-def find_rectified(survey: Survey) -> Iterator[Insight]:
+def find_rectified(situation: Situation) -> Iterator[Insight]:
     """Yield the findings of the year, if most are corrected and none is overdue."""
     limits = get_thresholds()
-    counter = survey.counter
-    cells = {name: Cell(f"findings.{name}", survey.year_so_far) for name in ("closed", "found")}
-    if not counter.has("findings.found") or counter.count(Cell("findings.unanswered", survey.backlog_days)):
+    counter = situation.counter
+    cells = {name: Cell(f"findings.{name}", situation.year_so_far) for name in ("closed", "found")}
+    if not counter.has("findings.found") or counter.count(Cell("findings.unanswered", situation.backlog_days)):
         return
     found = counter.count(cells["found"])
     if found >= limits.least_rows and counter.count(cells["closed"]) >= limits.on_course * found:
-        words = survey.words | {"year": name_days(survey.year_so_far)}
+        words = situation.words | {"year": name_days(situation.year_so_far)}
         yield Insight("rectified", "", WEIGHTS["rectified"], cells, words)

@@ -9,7 +9,7 @@ from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import Insight
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import join_names, name_day, name_days
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -18,88 +18,92 @@ STATES = ("owed", "met", "waiting", "unrecorded")
 WEEK = timedelta(days=7)
 
 
-def find_change(survey: Survey) -> Iterator[Insight]:
+def find_change(situation: Situation) -> Iterator[Insight]:
     """Yield whether the completion rate has risen or fallen, with the cause of a fall if there is a main one."""
-    codes = list_like_requirements(survey)
-    if survey.earlier is None or not codes:
+    codes = list_like_requirements(situation)
+    if situation.earlier is None or not codes:
         return
-    previous, known_on = survey.earlier
-    is_alike = {*survey.parts.by_institution, *count_earlier_parts(survey).by_institution} == set(codes)
+    previous, known_on = situation.earlier
+    is_alike = {*situation.parts.by_institution, *count_earlier_parts(situation).by_institution} == set(codes)
     suffix = "" if is_alike else f"+{EITHER.join(codes)}"
-    now = {name: survey.find_cell(f"duties.{name}{suffix}") for name in (*STATES, "rate")}
+    now = {name: situation.find_cell(f"duties.{name}{suffix}") for name in (*STATES, "rate")}
     before = {name: replace(cell, days=previous, known_on=known_on) for name, cell in now.items()}
-    survey.counter.load(before.values())
-    total = sum((survey.parts.by_institution[code] for code in codes), Progress())
+    situation.counter.load(before.values())
+    total = sum((situation.parts.by_institution[code] for code in codes), Progress())
     counts = dict(zip(STATES, (total.owed, total.done, total.waiting, total.unrecorded), strict=True))
-    owed = [total.owed, survey.counter.count(before["owed"])]
+    owed = [total.owed, situation.counter.count(before["owed"])]
     limits = get_thresholds()
     if min(owed) < 1 / limits.change:  # A single duty would then be a change.
         return
-    moved = {name: counts[name] / owed[0] - survey.counter.count(before[name]) / owed[1] for name in STATES}
+    moved = {name: counts[name] / owed[0] - situation.counter.count(before[name]) / owed[1] for name in STATES}
     cells = {"change": replace(now["rate"], minus=before["rate"]), "before": before["rate"]}
-    words = survey.words | {"previous": say(f"previous_{previous.kind.value}")}
+    words = situation.words | {"previous": say(f"previous_{previous.kind.value}")}
     if suffix:
         cells["now"] = now["rate"]
         words["basis"] = say("like_for_like")
     kind = "level" if abs(moved["met"]) < limits.change else "risen" if moved["met"] > 0 else "fallen"
     cause = max(("waiting", "unrecorded"), key=moved.__getitem__)
-    has_grown = counts[cause] > survey.counter.count(before[cause])
+    has_grown = counts[cause] > situation.counter.count(before[cause])
     if kind == "fallen" and has_grown and moved[cause] >= limits.concentration * -moved["met"]:
         cells[cause] = now[cause]
     yield Insight(kind, "", 2, cells, words)
 
 
-def list_like_requirements(survey: Survey) -> list[str]:
+def list_like_requirements(situation: Situation) -> list[str]:
     """List the requirements that recur in every such period, and have duties in this one and in the one before."""
     kinds = list(Kind)
-    recurring = kinds[kinds.index(survey.period.kind) :]
-    shared = survey.parts.by_institution.keys() & count_earlier_parts(survey).by_institution.keys()
-    return sorted(code for code in shared if survey.rules[code].rhythm.every.kind in recurring)
+    recurring = kinds[kinds.index(situation.period.kind) :]
+    shared = situation.parts.by_institution.keys() & count_earlier_parts(situation).by_institution.keys()
+    return sorted(code for code in shared if situation.rules[code].rhythm.every.kind in recurring)
 
 
-def count_earlier_parts(survey: Survey) -> Parts:
+def count_earlier_parts(situation: Situation) -> Parts:
     """Count the duties of the period before at the same age, or at its lock if that came first."""
-    if survey.earlier is None:
+    if situation.earlier is None:
         return Parts({}, {}, {})
-    previous, known_on = survey.earlier
-    return count_parts(replace(survey.viewer, on=known_on), survey.place, previous)
+    previous, known_on = situation.earlier
+    return count_parts(replace(situation.viewer, on=known_on), situation.place, previous)
 
 
-def find_trend(survey: Survey) -> Iterator[Insight]:
+def find_trend(situation: Situation) -> Iterator[Insight]:
     """Yield the rates of the months of a quarter."""
-    if survey.judged != survey.period or survey.period.kind is not Kind.QUARTER:
+    if situation.judged != situation.period or situation.period.kind is not Kind.QUARTER:
         return
-    months = survey.period.split(Kind.MONTH)
+    months = situation.period.split(Kind.MONTH)
     cells = [Cell("duties.recorded_rate", month) for month in months]
-    survey.counter.load(cells)
-    rates = [value for cell in cells if (value := survey.counter.read(cell).value) is not None]
+    situation.counter.load(cells)
+    rates = [value for cell in cells if (value := situation.counter.read(cell).value) is not None]
     if len(rates) < len(months):
         return
-    words = survey.words | {"months": join_names(list(map(name_days, months)))}
+    words = situation.words | {"months": join_names(list(map(name_days, months)))}
     if sorted(rates)[1] - min(rates) >= get_thresholds().change:
         words["lowest"] = name_days(months[rates.index(min(rates))])
     yield Insight("trend", "", 1, dict(zip(("first", "second", "third"), cells, strict=True)), words)
 
 
-def find_progress(survey: Survey) -> Iterator[Insight]:
+def find_progress(situation: Situation) -> Iterator[Insight]:
     """Yield how far a week has brought the duties of the month in which most of it lies."""
-    month = Period.containing(survey.period.first + WEEK // 2, Kind.MONTH)
-    recorded = Cell("duties.recorded", month, known_on=survey.until)
-    before = replace(recorded, known_on=survey.until - WEEK)
+    month = Period.containing(situation.period.first + WEEK // 2, Kind.MONTH)
+    recorded = Cell("duties.recorded", month, known_on=situation.until)
+    before = replace(recorded, known_on=situation.until - WEEK)
     cells = {"recorded": recorded, "owed": replace(recorded, code="duties.owed")}
-    survey.counter.load(cells.values())
-    if not survey.counter.count(cells["owed"]):
+    situation.counter.load(cells.values())
+    if not situation.counter.count(cells["owed"]):
         return
-    if month.first <= survey.until - WEEK and survey.counter.count(before) < survey.counter.count(recorded):
+    if month.first <= situation.until - WEEK and situation.counter.count(before) < situation.counter.count(recorded):
         cells["added"] = replace(recorded, minus=before)
-    yield Insight("progress", "", 1, cells, survey.words | {"month": name_days(month), "day": name_day(survey.until)})
+    yield Insight(
+        "progress", "", 1, cells, situation.words | {"month": name_days(month), "day": name_day(situation.until)}
+    )
 
 
-def find_events(survey: Survey) -> Iterator[Insight]:
+def find_events(situation: Situation) -> Iterator[Insight]:
     """Yield what is not routine and happened in the period."""
     for kind, pattern in get_patterns().items():
         codes = {"count": pattern.indicator, "also": pattern.also}
-        cells = {name: Cell(code, survey.period) for name, code in codes.items() if code and survey.counter.has(code)}
-        counted = {name: cell for name, cell in cells.items() if survey.counter.count(cell)}
+        cells = {
+            name: Cell(code, situation.period) for name, code in codes.items() if code and situation.counter.has(code)
+        }
+        counted = {name: cell for name, cell in cells.items() if situation.counter.count(cell)}
         if "count" in counted:
-            yield Insight(kind, "", pattern.worth, counted, survey.words)
+            yield Insight(kind, "", pattern.worth, counted, situation.words)

@@ -11,24 +11,24 @@ from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.finders.gaps import weigh_units
 from taizhang.domain.insights.finders.grave import build_false_findings_cell, find_barred_units
 from taizhang.domain.insights.finders.waiting import weigh_reviewers
-from taizhang.domain.insights.insight import WHO, Insight, Request
+from taizhang.domain.insights.insight import WHO, Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_thresholds
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.kinds import Kind
 
 MOST_STRENGTHS = 2
 
 
-def find_comments(survey: Survey) -> Iterator[Insight]:
+def find_comments(situation: Situation) -> Iterator[Insight]:
     """Yield the comments in the order of the tree. Units of which the same would be said share one."""
-    by_child = survey.parts.by_child
-    slow = survey.select_worst(weigh_reviewers(survey))
-    barred = find_barred_units(survey)
-    chosen = _choose_units(survey, {*slow, *barred, *weigh_units(survey.parts)})
+    by_child = situation.parts.by_child
+    slow = situation.select_worst(weigh_reviewers(situation))
+    barred = find_barred_units(situation)
+    chosen = _choose_units(situation, {*slow, *barred, *weigh_units(situation.parts)})
     alike = defaultdict[str, list[str]](list)
     for path in (path for path in chosen if path not in {*slow, *barred} and not by_child[path].judged):
-        lacking = [code for code, progress in _split(survey, path).items() if progress.unrecorded]
+        lacking = [code for code, progress in _split(situation, path).items() if progress.unrecorded]
         if by_child[path].is_complete or (
             len(lacking) == 1 and by_child[path].unrecorded < get_thresholds().least_rows
         ):
@@ -36,105 +36,109 @@ def find_comments(survey: Survey) -> Iterator[Insight]:
     shared = {code: paths for code, paths in alike.items() if paths[1:] or not code}
     for path in chosen:
         if path in slow:
-            yield _comment_on_reviews(survey, path)
+            yield _comment_on_reviews(situation, path)
         elif not any(path in paths for paths in shared.values()):
-            yield _comment_on_duties(survey, path)
-    yield from (_comment_on_alike(survey, code, shared[code]) for code in sorted(shared, reverse=True))
-    if rest := [path for path in survey.units if path in by_child and path not in chosen]:
-        cells = {name: survey.find_cell(f"duties.{name}", Area.of(*rest)) for name in ("rate", "owed")}
+            yield _comment_on_duties(situation, path)
+    yield from (_comment_on_alike(situation, code, shared[code]) for code in sorted(shared, reverse=True))
+    if rest := [path for path in situation.units if path in by_child and path not in chosen]:
+        cells = {name: situation.find_cell(f"duties.{name}", Area.of(*rest)) for name in ("rate", "owed")}
         complete = sum(0 < by_child[path].owed == by_child[path].done for path in rest)
-        words = survey.words | ({"complete": str(complete)} if complete else {})
-        cells |= _find_unmet(survey, *rest)
-        yield _ask_for_records(survey, Insight("rest_comment", "", 0, cells, words), rest)
+        words = situation.words | ({"complete": str(complete)} if complete else {})
+        cells |= _find_unmet(situation, *rest)
+        yield _ask_for_records(situation, Insight("rest_comment", "", 0, cells, words), rest)
 
 
-def _find_unmet(survey: Survey, *paths: str) -> dict[str, Cell]:
+def _find_unmet(situation: Situation, *paths: str) -> dict[str, Cell]:
     """Find the cells of the duties of some units that a judgement leaves unmet, as far as there are any."""
-    cells = {name.value: survey.find_cell(f"duties.{name}", Area.of(*paths)) for name in UNMET_JUDGEMENTS.values()}
-    return {name: cell for name, cell in cells.items() if survey.counter.count(cell)}
+    cells = {name.value: situation.find_cell(f"duties.{name}", Area.of(*paths)) for name in UNMET_JUDGEMENTS.values()}
+    return {name: cell for name, cell in cells.items() if situation.counter.count(cell)}
 
 
-def _choose_units(survey: Survey, notable: set[str]) -> list[str]:
+def _choose_units(situation: Situation, notable: set[str]) -> list[str]:
     """Choose those that stand out, the streets, and the others of some size."""
     limits = get_thresholds()
-    sizes = {path: progress.owed for path, progress in survey.parts.by_child.items() if path in survey.units}
-    least = limits.silent_size * survey.parts.total.owed
+    sizes = {path: progress.owed for path, progress in situation.parts.by_child.items() if path in situation.units}
+    least = limits.silent_size * situation.parts.total.owed
     chosen = [
-        path for path in sizes if path in notable or survey.units[path].kind == Kind.STREET or sizes[path] >= least
+        path for path in sizes if path in notable or situation.units[path].kind == Kind.STREET or sizes[path] >= least
     ]
     first = sorted(chosen, key=lambda path: (path not in notable, -sizes[path], path))[: limits.most_comments]
-    return [path for path in survey.units if path in first]
+    return [path for path in situation.units if path in first]
 
 
-def _split(survey: Survey, path: str) -> Mapping[str, Progress]:
+def _split(situation: Situation, path: str) -> Mapping[str, Progress]:
     """Return the duties of a unit by requirement."""
-    cells = survey.parts.cells
-    return {code: cells[code, path] for code in survey.parts.by_institution if (code, path) in cells}
+    cells = situation.parts.cells
+    return {code: cells[code, path] for code in situation.parts.by_institution if (code, path) in cells}
 
 
-def _comment_on_reviews(survey: Survey, path: str) -> Insight:
-    unit = survey.units[path]
+def _comment_on_reviews(situation: Situation, path: str) -> Insight:
+    unit = situation.units[path]
     cells = {
-        "waiting": Cell("reviews.waiting", survey.backlog_days, Area.of(path)),
-        "rate": survey.find_cell("duties.recorded_rate", Area.of(path)),
+        "waiting": Cell("reviews.waiting", situation.backlog_days, Area.of(path)),
+        "rate": situation.find_cell("duties.recorded_rate", Area.of(path)),
     }
-    words = survey.name_units([path])
-    return Insight("review_comment", unit.organization.code, 0, cells, words, [unit], Request("reviews", "waiting"))
+    words = situation.name_units([path])
+    return Insight(
+        "review_comment", unit.organization.code, 0, cells, words, [unit], RequestedWork("reviews", "waiting")
+    )
 
 
-def _comment_on_alike(survey: Survey, code: str, paths: Sequence[str]) -> Insight:
+def _comment_on_alike(situation: Situation, code: str, paths: Sequence[str]) -> Insight:
     """Comment on the units that lack only one requirement, or nothing. All of them are named."""
-    units = survey.list_units(paths)
-    words = survey.name_units(paths) | {WHO: join_names([unit.short_name for unit in units])}
+    units = situation.list_units(paths)
+    words = situation.name_units(paths) | {WHO: join_names([unit.short_name for unit in units])}
     if code:
-        words["name"] = survey.name_requirement(code)
-        return _ask_for_records(survey, Insight("shared_comment", code, words=words, units=units), paths)
-    return Insight("complete_comment", "", 0, {"owed": survey.find_cell("duties.owed", Area.of(*paths))}, words, units)
+        words["name"] = situation.name_requirement(code)
+        return _ask_for_records(situation, Insight("shared_comment", code, words=words, units=units), paths)
+    return Insight(
+        "complete_comment", "", 0, {"owed": situation.find_cell("duties.owed", Area.of(*paths))}, words, units
+    )
 
 
-def _comment_on_duties(survey: Survey, path: str) -> Insight:
-    unit = survey.units[path]
+def _comment_on_duties(situation: Situation, path: str) -> Insight:
+    unit = situation.units[path]
     area = Area.of(path)
-    whole = survey.parts.by_child[path]
-    cells = {"rate": survey.find_cell("duties.rate", area), **_find_unmet(survey, path)}
-    words = survey.name_units([path])
+    whole = situation.parts.by_child[path]
+    cells = {"rate": situation.find_cell("duties.rate", area), **_find_unmet(situation, path)}
+    words = situation.name_units([path])
     insight = Insight("comment", unit.organization.code, 0, cells, words, [unit])
-    lead = whole.done / whole.owed - survey.parts.total.done / survey.parts.total.owed
-    if path in find_barred_units(survey):
-        cells["found"] = replace(build_false_findings_cell(survey), area=area)
+    lead = whole.done / whole.owed - situation.parts.total.done / situation.parts.total.owed
+    if path in find_barred_units(situation):
+        cells["found"] = replace(build_false_findings_cell(situation), area=area)
     elif abs(lead) >= get_thresholds().change:
         words["standing"] = insight.pattern.say("above" if lead > 0 else "below")
     if whole.waiting:
-        cells["waiting"] = survey.find_cell("duties.waiting", area)
+        cells["waiting"] = situation.find_cell("duties.waiting", area)
     if not whole.unrecorded:
         return insight
-    own = _split(survey, path)
+    own = _split(situation, path)
     worst = max(own, key=lambda code: own[code].unrecorded)
     if own[worst].unrecorded == whole.unrecorded > 1:
-        words["only"] = survey.name_requirement(worst)
+        words["only"] = situation.name_requirement(worst)
     elif own[worst].unrecorded > 1 or whole.unrecorded == 1:
-        words["worst"] = survey.name_requirement(worst)
-        cells["part"] = survey.find_cell(f"duties.unrecorded+{worst}", area)
-    return _ask_for_records(survey, _add_strength(survey, insight, own, area), [path])
+        words["worst"] = situation.name_requirement(worst)
+        cells["part"] = situation.find_cell(f"duties.unrecorded+{worst}", area)
+    return _ask_for_records(situation, _add_strength(situation, insight, own, area), [path])
 
 
-def _add_strength(survey: Survey, insight: Insight, own: Mapping[str, Progress], area: Area) -> Insight:
+def _add_strength(situation: Situation, insight: Insight, own: Mapping[str, Progress], area: Area) -> Insight:
     """Name the requirements that are fully recorded, or else the best one if it is good."""
     if "found" in insight.cells:
         return insight
     limits = get_thresholds()
     codes = [code for code, progress in own.items() if progress.owed >= limits.least_rows]
-    codes.sort(key=lambda code: (own[code].missing_share, -survey.rules[code].weight * own[code].owed))
-    if full := [survey.name_requirement(code) for code in codes if own[code].recorded == own[code].owed]:
+    codes.sort(key=lambda code: (own[code].missing_share, -situation.rules[code].weight * own[code].owed))
+    if full := [situation.name_requirement(code) for code in codes if own[code].recorded == own[code].owed]:
         return replace(insight, words={**insight.words, "full": join_names(full[:MOST_STRENGTHS])})
     if not codes or own[codes[0]].recorded < limits.normal * own[codes[0]].owed:
         return insight
-    cells = {**insight.cells, "best_rate": survey.find_cell(f"duties.recorded_rate+{codes[0]}", area)}
-    return replace(insight, cells=cells, words={**insight.words, "best": survey.name_requirement(codes[0])})
+    cells = {**insight.cells, "best_rate": situation.find_cell(f"duties.recorded_rate+{codes[0]}", area)}
+    return replace(insight, cells=cells, words={**insight.words, "best": situation.name_requirement(codes[0])})
 
 
-def _ask_for_records(survey: Survey, insight: Insight, paths: Sequence[str]) -> Insight:
-    if not any(survey.parts.by_child[path].unrecorded for path in paths):
+def _ask_for_records(situation: Situation, insight: Insight, paths: Sequence[str]) -> Insight:
+    if not any(situation.parts.by_child[path].unrecorded for path in paths):
         return insight
-    cells = {**insight.cells, "missing": survey.find_cell("duties.unrecorded", Area.of(*paths))}
-    return replace(insight, cells=cells, request=None if survey.is_locked else Request("duties", "missing"))
+    cells = {**insight.cells, "missing": situation.find_cell("duties.unrecorded", Area.of(*paths))}
+    return replace(insight, cells=cells, request=None if situation.is_locked else RequestedWork("duties", "missing"))

@@ -9,10 +9,10 @@ from taizhang.domain.duties.indicators.progress import Parts, Progress
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.indicators.query import name_days as name_span
 from taizhang.domain.insights.cells import Cell
-from taizhang.domain.insights.insight import Insight, Request
+from taizhang.domain.insights.insight import Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds
 from taizhang.domain.insights.significance import weigh_excess
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import name_days, spell_count
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_children_during
@@ -23,34 +23,36 @@ from taizhang.kernel.periods import Period, Span
 LONGEST_RUN = 12  # months
 
 
-def find_gaps(survey: Survey) -> Iterator[Insight]:
+def find_gaps(situation: Situation) -> Iterator[Insight]:
     """Yield the units that are behind, and then what is missing in the others."""
-    parts = survey.parts
-    named = survey.units.keys() - list_moved_units(survey)
+    parts = situation.parts
+    named = situation.units.keys() - list_moved_units(situation)
     weights = {path: weight for path, weight in weigh_units(parts).items() if path in named}
     silent = {path: weight for path, weight in weights.items() if parts.by_child[path].missing_share == 1}
     behind = {path: weight for path, weight in weights.items() if path not in silent}
     found = []
     if silent:
-        found.append(_describe_silent(survey, [path for path in survey.units if path in silent], sum(silent.values())))
+        found.append(
+            _describe_silent(situation, [path for path in situation.units if path in silent], sum(silent.values()))
+        )
     if behind:
-        found.append(_describe_behind(survey, survey.select_worst(behind), sum(behind.values())))
-    found += _find_requirements(survey, weights)
-    return (_add_request(survey, insight) for insight in found)
+        found.append(_describe_behind(situation, situation.select_worst(behind), sum(behind.values())))
+    found += _find_requirements(situation, weights)
+    return (_add_request(situation, insight) for insight in found)
 
 
-def find_untold_shortfall(survey: Survey, problems: Collection[Insight]) -> Iterator[Insight]:
+def find_untold_shortfall(situation: Situation, problems: Collection[Insight]) -> Iterator[Insight]:
     """Yield what is missing if the judgement will find fault with it, but it is too little for any of the problems."""
-    parts = survey.parts
+    parts = situation.parts
     is_told = any("missing" in problem.cells for problem in problems)
     if is_told or parts.total.missing_share <= 1 - get_thresholds().normal:
         return
-    paths = [path for path in survey.units if parts.by_child.get(path, Progress()).unrecorded]
+    paths = [path for path in situation.units if parts.by_child.get(path, Progress()).unrecorded]
     is_named = sum(parts.by_child[path].unrecorded for path in paths) == parts.total.unrecorded
-    if is_named and list_moved_units(survey).isdisjoint(paths):
-        cells = {"missing": survey.find_cell("duties.unrecorded")}
-        insight = Insight("shortfall", "", 0, cells, survey.name_units(paths), survey.list_units(paths))
-        yield _add_request(survey, insight)
+    if is_named and list_moved_units(situation).isdisjoint(paths):
+        cells = {"missing": situation.find_cell("duties.unrecorded")}
+        insight = Insight("shortfall", "", 0, cells, situation.name_units(paths), situation.list_units(paths))
+        yield _add_request(situation, insight)
 
 
 def weigh_units(parts: Parts) -> dict[str, float]:
@@ -73,14 +75,14 @@ def weigh_units(parts: Parts) -> dict[str, float]:
     return weights
 
 
-def list_moved_units(survey: Survey) -> set[str]:
+def list_moved_units(situation: Situation) -> set[str]:
     """List the units that stood further down in some of the judged months. What was weighed is only a part of them."""
-    days = survey.judged
+    days = situation.judged
     if days is None or days.first.month == days.last.month:
         return set()
-    rows = Placement.objects.between(days.first, days.last).filter(path__contains=trees.last_step(survey.place.path))
-    deeper = set(rows.exclude(parent=survey.place.organization_id).values_list("organization", flat=True))
-    return {path for path, unit in survey.units.items() if unit.organization_id in deeper}
+    rows = Placement.objects.between(days.first, days.last).filter(path__contains=trees.last_step(situation.place.path))
+    deeper = set(rows.exclude(parent=situation.place.organization_id).values_list("organization", flat=True))
+    return {path for path, unit in situation.units.items() if unit.organization_id in deeper}
 
 
 def _count_lapse(parts: Parts, path: str) -> float:
@@ -101,31 +103,31 @@ def _expect_missing(parts: Parts, path: str) -> float:
     return expected
 
 
-def _describe_silent(survey: Survey, paths: list[str], weight: float) -> Insight:
-    cells = {"missing": survey.find_cell("duties.unrecorded", Area.of(*paths))}
-    return Insight("silent", "", weight, cells, survey.name_units(paths), survey.list_units(paths))
+def _describe_silent(situation: Situation, paths: list[str], weight: float) -> Insight:
+    cells = {"missing": situation.find_cell("duties.unrecorded", Area.of(*paths))}
+    return Insight("silent", "", weight, cells, situation.name_units(paths), situation.list_units(paths))
 
 
-def _describe_behind(survey: Survey, paths: list[str], weight: float) -> Insight:
+def _describe_behind(situation: Situation, paths: list[str], weight: float) -> Insight:
     area = Area.of(*paths)
     cells = {
-        "missing": survey.find_cell("duties.unrecorded", area),
-        "owed": survey.find_cell("duties.owed", area),
-        "rate": survey.find_cell("duties.recorded_rate", area),
-        "others": survey.find_cell("duties.recorded_rate", replace(area, is_rest=True)),
+        "missing": situation.find_cell("duties.unrecorded", area),
+        "owed": situation.find_cell("duties.owed", area),
+        "rate": situation.find_cell("duties.recorded_rate", area),
+        "others": situation.find_cell("duties.recorded_rate", replace(area, is_rest=True)),
     }
-    words = survey.name_units(paths)
-    missing = {code: progress.unrecorded for code, progress in _add_up(survey.parts, paths).items()}
+    words = situation.name_units(paths)
+    missing = {code: progress.unrecorded for code, progress in _add_up(situation.parts, paths).items()}
     if main := find_main(missing):
-        cells["part"] = survey.find_cell(f"duties.unrecorded+{main}", area)
-        words["name"] = survey.name_requirement(main)
-    return Insight("behind", "", weight, cells, words, survey.list_units(paths))
+        cells["part"] = situation.find_cell(f"duties.unrecorded+{main}", area)
+        words["name"] = situation.name_requirement(main)
+    return Insight("behind", "", weight, cells, words, situation.list_units(paths))
 
 
-def _find_requirements(survey: Survey, explained: Collection[str]) -> Iterator[Insight]:
+def _find_requirements(situation: Situation, explained: Collection[str]) -> Iterator[Insight]:
     """Yield what stands out in the units that are not behind: some requirements, or all of the remaining ones."""
     limits = get_thresholds()
-    by_code = _add_up(survey.parts, [path for path in survey.parts.by_child if path not in explained])
+    by_code = _add_up(situation.parts, [path for path in situation.parts.by_child if path not in explained])
     total = sum(by_code.values(), Progress())
     rest = total
     for code, own in by_code.items():
@@ -133,52 +135,52 @@ def _find_requirements(survey: Survey, explained: Collection[str]) -> Iterator[I
         weight = weigh_excess(own.unrecorded, own.owed, others.missing_share, limits.gap_margin)
         if weight and others.owed >= limits.least_compared:
             rest -= own
-            yield _describe_gap(survey, code, weight, explained)
+            yield _describe_gap(situation, code, weight, explained)
     expected = 1 - limits.good
     if weight := weigh_excess(rest.unrecorded, rest.owed, expected, limits.widespread - expected, is_joint=True):
-        cells = {"missing": survey.find_cell("duties.unrecorded"), "owed": survey.find_cell("duties.owed")}
-        yield Insight("widespread", "", weight, cells, survey.words)
+        cells = {"missing": situation.find_cell("duties.unrecorded"), "owed": situation.find_cell("duties.owed")}
+        yield Insight("widespread", "", weight, cells, situation.words)
 
 
-def _describe_gap(survey: Survey, code: str, weight: float, explained: Collection[str]) -> Insight:
-    parts = survey.parts
+def _describe_gap(situation: Situation, code: str, weight: float, explained: Collection[str]) -> Insight:
+    parts = situation.parts
     missing = parts.by_institution[code].unrecorded
     cells = {
-        "missing": survey.find_cell(f"duties.unrecorded+{code}"),
-        "owed": survey.find_cell(f"duties.owed+{code}"),
-        "rate": survey.find_cell(f"duties.recorded_rate+{code}"),
+        "missing": situation.find_cell(f"duties.unrecorded+{code}"),
+        "owed": situation.find_cell(f"duties.owed+{code}"),
+        "rate": situation.find_cell(f"duties.recorded_rate+{code}"),
     }
     if parts.total.unrecorded / 2 <= missing < parts.total.unrecorded:
-        cells["share"] = survey.find_cell(f"duties.unrecorded+{code}+share")
-    words = survey.words | {"name": survey.name_requirement(code)}
-    run = _count_run(survey, code)
+        cells["share"] = situation.find_cell(f"duties.unrecorded+{code}+share")
+    words = situation.words | {"name": situation.name_requirement(code)}
+    run = _count_run(situation, code)
     if run > 1:
         words["run"] = spell_count(run)
     elif run:
         words["lowest"] = get_patterns()["gap"].say("lowest")
     main = find_main({path: parts.cells.get((code, path), Progress()).unrecorded for path in parts.by_child})
-    is_named = main in survey.units and main not in explained and parts.by_child[main].owed < parts.total.owed / 2
+    is_named = main in situation.units and main not in explained and parts.by_child[main].owed < parts.total.owed / 2
     paths = [main] if is_named else []
     if paths:
-        cells["part"] = survey.find_cell(f"duties.unrecorded+{code}", Area.of(main))
-        words |= survey.name_units(paths)
-    return Insight("gap", code, weight, cells, words, survey.list_units(paths))
+        cells["part"] = situation.find_cell(f"duties.unrecorded+{code}", Area.of(main))
+        words |= situation.name_units(paths)
+    return Insight("gap", code, weight, cells, words, situation.list_units(paths))
 
 
-def _count_run(survey: Survey, code: str) -> int:
+def _count_run(situation: Situation, code: str) -> int:
     """Count the months in a row in which a requirement had the lowest rate; any other period counts as one."""
-    if find_lowest(survey.parts) != code:
+    if find_lowest(situation.parts) != code:
         return 0
-    month = survey.judged
-    if survey.is_brief or not isinstance(month, Period) or month.kind is not Kind.MONTH:
+    month = situation.judged
+    if situation.is_brief or not isinstance(month, Period) or month.kind is not Kind.MONTH:
         return 1
     start = find_records_start()
     earlier: list[dict[str, Cell]] = []
     while len(earlier) < LONGEST_RUN - 1 and (month := month.previous).first >= start:
-        earlier.append({other: Cell(f"duties.recorded_rate+{other}", month) for other in survey.rules})
-    survey.counter.load(cell for cells in earlier for cell in cells.values())
+        earlier.append({other: Cell(f"duties.recorded_rate+{other}", month) for other in situation.rules})
+    situation.counter.load(cell for cells in earlier for cell in cells.values())
     for run, cells in enumerate(earlier, 1):
-        rates = {other: survey.counter.read(cell) for other, cell in cells.items()}
+        rates = {other: situation.counter.read(cell) for other, cell in cells.items()}
         shares = {other: 1 - float(rate.part / rate.whole) for other, rate in rates.items() if rate.whole}
         if _find_lowest(shares) != code:
             return run
@@ -211,33 +213,33 @@ def _add_up(parts: Parts, paths: Collection[str]) -> dict[str, Progress]:
     }
 
 
-def _have_left(survey: Survey, units: Collection[Placement]) -> bool:
+def _have_left(situation: Situation, units: Collection[Placement]) -> bool:
     """Check whether all of some units have been closed or moved since, so that the office cannot address them."""
     if not units or not all(unit.ends_on for unit in units):
         return False
-    today = survey.viewer.today
-    present = {child.organization_id for child in find_children_during(survey.place, Span(today, today)).values()}
+    today = situation.viewer.today
+    present = {child.organization_id for child in find_children_during(situation.place, Span(today, today)).values()}
     return present.isdisjoint(unit.organization_id for unit in units)
 
 
-def _add_request(survey: Survey, insight: Insight) -> Insight:
+def _add_request(situation: Situation, insight: Insight) -> Insight:
     """Ask for the missing records. Those of a locked period no longer count, so ask for the same duties since then."""
-    if _have_left(survey, insight.units) and insight.kind != "gap":
+    if _have_left(situation, insight.units) and insight.kind != "gap":
         return insight
-    if not survey.is_locked:
-        return replace(insight, request=Request("duties", "missing"))
-    today = survey.viewer.today
+    if not situation.is_locked:
+        return replace(insight, request=RequestedWork("duties", "missing"))
+    today = situation.viewer.today
     running = Period.containing(today, Kind.MONTH)
-    first = max((survey.judged or survey.period).last + timedelta(days=1), Period.of_year(today.year).first)
-    if survey.is_brief or running.last < first:
+    first = max((situation.judged or situation.period).last + timedelta(days=1), Period.of_year(today.year).first)
+    if situation.is_brief or running.last < first:
         return insight
     missing = insight.cells["missing"]
     current = Cell(missing.code, name_span(Span(first, running.last)), missing.area, known_on=today)
-    if not survey.counter.count(current):
+    if not situation.counter.count(current):
         return insight
     return replace(
         insight,
         cells={**insight.cells, "current": current},
         words={**insight.words, "since": name_days(Period.containing(first, Kind.MONTH))},
-        request=Request("duties", "current", due_on=running.last, is_later=True),
+        request=RequestedWork("duties", "current", due_on=running.last, is_later=True),
     )

@@ -18,9 +18,9 @@ from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.finders import gaps
 from taizhang.domain.insights.finders.grave import find_barred_units, find_grave_problems, omit_told_gaps
-from taizhang.domain.insights.insight import WHO, Insight, Request
+from taizhang.domain.insights.insight import WHO, Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
-from taizhang.domain.insights.survey import MOST_FEW, Survey
+from taizhang.domain.insights.survey import MOST_FEW, Situation
 from taizhang.domain.insights.words import join_first_names, join_names, name_days
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
@@ -36,22 +36,22 @@ GRADE_WEIGHT = 1_000_000  # The grades come before any problem of the duties.
 class Results:
     """The cells of one assessment within an office."""
 
-    def __init__(self, survey: Survey, assessment: Assessment, *, has_others: bool) -> None:
+    def __init__(self, situation: Situation, assessment: Assessment, *, has_others: bool) -> None:
         scheme = load_scheme_file(assessment.scheme).scheme
-        dimensions = survey.catalogue.parse("scores.judged").subject.dimensions
-        self.survey = survey
+        dimensions = situation.catalogue.parse("scores.judged").subject.dimensions
+        self.situation = situation
         self.assessment = assessment
         self.bands = scheme.bands
         self.low_bands = list_low_bands(scheme)
-        self.direct = f"under:{trees.label(survey.place.path)}"  # the condition of the units
-        self.words = survey.words | ({"scheme": assessment.scheme.title()} if has_others else {})
+        self.direct = f"under:{trees.label(situation.place.path)}"  # the condition of the units
+        self.words = situation.words | ({"scheme": assessment.scheme.title()} if has_others else {})
         self._grades = {value.words: value.code for dimension in dimensions for value in dimension.values}
 
     @classmethod
-    def find(cls, survey: Survey) -> list[Self]:
+    def find(cls, situation: Situation) -> list[Self]:
         """Find them, if any are published and have grades."""
-        announced = list_announced(survey.place, survey.period, survey.viewer.today)
-        results = [cls(survey, assessment, has_others=len(announced) > 1) for assessment in announced[:1]]
+        announced = list_announced(situation.place, situation.period, situation.viewer.today)
+        results = [cls(situation, assessment, has_others=len(announced) > 1) for assessment in announced[:1]]
         return [graded for graded in results if graded.bands]
 
     def match(self, *bands: Band) -> str:
@@ -61,20 +61,20 @@ class Results:
     def find_cell(self, *conditions: str, indicator: str = "judged", area: Area | None = None) -> Cell:
         """Return the cell of the results that meet some conditions."""
         code = "+".join((f"scores.{indicator}", f"among:{name_condition(self.assessment)}", *conditions))
-        return Cell(code, self.survey.period, area)
+        return Cell(code, self.situation.period, area)
 
     def count(self, *conditions: str) -> int:
         """Count the graded results that meet some conditions."""
-        return self.survey.counter.count(self.find_cell(*conditions))
+        return self.situation.counter.count(self.find_cell(*conditions))
 
     def list_paths(self, *conditions: str) -> list[str]:
         """List where their organisations stood."""
-        return [row.path for row in self.survey.counter.read(self.find_cell(*conditions)).list_rows()]
+        return [row.path for row in self.situation.counter.read(self.find_cell(*conditions)).list_rows()]
 
     def list_units(self, *conditions: str) -> list[str]:
         """List the paths of the units among them, in the order of the tree."""
         labels = set(map(trees.label, self.list_paths(self.direct, *conditions)))
-        return [path for path in self.survey.units if trees.label(path) in labels]
+        return [path for path in self.situation.units if trees.label(path) in labels]
 
 
 def name_grades(bands: Sequence[Band]) -> str:
@@ -82,11 +82,11 @@ def name_grades(bands: Sequence[Band]) -> str:
     return say("or").join(say("quotation", text=in_words(band.name)) for band in bands)
 
 
-def judge_results(survey: Survey) -> Iterator[Insight]:
+def judge_results(situation: Situation) -> Iterator[Insight]:
     """Yield the judgement by the share of low grades, with all who took part."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         cells = {name: results.find_cell(indicator=name) for name in ("participants", "judged", "ungraded")}
-        _participants, judged, ungraded = map(survey.counter.count, cells.values())
+        _participants, judged, ungraded = map(situation.counter.count, cells.values())
         low = results.count(results.match(*results.low_bands)) if results.low_bands else 0
         is_good = low <= get_thresholds().few_low_grades * judged
         kind = (
@@ -98,13 +98,13 @@ def judge_results(survey: Survey) -> Iterator[Insight]:
             if 2 * low <= judged
             else "results_poor"
         )
-        words = results.words | {"when": name_days(survey.period)}
+        words = results.words | {"when": name_days(situation.period)}
         own = (
             band
             for band in results.bands
-            if survey.place.path in results.list_paths(results.match(band), COMMITTEES.code)
+            if situation.place.path in results.list_paths(results.match(band), COMMITTEES.code)
         )
-        if results.assessment.organization_id != survey.place.organization_id and (band := next(own, None)):
+        if results.assessment.organization_id != situation.place.organization_id and (band := next(own, None)):
             words["own"] = name_grades([band])
         yield Insight(kind, "", 0, cells if ungraded else {"participants": cells["participants"]}, words)
 
@@ -112,17 +112,17 @@ def judge_results(survey: Survey) -> Iterator[Insight]:
 def enumerate_grades(results: Results, *conditions: str) -> Enumeration:
     """Count each grade that was given."""
     cells = {band: results.find_cell(*conditions, results.match(band)) for band in results.bands}
-    results.survey.counter.load(cells.values())
+    results.situation.counter.load(cells.values())
     grades = Enumeration()
     for position, (band, cell) in enumerate(cells.items()):
-        if results.survey.counter.count(cell):
+        if results.situation.counter.count(cell):
             grades.add("graded_as", str(position), grade=name_grades([band]), count=cell)
     return grades
 
 
-def describe_levels(survey: Survey) -> Iterator[Insight]:
+def describe_levels(situation: Situation) -> Iterator[Insight]:
     """Yield the grades of the committees, and apart from them those of the branches."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         for level, condition in LEVELS.items():
             if grades := enumerate_grades(results, condition):
                 words = results.words | grades.words | {"level": say(level)}
@@ -130,9 +130,9 @@ def describe_levels(survey: Survey) -> Iterator[Insight]:
                 yield Insight("level_grades", level, 0, counts, words, items=grades.join())
 
 
-def list_unit_grades(survey: Survey) -> Iterator[Insight]:
+def list_unit_grades(situation: Situation) -> Iterator[Insight]:
     """Yield the units of each grade. In the most frequent one, many units other than streets are only counted."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         units = {band: results.list_units(results.match(band)) for band in results.bands}
         commonest = max(units, key=lambda band: len(units[band]))
         for band, paths in units.items():
@@ -141,32 +141,32 @@ def list_unit_grades(survey: Survey) -> Iterator[Insight]:
             cells = {"count": results.find_cell(results.direct, results.match(band))}
             words = results.words | {"grade": name_grades([band]), "some": say("names_left_out")}
             is_lowest = band is results.bands[-1] and bool(results.low_bands)
-            named = [path for path in paths if not (is_lowest and survey.units[path].kind in BRANCHES)]
+            named = [path for path in paths if not (is_lowest and situation.units[path].kind in BRANCHES)]
             if len(named) < len(paths):
                 cells["unnamed"] = results.find_cell(results.direct, results.match(band), LEVELS["branches"])
             if named:
-                words[WHO] = _join_units(survey, named, is_commonest=band is commonest)
-            yield Insight("unit_grade", band.code, 0, cells, words, survey.list_units(named))
+                words[WHO] = _join_units(situation, named, is_commonest=band is commonest)
+            yield Insight("unit_grade", band.code, 0, cells, words, situation.list_units(named))
 
 
-def _join_units(survey: Survey, paths: Sequence[str], *, is_commonest: bool) -> str:
+def _join_units(situation: Situation, paths: Sequence[str], *, is_commonest: bool) -> str:
     limits = get_thresholds()
-    streets = [survey.units[path].short_name for path in paths if survey.units[path].kind == Kind.STREET]
-    others = [survey.units[path].short_name for path in paths if survey.units[path].kind != Kind.STREET]
+    streets = [situation.units[path].short_name for path in paths if situation.units[path].kind == Kind.STREET]
+    others = [situation.units[path].short_name for path in paths if situation.units[path].kind != Kind.STREET]
     if is_commonest and len(others) > limits.most_counted_out:
-        unit = survey.words["unit"]
+        unit = situation.words["unit"]
         rest = say("and_the_rest", names=join_names(streets), count=len(others), unit=unit)
         return rest if streets else join_first_names(others, unit)
     names = join_names([*streets, *others[: limits.most_listed]])
     return say("and_so_on", names=names) if len(others) > limits.most_listed else names
 
 
-def find_praised(survey: Survey) -> Iterator[Insight]:
+def find_praised(situation: Situation) -> Iterator[Insight]:
     """Yield the few units with the best grade whose organisations have it most clearly above the average."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         best = results.match(results.bands[0])
         rivals = results.list_units(best)
-        barred = find_barred_units(survey)
+        barred = find_barred_units(situation)
         candidates = [path for path in rivals if path not in barred]
         most = min(get_thresholds().most_names, max(1, len(results.list_units()) // PRAISED_PART))
         if paths := _select_praised(results, candidates, most):
@@ -177,7 +177,7 @@ def find_praised(survey: Survey) -> Iterator[Insight]:
                 "share": results.find_cell(best, "share", area=area),
                 "average": results.find_cell(best, "share"),
             }
-            is_perfect = survey.counter.count(cells["best"]) == survey.counter.count(cells["judged"])
+            is_perfect = situation.counter.count(cells["best"]) == situation.counter.count(cells["judged"])
             kind = "praised_for_all" if is_perfect else "praised_for_most"
         elif candidates and len(rivals) <= most < len(results.list_units()):
             paths = candidates
@@ -185,14 +185,14 @@ def find_praised(survey: Survey) -> Iterator[Insight]:
             kind = "praised"
         else:
             continue
-        words = results.words | survey.name_units(paths) | {"grade": name_grades(results.bands[:1])}
+        words = results.words | situation.name_units(paths) | {"grade": name_grades(results.bands[:1])}
         words["commended"] = say("commended")
-        yield Insight(kind, "", 0, cells, words, survey.list_units(paths))
+        yield Insight(kind, "", 0, cells, words, situation.list_units(paths))
 
 
 def _select_praised(results: Results, candidates: Sequence[str], most: int) -> list[str]:
     """Weigh by the standard score, so that a large unit needs no perfect record. Equals are taken all or none."""
-    office = results.survey.place.path
+    office = results.situation.place.path
     judged, best = (
         Counter(trees.step_below(path, office) for path in results.list_paths(*conditions) if path != office)
         for conditions in ((), (results.match(results.bands[0]),))
@@ -208,9 +208,9 @@ def _select_praised(results: Results, candidates: Sequence[str], most: int) -> l
     return [path for path, weight in weights.items() if weight > first_left_out]
 
 
-def find_low_grades(survey: Survey) -> Iterator[Insight]:
+def find_low_grades(situation: Situation) -> Iterator[Insight]:
     """Yield the committees and the branches with low grades, each counted under its main cause."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         for level, condition in LEVELS.items():
             if bands := [band for band in results.low_bands if results.count(condition, results.match(band))]:
                 yield _describe_low(results, level, bands)
@@ -226,7 +226,7 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
         words["worst_grade"] = name_grades(bands[-1:])
     causes = {loss.cause.code: loss.cause for loss in find_greatest_losses(results.assessment).values()}
     by_cause = {code: results.find_cell(*conditions, f"loss:{results.assessment.pk.hex}:{code}") for code in causes}
-    counter = results.survey.counter
+    counter = results.situation.counter
     counter.load(by_cause.values())
     losses = Enumeration()
     often = sorted(
@@ -243,28 +243,28 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
     return Insight("low_grades", level, weight, cells | losses.cells, words | losses.words, items=losses.join("and"))
 
 
-def find_problems(survey: Survey) -> Iterator[Insight]:
+def find_problems(situation: Situation) -> Iterator[Insight]:
     """Yield what is grave, and the other gaps. One that would point at a branch with the lowest grade names nobody."""
     lowest = [
-        survey.units[path]
-        for results in Results.find(survey)
+        situation.units[path]
+        for results in Results.find(situation)
         for band in results.low_bands[-1:]
         for path in results.list_units(results.match(band), LEVELS["branches"])
     ]
-    for problem in omit_told_gaps(survey, [*find_grave_problems(survey), *gaps.find_gaps(survey)]):
-        caveat = {"regraded": say("regraded")} if "later" in problem.cells and Results.find(survey) else {}
+    for problem in omit_told_gaps(situation, [*find_grave_problems(situation), *gaps.find_gaps(situation)]):
+        caveat = {"regraded": say("regraded")} if "later" in problem.cells and Results.find(situation) else {}
         insight = replace(problem, words={**problem.words, **caveat})
         if any(unit in lowest for unit in insight.units):
-            yield replace(insight, words={**insight.words, WHO: say("concerned", **survey.words)}, units=())
+            yield replace(insight, words={**insight.words, WHO: say("concerned", **situation.words)}, units=())
         else:
             yield insight
 
 
-def follow_lowest(survey: Survey) -> Iterator[Insight]:
+def follow_lowest(situation: Situation) -> Iterator[Insight]:
     """Yield what became of the organisations that had the lowest grade of the same scheme in the period before."""
-    previous = survey.period.previous
-    for results in Results.find(survey):
-        for earlier in list_announced(survey.place, previous, survey.viewer.today):
+    previous = situation.period.previous
+    for results in Results.find(situation):
+        for earlier in list_announced(situation.place, previous, situation.viewer.today):
             bands = load_scheme_file(earlier.scheme).scheme.bands
             if earlier.scheme.code != results.assessment.scheme.code or not results.low_bands or bands != results.bands:
                 continue
@@ -275,18 +275,18 @@ def follow_lowest(survey: Survey) -> Iterator[Insight]:
                 "unchecked": results.find_cell(f"{were_lowest}:unchecked", results.match(*bands[:-1])),
                 "still": results.find_cell(were_lowest, results.match(bands[-1])),
             }
-            if cells := {name: cell for name, cell in cells.items() if survey.counter.count(cell)}:
+            if cells := {name: cell for name, cell in cells.items() if situation.counter.count(cell)}:
                 words = results.words | {"previous": name_days(previous), "grade": name_grades(bands[-1:])}
                 yield Insight("were_lowest", "", 0, cells, words)
 
 
-def require_help(survey: Survey) -> Iterator[Insight]:
+def require_help(situation: Situation) -> Iterator[Insight]:
     """Yield what follows from the lowest grade that was given, if it is a low one. It enters nobody in a register."""
-    for results in Results.find(survey):
+    for results in Results.find(situation):
         for band in [band for band in results.low_bands if results.count(results.match(band))][-1:]:
             words = results.words | {"grade": name_grades([band])}
             cells = {"count": results.find_cell(results.match(band))}
-            insight = Insight("help_lowest", "", 0, cells, words, request=Request("grades", "count"))
-            if band is results.bands[-1] and (register := survey.catalogue.find(WEAK_BRANCHES)):
+            insight = Insight("help_lowest", "", 0, cells, words, request=RequestedWork("grades", "count"))
+            if band is results.bands[-1] and (register := situation.catalogue.find(WEAK_BRANCHES)):
                 insight = replace(insight, words=words | {"register": str(register.subject.label)})
             yield insight

@@ -6,9 +6,9 @@ from dataclasses import replace
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.indicators.due_days import format_due_from
 from taizhang.domain.insights.cells import Cell
-from taizhang.domain.insights.insight import Insight, Request
+from taizhang.domain.insights.insight import Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_thresholds, say
-from taizhang.domain.insights.survey import ONE_DAY, Survey
+from taizhang.domain.insights.survey import ONE_DAY, Situation
 from taizhang.domain.insights.words import join_first_names, join_names, name_day, name_days, spell_count
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -19,13 +19,13 @@ FAVOURABLE = ("good", "normal", "results_good")
 LONG_RHYTHMS = (Kind.QUARTER, Kind.HALF, Kind.YEAR)
 
 
-def judge_duties(survey: Survey) -> Iterator[Insight]:
+def judge_duties(situation: Situation) -> Iterator[Insight]:
     """Yield the judgement. It rests on what is recorded, so that a slow reviewer does not count against branches."""
-    total = survey.parts.total
+    total = situation.parts.total
     limits = get_thresholds()
-    words = survey.words | {"when": name_days(survey.judged or survey.period)}
+    words = situation.words | {"when": name_days(situation.judged or situation.period)}
     if not total.owed:
-        yield Insight("nothing_due" if survey.judged else "running", words=words)
+        yield Insight("nothing_due" if situation.judged else "running", words=words)
         return
     levels = {"good": limits.good, "normal": limits.normal, "lacking": limits.poor, "poor": 0}
     if total.done < limits.normal * total.owed:  # Work that nobody has checked is not yet well done.
@@ -33,12 +33,12 @@ def judge_duties(survey: Survey) -> Iterator[Insight]:
     yield Insight(next(kind for kind, least in levels.items() if total.recorded >= least * total.owed), words=words)
 
 
-def judge_week(survey: Survey) -> Iterator[Insight]:
+def judge_week(situation: Situation) -> Iterator[Insight]:
     """Yield what a week held. Hardly any duty falls due within one, so it has no verdict on them."""
-    cells = {name: Cell(f"gatherings.{name}", survey.period) for name in ("held", "attendance")}
-    survey.counter.load(cells.values())
-    words = survey.words | {"first": name_day(survey.period.first), "last": name_day(survey.period.last)}
-    known = {name: cell for name, cell in cells.items() if survey.counter.read(cell).value}
+    cells = {name: Cell(f"gatherings.{name}", situation.period) for name in ("held", "attendance")}
+    situation.counter.load(cells.values())
+    words = situation.words | {"first": name_day(situation.period.first), "last": name_day(situation.period.last)}
+    known = {name: cell for name, cell in cells.items() if situation.counter.read(cell).value}
     yield Insight("active_week" if "held" in known else "quiet_week", cells=known, words=words)
 
 
@@ -60,26 +60,26 @@ def conclude(judgement: Insight, problems: Sequence[Insight], kept: Sequence[Ins
     return replace(judgement, kind="normal" if is_marred else judgement.kind, words=words)
 
 
-def find_upcoming(survey: Survey) -> Iterator[Insight]:
+def find_upcoming(situation: Situation) -> Iterator[Insight]:
     """Yield the duties of the last month that ends in the coming period; monthly routine only a week before."""
-    coming = survey.period if survey.on < survey.period.last else survey.period.next
+    coming = situation.period if situation.on < situation.period.last else situation.period.next
     month = Period.containing(coming.last + ONE_DAY, Kind.MONTH).previous
-    if month.last < max(coming.first, survey.viewer.today) or survey.viewer.on != survey.viewer.today:
+    if month.last < max(coming.first, situation.viewer.today) or situation.viewer.on != situation.viewer.today:
         return
     rhythms = (Kind.MONTH, *LONG_RHYTHMS) if coming.kind is Kind.WEEK else LONG_RHYTHMS
-    is_running = month.first <= survey.on
-    ahead = Span(Period.containing(survey.on, Kind.MONTH).first, month.last)
+    is_running = month.first <= situation.on
+    ahead = Span(Period.containing(situation.on, Kind.MONTH).first, month.last)
 
     def find_cell(condition: str) -> Cell:
         if is_running:
             return Cell(f"duties.unrecorded+{condition}", month)
         return Cell(f"duties.later+{condition}+{format_due_from(month.first)}", ahead)
 
-    cells = {code: find_cell(code) for code, rule in survey.rules.items() if rule.rhythm.every.kind in rhythms}
-    survey.counter.load(cells.values())
-    codes = [code for code, cell in cells.items() if survey.counter.count(cell)]  # in the order of the pack
+    cells = {code: find_cell(code) for code, rule in situation.rules.items() if rule.rhythm.every.kind in rhythms}
+    situation.counter.load(cells.values())
+    codes = [code for code, cell in cells.items() if situation.counter.count(cell)]  # in the order of the pack
     if codes:
-        names = join_first_names(list(map(survey.name_requirement, codes)))
-        words = survey.words | {"names": names, "month": name_days(month), "due": name_day(month.last)}
-        request = Request("duties", "count", due_on=month.last, is_assigned=False)
+        names = join_first_names(list(map(situation.name_requirement, codes)))
+        words = situation.words | {"names": names, "month": name_days(month), "due": name_day(month.last)}
+        request = RequestedWork("duties", "count", due_on=month.last, is_assigned=False)
         yield Insight("upcoming", "", 0, {"count": find_cell(EITHER.join(sorted(codes)))}, words, request=request)

@@ -12,46 +12,48 @@ from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.insight import Insight
 from taizhang.domain.insights.patterns import say
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 
 COMPLETIONS = ("met", "closed", "fulfilled")  # end the codes of the indicators that count what is completed
 SCHEDULES = {"observation-tour": "tours.held"}  # those that an indicator counts
 
 
-def describe_theme(survey: Survey) -> Iterator[Insight]:
+def describe_theme(situation: Situation) -> Iterator[Insight]:
     """Yield the theme, with the headings of the mechanisms and projects."""
-    programme = find_programme(survey.until, survey.catalogue.validities)
+    programme = find_programme(situation.until, situation.catalogue.validities)
     if programme.theme:
         headings = {key: in_words(name) for key, name in programme.true_headings.items()}
-        yield Insight("theme", words=survey.words | headings | {"theme": in_words(programme.theme.name)})
+        yield Insight("theme", words=situation.words | headings | {"theme": in_words(programme.theme.name)})
 
 
-def describe_parts(survey: Survey) -> Iterator[Insight]:
+def describe_parts(situation: Situation) -> Iterator[Insight]:
     """Yield each mechanism and project that has a number to show."""
-    programme = find_programme(survey.until, survey.catalogue.validities)
+    programme = find_programme(situation.until, situation.catalogue.validities)
     for section in (MECHANISMS, PROJECTS):
         for part in programme.get_parts(section):
             project = part if section == PROJECTS else None
             lines = Enumeration()
             for position, rule in enumerate(part.shows):
-                _add_line(survey, lines, str(position), rule, project)
+                _add_line(situation, lines, str(position), rule, project)
             if lines:
-                words = survey.words | lines.words | {"name": in_words(part.name)}
+                words = situation.words | lines.words | {"name": in_words(part.name)}
                 subject = f"{section}:{part.code}"
                 yield Insight("programme_part", subject, 0, lines.cells, words, items=lines.join("semicolon"))
 
 
-def _add_line(survey: Survey, lines: Enumeration, key: str, rule: LineRule, project: ProgrammeEntry | None) -> None:
+def _add_line(
+    situation: Situation, lines: Enumeration, key: str, rule: LineRule, project: ProgrammeEntry | None
+) -> None:
     """Add a line, unless it counts nothing. A target of which nothing is met is told."""
-    cell = _find_cell(survey, rule.indicator or SCHEDULES.get(rule.schedule, ""), project)
-    if cell is None or (number := survey.counter.read(cell)).value is None:
+    cell = _find_cell(situation, rule.indicator or SCHEDULES.get(rule.schedule, ""), project)
+    if cell is None or (number := situation.counter.read(cell)).value is None:
         return
-    whole = _find_cell(survey, rule.of, project)
+    whole = _find_cell(situation, rule.of, project)
     words = {"name": in_words(rule.name), "unit": _name_unit(number.term, rule)}
     if whole is None:
         if number.value or number.term.unit.is_rate:
             lines.add("line", key, count=cell, **words)
-    elif survey.counter.count(whole):
+    elif situation.counter.count(whole):
         if not number.term.indicator.code.endswith(COMPLETIONS):
             lines.add("part_of", key, count=cell, whole=whole, **words)
         elif number.value:
@@ -69,8 +71,8 @@ def _name_unit(term: Term, rule: LineRule) -> str:
     return str(term.unit.word) or say("times" if in_words(rule.name).endswith(say("times")) else "piece")
 
 
-def _find_cell(survey: Survey, code: str, project: ProgrammeEntry | None) -> Cell | None:
+def _find_cell(situation: Situation, code: str, project: ProgrammeEntry | None) -> Cell | None:
     """Find the cell of a line in the whole year; one about the running month has none."""
-    if not code or not survey.counter.has(code) or (term := survey.catalogue.parse(code)).during:
+    if not code or not situation.counter.has(code) or (term := situation.catalogue.parse(code)).during:
         return None
-    return Cell((narrow_to_project(survey.catalogue, term, project) if project else term).code, survey.period)
+    return Cell((narrow_to_project(situation.catalogue, term, project) if project else term).code, situation.period)

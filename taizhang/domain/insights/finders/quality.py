@@ -7,46 +7,47 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.insight import Insight
 from taizhang.domain.insights.patterns import get_thresholds
 from taizhang.domain.insights.significance import weigh_excess
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 
 ATTENDANCES_PER_DUTY = 20  # about the size of a branch
 
 
-def find_late_entries(survey: Survey) -> Iterator[Insight]:
+def find_late_entries(situation: Situation) -> Iterator[Insight]:
     """Yield the duties that were recorded after their deadline, if they are many."""
-    met = survey.parts.total.done
-    late = survey.find_cell("duties.entered_late")
+    met = situation.parts.total.done
+    late = situation.find_cell("duties.entered_late")
     limits = get_thresholds()
-    if met < limits.least_compared or survey.is_brief:
+    if met < limits.least_compared or situation.is_brief:
         return
     expected = 1 - limits.good
-    if weight := weigh_excess(survey.counter.count(late), met, expected, limits.late_entries - expected):
-        cells = {"late": late, "share": survey.find_cell("duties.entered_late_share")}
-        yield Insight("entered_late", "", weight, cells, survey.words)
+    if weight := weigh_excess(situation.counter.count(late), met, expected, limits.late_entries - expected):
+        cells = {"late": late, "share": situation.find_cell("duties.entered_late_share")}
+        yield Insight("entered_late", "", weight, cells, situation.words)
 
 
-def find_low_attendance(survey: Survey) -> Iterator[Insight]:
+def find_low_attendance(situation: Situation) -> Iterator[Insight]:
     """Yield the units whose attendance is low, and far below that of the others."""
-    rate = survey.find_cell("gatherings.attendance")
-    if not survey.judged or survey.is_brief or not survey.counter.has(rate.code):
+    rate = situation.find_cell("gatherings.attendance")
+    if not situation.judged or situation.is_brief or not situation.counter.has(rate.code):
         return
-    paths = survey.select_worst(weights := {path: _weigh_absences(survey, Area.of(path)) for path in survey.units})
+    weights = {path: _weigh_absences(situation, Area.of(path)) for path in situation.units}
+    paths = situation.select_worst(weights)
     if paths:
         area = Area.of(*paths)
         cells = {"rate": replace(rate, area=area), "others": replace(rate, area=replace(area, is_rest=True))}
         weight = sum(weights[path] for path in paths)
-        yield Insight("attendance", "", weight, cells, survey.name_units(paths), survey.list_units(paths))
+        yield Insight("attendance", "", weight, cells, situation.name_units(paths), situation.list_units(paths))
 
 
-def _weigh_absences(survey: Survey, area: Area) -> float:
+def _weigh_absences(situation: Situation, area: Area) -> float:
     limits = get_thresholds()
-    whole = survey.counter.read(survey.find_cell("gatherings.attendance"))
-    own = survey.counter.read(survey.find_cell("gatherings.attendance", area))
+    whole = situation.counter.read(situation.find_cell("gatherings.attendance"))
+    own = situation.counter.read(situation.find_cell("gatherings.attendance", area))
     expected = int(own.whole or 0)
     elsewhere = int(whole.whole or 0) - expected
     if min(elsewhere, expected) < limits.least_compared * ATTENDANCES_PER_DUTY:
         return 0
-    others = survey.counter.read(survey.find_cell("gatherings.attendance", replace(area, is_rest=True)))
+    others = situation.counter.read(situation.find_cell("gatherings.attendance", replace(area, is_rest=True)))
     if own.value is None or others.value is None:  # Too few of their gatherings have numbers.
         return 0
     if own.part >= limits.low_attendance * expected:

@@ -9,21 +9,21 @@ from taizhang.domain.insights.finders.waiting import find_overdue_findings
 from taizhang.domain.insights.findings import SERIOUS, Findings
 from taizhang.domain.insights.insight import Insight
 from taizhang.domain.insights.patterns import get_patterns
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import name_day, name_days
 from taizhang.domain.inspections.models import CameToLight, RoundKind
 from taizhang.kernel.periods import Span
 
 
-def judge_visits(survey: Survey) -> Iterator[Insight]:
+def judge_visits(situation: Situation) -> Iterator[Insight]:
     """Yield the judgement: how many visits found nothing, how grave the findings are, and whether any is overdue."""
-    findings = Findings(survey, survey.period)
-    made = survey.counter.count(Cell("visits.made", survey.period))
+    findings = Findings(situation, situation.period)
+    made = situation.counter.count(Cell("visits.made", situation.period))
     found = findings.count()
     kind = "supervised" if found else "supervised_without_findings" if made else "not_supervised"
     say = get_patterns()["supervised"].say
-    words = survey.words | {"when": name_days(survey.period)}
-    if survey.counter.count(Cell("findings.unanswered", survey.backlog_days)):
+    words = situation.words | {"when": name_days(situation.period)}
+    if situation.counter.count(Cell("findings.unanswered", situation.backlog_days)):
         words["pace"] = say("overdue")
     elif found:
         words["pace"] = say("closed" if findings.count("state:closed") == found else "in_time")
@@ -32,86 +32,86 @@ def judge_visits(survey: Survey) -> Iterator[Insight]:
         return
     serious = findings.count(SERIOUS)
     words["gravity"] = say("minor" if not serious else "mostly_minor" if 2 * serious < found else "serious")
-    cells = {"found": findings.find_cell(), "organizations": Cell("findings.organizations", survey.period)}
+    cells = {"found": findings.find_cell(), "organizations": Cell("findings.organizations", situation.period)}
     paths = findings.find_units()
     if len(paths) == 1:
-        yield Insight(kind, "", 0, cells, survey.name_units(paths) | words, survey.list_units(paths))
+        yield Insight(kind, "", 0, cells, situation.name_units(paths) | words, situation.list_units(paths))
     else:
         yield Insight(kind, "", 0, cells, words)
 
 
-def judge_states(survey: Survey) -> Iterator[Insight]:
+def judge_states(situation: Situation) -> Iterator[Insight]:
     """Yield the one sentence above a list of findings."""
-    when = {"when": name_days(survey.period), "day": name_day(survey.period_known_on)}
-    states = Findings(survey, survey.period).describe_states("listed_findings")
+    when = {"when": name_days(situation.period), "day": name_day(situation.period_known_on)}
+    states = Findings(situation, situation.period).describe_states("listed_findings")
     insight = next(states, Insight("no_findings"))
     yield replace(insight, words={**insight.words, **when})
 
 
-def describe_visits(survey: Survey) -> Iterator[Insight]:
+def describe_visits(situation: Situation) -> Iterator[Insight]:
     """Yield the visits, with each way of checking that occurred."""
-    cells = {name: Cell(f"visits.{name}", survey.period) for name in ("made", "organizations", *RoundKind.values)}
-    survey.counter.load(cells.values())
+    cells = {name: Cell(f"visits.{name}", situation.period) for name in ("made", "organizations", *RoundKind.values)}
+    situation.counter.load(cells.values())
     ways = Enumeration()
     for way in RoundKind:
-        if survey.counter.count(cells[way]):
+        if situation.counter.count(cells[way]):
             ways.add("visits_of", way, name=str(way.label), count=cells[way])
     if ways:
-        words = survey.words | ways.words
-        if survey.counter.count(cells[RoundKind.RANDOM]):
+        words = situation.words | ways.words
+        if situation.counter.count(cells[RoundKind.RANDOM]):
             words["drawn"] = get_patterns()["visits"].say("drawn")
         counts = {"made": cells["made"], "organizations": cells["organizations"], **ways.cells}
         yield Insight("visits", "", 0, counts, words, items=ways.join())
 
 
-def describe_origins(survey: Survey) -> Iterator[Insight]:
+def describe_origins(situation: Situation) -> Iterator[Insight]:
     """Yield how the findings came to light."""
-    cells = Findings(survey, survey.period).keep_counted({code: f"origin:{code}" for code in CameToLight.values})
+    cells = Findings(situation, situation.period).keep_counted({code: f"origin:{code}" for code in CameToLight.values})
     origins = Enumeration()
     for code, cell in cells.items():
         origins.add("findings_of", code.replace("-", ""), name=str(CameToLight(code).label), count=cell)
     if origins:
-        yield Insight("finding_origins", "", 0, origins.cells, survey.words | origins.words, items=origins.join())
+        yield Insight("finding_origins", "", 0, origins.cells, situation.words | origins.words, items=origins.join())
 
 
-def describe_states(survey: Survey) -> Iterator[Insight]:
+def describe_states(situation: Situation) -> Iterator[Insight]:
     """Yield the states of the period's findings."""
-    return Findings(survey, survey.period).describe_states()
+    return Findings(situation, situation.period).describe_states()
 
 
-def find_visits_without_findings(survey: Survey) -> Iterator[Insight]:
+def find_visits_without_findings(situation: Situation) -> Iterator[Insight]:
     """Yield the visits that found nothing, unless the judgement says that there are no findings at all."""
-    cells = {name: Cell(f"visits.{name}", survey.period) for name in ("without_findings", "made")}
-    count, made = map(survey.counter.count, cells.values())
-    if not count or not Findings(survey, survey.period).count():
+    cells = {name: Cell(f"visits.{name}", situation.period) for name in ("without_findings", "made")}
+    count, made = map(situation.counter.count, cells.values())
+    if not count or not Findings(situation, situation.period).count():
         return
     if count == made:
-        yield Insight("all_visits_without_findings", "", 9, {"made": cells["made"]}, survey.words)
+        yield Insight("all_visits_without_findings", "", 9, {"made": cells["made"]}, situation.words)
     else:
         share = get_patterns()["visits_without_findings"].say("most" if 2 * count > made else "some")
-        yield Insight("visits_without_findings", "", 9, cells, survey.words | {"share": share})
+        yield Insight("visits_without_findings", "", 9, cells, situation.words | {"share": share})
 
 
-def find_kinds(survey: Survey) -> Iterator[Insight]:
+def find_kinds(situation: Situation) -> Iterator[Insight]:
     """Yield the period's findings by kind."""
-    return Findings(survey, survey.period).find_kinds()
+    return Findings(situation, situation.period).find_kinds()
 
 
-def find_overdue(survey: Survey) -> Iterator[Insight]:
+def find_overdue(situation: Situation) -> Iterator[Insight]:
     """Yield the overdue findings, and say how many of them are older than those which the kinds add up to."""
-    for insight in find_overdue_findings(survey):
+    for insight in find_overdue_findings(situation):
         cell = insight.cells["count"]
         cells = dict(insight.cells)
         words = dict(insight.words)
-        earlier = replace(cell, days=Span(survey.backlog_days.first, survey.period.previous.last))
-        earlier = replace(earlier, known_on=survey.on)  # Those months may be locked.
-        if survey.counter.count(earlier) == survey.counter.count(cell):
+        earlier = replace(cell, days=Span(situation.backlog_days.first, situation.period.previous.last))
+        earlier = replace(earlier, known_on=situation.on)  # Those months may be locked.
+        if situation.counter.count(earlier) == situation.counter.count(cell):
             words["all_earlier"] = get_patterns()["still_overdue"].say("all_earlier")
-        elif survey.counter.count(earlier):
+        elif situation.counter.count(earlier):
             cells["earlier"] = earlier
         yield replace(insight, kind="still_overdue", weight=1, cells=cells, words=words)
 
 
-def require_corrections(survey: Survey) -> Iterator[Insight]:
+def require_corrections(situation: Situation) -> Iterator[Insight]:
     """Yield what must be done about the period's findings that are not overdue."""
-    return Findings(survey, survey.period).require_corrections()
+    return Findings(situation, situation.period).require_corrections()

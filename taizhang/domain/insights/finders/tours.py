@@ -6,10 +6,10 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.finders.grave import find_barred_units
 from taizhang.domain.insights.findings import Findings
-from taizhang.domain.insights.insight import Insight, Request
+from taizhang.domain.insights.insight import Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_patterns, say
 from taizhang.domain.insights.quotations import Quoter
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import name_days
 from taizhang.domain.inspections.indicators.finding_conditions import TOURED
 from taizhang.domain.inspections.models import TourStop
@@ -18,11 +18,11 @@ from taizhang.kernel.periods import Period, Span
 MOST_NOTES = 3  # that are quoted of one host
 
 
-def judge_tours(survey: Survey) -> Iterator[Insight]:
+def judge_tours(situation: Situation) -> Iterator[Insight]:
     """Yield the judgement, which rests on the findings of the tours."""
-    findings = _find_findings(survey)
-    words = survey.words | {"when": name_days(survey.period)}
-    if not survey.counter.count(Cell("tours.held", survey.period)):
+    findings = _find_findings(situation)
+    words = situation.words | {"when": name_days(situation.period)}
+    if not situation.counter.count(Cell("tours.held", situation.period)):
         yield Insight("not_toured", words=words)
     elif not findings.count():
         yield Insight("toured_without_findings", words=words)
@@ -33,59 +33,59 @@ def judge_tours(survey: Survey) -> Iterator[Insight]:
         yield Insight("toured", "", 0, {"found": findings.find_cell()}, words)
 
 
-def describe_states(survey: Survey) -> Iterator[Insight]:
+def describe_states(situation: Situation) -> Iterator[Insight]:
     """Yield the states of their findings, unless the judgement says that all are corrected."""
-    findings = _find_findings(survey)
+    findings = _find_findings(situation)
     if findings.count("state:closed") < findings.count():
         yield from findings.describe_states()
 
 
-def find_practices(survey: Survey) -> Iterator[Insight]:
+def find_practices(situation: Situation) -> Iterator[Insight]:
     """Yield for each host what was noted at its stops without findings. A street is its own host."""
-    held = Cell("tours.held", survey.period)
-    if not survey.counter.count(held):
+    held = Cell("tours.held", situation.period)
+    if not situation.counter.count(held):
         return
-    quoter = Quoter(survey.place)
-    faulted = _find_findings(survey).select().values("stop")
-    stops = TourStop.objects.recorded(survey.period_known_on).exclude(pk__in=faulted).order_by("tour", "position")
-    for path in survey.count_units(held) or [""]:
-        if (path or survey.place.path) in find_barred_units(survey):
+    quoter = Quoter(situation.place)
+    faulted = _find_findings(situation).select().values("stop")
+    stops = TourStop.objects.recorded(situation.period_known_on).exclude(pk__in=faulted).order_by("tour", "position")
+    for path in situation.count_units(held) or [""]:
+        if (path or situation.place.path) in find_barred_units(situation):
             continue
         area = Area.of(path) if path else None
-        tours = [row.key for row in survey.counter.read(Cell(held.code, held.days, area)).list_rows()]
+        tours = [row.key for row in situation.counter.read(Cell(held.code, held.days, area)).list_rows()]
         if notes := quoter.select(stops.filter(tour__in=tours).values_list("seen", flat=True), MOST_NOTES):
             paths = [path] if path else []
-            words = survey.name_units(paths) if paths else survey.words
+            words = situation.name_units(paths) if paths else situation.words
             words = words | {"notes": "".join(say("quotation", text=note) for note in notes)}
-            yield Insight("practices" if path else "own_practices", path, 0, {}, words, survey.list_units(paths))
+            yield Insight("practices" if path else "own_practices", path, 0, {}, words, situation.list_units(paths))
 
 
-def find_kinds(survey: Survey) -> Iterator[Insight]:
+def find_kinds(situation: Situation) -> Iterator[Insight]:
     """Yield their findings by kind."""
-    return _find_findings(survey).find_kinds()
+    return _find_findings(situation).find_kinds()
 
 
-def require_corrections(survey: Survey) -> Iterator[Insight]:
+def require_corrections(situation: Situation) -> Iterator[Insight]:
     """Yield what must be done about their findings."""
-    return _find_findings(survey).require_corrections(with_overdue=True)
+    return _find_findings(situation).require_corrections(with_overdue=True)
 
 
-def require_coverage(survey: Survey) -> Iterator[Insight]:
+def require_coverage(situation: Situation) -> Iterator[Insight]:
     """Yield the villages that the year's tours have not reached, while the year has a quarter left."""
-    year = Period.of_year(survey.period.year)
+    year = Period.of_year(situation.period.year)
     cells = {name: Cell(f"tours.{name}", year) for name in ("unvisited", "visited")}
-    has_time = survey.period.last < year.last and survey.viewer.today < year.last
+    has_time = situation.period.last < year.last and situation.viewer.today < year.last
     if (
         has_time
-        and survey.counter.count(Cell("tours.held", survey.period))
-        and all(map(survey.counter.count, cells.values()))
+        and situation.counter.count(Cell("tours.held", situation.period))
+        and all(map(situation.counter.count, cells.values()))
     ):
-        request = Request("villages", "unvisited", due_on=year.last, is_assigned=False)
-        yield Insight("tour_the_rest", "", 0, cells, survey.words, request=request)
+        request = RequestedWork("villages", "unvisited", due_on=year.last, is_assigned=False)
+        yield Insight("tour_the_rest", "", 0, cells, situation.words, request=request)
 
 
-def _find_findings(survey: Survey) -> Findings:
+def _find_findings(situation: Situation) -> Findings:
     """Find those of the period's stops, even if they were entered after its end."""
-    known_on = survey.period_known_on
-    days = Span(survey.period.first, survey.on)
-    return Findings(survey, days, f"{TOURED}{survey.period}", known_on if known_on != survey.on else None)
+    known_on = situation.period_known_on
+    days = Span(situation.period.first, situation.on)
+    return Findings(situation, days, f"{TOURED}{situation.period}", known_on if known_on != situation.on else None)

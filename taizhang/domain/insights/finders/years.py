@@ -12,9 +12,9 @@ from taizhang.domain.indicators.query import name_days as name_span
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.enumerations import Enumeration
 from taizhang.domain.insights.finders import achievements, gaps, grades, grave, judgements, quality, waiting
-from taizhang.domain.insights.insight import Insight, Request
+from taizhang.domain.insights.insight import Insight, RequestedWork
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.insights.words import join_names, name_day, name_days
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -32,38 +32,42 @@ PLANS = {
 }
 
 
-def judge_year(survey: Survey) -> Iterator[Insight]:
+def judge_year(situation: Situation) -> Iterator[Insight]:
     """Yield the judgement of the months that are over."""
-    return _name_recorded_months(survey, judgements.judge_duties(survey))
+    return _name_recorded_months(situation, judgements.judge_duties(situation))
 
 
-def describe_meetings(survey: Survey) -> Iterator[Insight]:
+def describe_meetings(situation: Situation) -> Iterator[Insight]:
     """Yield how many duties of the weightiest requirements were met."""
-    met = [code for code, progress in survey.parts.by_institution.items() if progress.done]
-    weightiest = sorted(met, key=lambda code: -survey.rules[code].weight)[:MOST_REQUIREMENTS]
+    met = [code for code, progress in situation.parts.by_institution.items() if progress.done]
+    weightiest = sorted(met, key=lambda code: -situation.rules[code].weight)[:MOST_REQUIREMENTS]
     items = Enumeration()
-    for code in (code for code in survey.rules if code in weightiest):
-        count = survey.find_cell(f"duties.met+{code}")
-        items.add("line", code.lower(), name=survey.name_requirement(code), count=count, unit=say("item"))
+    for code in (code for code in situation.rules if code in weightiest):
+        count = situation.find_cell(f"duties.met+{code}")
+        items.add("line", code.lower(), name=situation.name_requirement(code), count=count, unit=say("item"))
     if items:
-        yield Insight("year_meetings", "", WORK_WEIGHT, items.cells, survey.words | items.words, items=items.join())
+        yield Insight("year_meetings", "", WORK_WEIGHT, items.cells, situation.words | items.words, items=items.join())
 
 
-def describe_appraisals(survey: Survey) -> Iterator[Insight]:
+def describe_appraisals(situation: Situation) -> Iterator[Insight]:
     """Yield the appraisals of members whose results are announced."""
-    year = Period.of_year(survey.period.year)
+    year = Period.of_year(situation.period.year)
     cells = {name: Cell(f"appraisal.{name}", year) for name in ("branches", "participants", "rate")}
-    known = {name: cell for name, cell in cells.items() if survey.counter.has(cell.code) and survey.counter.count(cell)}
+    known = {
+        name: cell for name, cell in cells.items() if situation.counter.has(cell.code) and situation.counter.count(cell)
+    }
     if "branches" in known:
-        yield Insight("year_appraisals", "", WORK_WEIGHT, known, survey.words)
+        yield Insight("year_appraisals", "", WORK_WEIGHT, known, situation.words)
 
 
-def describe_assessments(survey: Survey) -> Iterator[Insight]:
+def describe_assessments(situation: Situation) -> Iterator[Insight]:
     """Yield the published quarters, and the grades of the year once they are published."""
-    quarters = Period.of_year(survey.period.year).split(Kind.QUARTER)
-    names = [name_days(quarter) for quarter in quarters if list_announced(survey.place, quarter, survey.viewer.today)]
-    words = survey.words | ({"quarters": join_names(names)} if names else {})
-    for results in grades.Results.find(survey):
+    quarters = Period.of_year(situation.period.year).split(Kind.QUARTER)
+    names = [
+        name_days(quarter) for quarter in quarters if list_announced(situation.place, quarter, situation.viewer.today)
+    ]
+    words = situation.words | ({"quarters": join_names(names)} if names else {})
+    for results in grades.Results.find(situation):
         if given := grades.enumerate_grades(results):
             cells = {"judged": results.find_cell(), **given.cells}
             yield Insight("year_grades", "", WORK_WEIGHT, cells, words | given.words, items=given.join())
@@ -72,40 +76,40 @@ def describe_assessments(survey: Survey) -> Iterator[Insight]:
         yield Insight("year_quarters", "", WORK_WEIGHT, {}, words)
 
 
-def find_achievements(survey: Survey) -> Iterator[Insight]:
+def find_achievements(situation: Situation) -> Iterator[Insight]:
     """Yield the achievements, except the targets. In a year that is assessed, only its circular chooses the praised."""
-    for praise in grades.find_praised(survey):
+    for praise in grades.find_praised(situation):
         words = {name: word for name, word in praise.words.items() if name != "commended"}
         yield replace(praise, weight=WORK_WEIGHT, words=words)
     finders = [achievements.find_covered, achievements.find_rectified]
-    if not find_judging_schemes(survey.period) and not grades.Results.find(survey):
+    if not find_judging_schemes(situation.period) and not grades.Results.find(situation):
         finders += [achievements.find_units_ahead, achievements.find_recovered]
     for find in finders:
-        yield from _name_recorded_months(survey, find(survey))
+        yield from _name_recorded_months(situation, find(situation))
 
 
-def find_lasting_problems(survey: Survey) -> Iterator[Insight]:
+def find_lasting_problems(situation: Situation) -> Iterator[Insight]:
     """Yield the problems of the circular. They lead to plans, since a year's meetings cannot be made up for."""
-    for insight in _name_recorded_months(survey, grades.find_problems(survey)):
+    for insight in _name_recorded_months(situation, grades.find_problems(situation)):
         words = dict(insight.words)
-        if "lowest" in words and _was_always_lowest(survey, insight.subject):
+        if "lowest" in words and _was_always_lowest(situation, insight.subject):
             words["lowest"] = say("always_lowest")
         yield replace(insight, words=words, request=None)
 
 
-def find_recurring(survey: Survey) -> Iterator[Insight]:
+def find_recurring(situation: Situation) -> Iterator[Insight]:
     """Yield the findings that came back after they had been corrected."""
-    cell = Cell("findings.found+came_back", survey.period)
-    if count := survey.counter.count(cell):
+    cell = Cell("findings.found+came_back", situation.period)
+    if count := situation.counter.count(cell):
         weight = count * get_patterns()["came_back"].worth
         yield Insight(
-            "came_back", "", weight, {"count": cell}, survey.words, is_minor=count < get_thresholds().least_rows
+            "came_back", "", weight, {"count": cell}, situation.words, is_minor=count < get_thresholds().least_rows
         )
 
 
-def find_other_problems(survey: Survey) -> Iterator[Insight]:
+def find_other_problems(situation: Situation) -> Iterator[Insight]:
     """Yield what was done badly, and the work that is still waiting."""
-    yield from _name_recorded_months(survey, _find_other_late_entries(survey))
+    yield from _name_recorded_months(situation, _find_other_late_entries(situation))
     for find in (
         quality.find_low_attendance,
         waiting.find_slow_reviews,
@@ -114,85 +118,85 @@ def find_other_problems(survey: Survey) -> Iterator[Insight]:
         waiting.find_overdue_elections,
         waiting.find_overdue_probations,
     ):
-        yield from _name_recorded_months(survey, find(survey))
+        yield from _name_recorded_months(situation, find(situation))
 
 
-def _find_other_late_entries(survey: Survey) -> Iterator[Insight]:
+def _find_other_late_entries(situation: Situation) -> Iterator[Insight]:
     """Yield the late entries, unless the months that were entered at once already tell most of them."""
-    for late in quality.find_late_entries(survey):
-        at_once = (problem for problem in grave.find_grave_problems(survey) if problem.kind == "entered_at_once")
-        told = sum(survey.counter.count(problem.main_cell) for problem in at_once)
-        if told < get_thresholds().told_share * survey.counter.count(late.main_cell):
+    for late in quality.find_late_entries(situation):
+        at_once = (problem for problem in grave.find_grave_problems(situation) if problem.kind == "entered_at_once")
+        told = sum(situation.counter.count(problem.main_cell) for problem in at_once)
+        if told < get_thresholds().told_share * situation.counter.count(late.main_cell):
             yield late
 
 
-def follow_weakest(survey: Survey) -> Iterator[Insight]:
+def follow_weakest(situation: Situation) -> Iterator[Insight]:
     """Yield what became of the requirement that had the lowest rate in the year before."""
-    previous = survey.period.previous
-    parts = count_parts(survey.viewer, survey.place, previous)
+    previous = situation.period.previous
+    parts = count_parts(situation.viewer, situation.place, previous)
     code = gaps.find_lowest(parts)
-    now = survey.parts.by_institution.get(code)
+    now = situation.parts.by_institution.get(code)
     if (
         now
-        and code in survey.rules
+        and code in situation.rules
         and min(now.owed, parts.by_institution[code].owed) >= get_thresholds().least_compared
     ):
-        rate = survey.find_cell(f"duties.recorded_rate+{code}")
-        words = survey.words | {
-            "name": survey.name_requirement(code),
-            "when": name_days(survey.judged or survey.period),
+        rate = situation.find_cell(f"duties.recorded_rate+{code}")
+        words = situation.words | {
+            "name": situation.name_requirement(code),
+            "when": name_days(situation.judged or situation.period),
         }
         yield Insight("last_weakest", code, 0, {"now": rate, "before": replace(rate, days=previous)}, words)
 
 
-def plan_against_low_grades(survey: Survey) -> Iterator[Insight]:
+def plan_against_low_grades(situation: Situation) -> Iterator[Insight]:
     """Yield one plan for the lowest grade that was given."""
-    for problem in sorted(grades.find_low_grades(survey), key=lambda problem: -problem.weight)[:1]:
+    for problem in sorted(grades.find_low_grades(situation), key=lambda problem: -problem.weight)[:1]:
         grade = problem.words.get("worst_grade", problem.words["grade"])
-        words = survey.words | {"next": name_days(survey.period.next), "grade": grade}
+        words = situation.words | {"next": name_days(situation.period.next), "grade": grade}
         yield Insight("plan_low_grades", "", 4, {}, words, fixed_key=problem.key)
 
 
-def plan_against_gaps(survey: Survey) -> Iterator[Insight]:
+def plan_against_gaps(situation: Situation) -> Iterator[Insight]:
     """Yield a plan for each gap. It has the key of its problem, and so is printed only with it."""
-    problems = (problem for problem in grades.find_problems(survey) if problem.kind in PLANS)
+    problems = (problem for problem in grades.find_problems(situation) if problem.kind in PLANS)
     for gap in sorted(problems, key=lambda gap: -gap.weight):
-        words = {**gap.words, "next": name_days(survey.period.next), "some": say("concerned", **survey.words)}
+        words = {**gap.words, "next": name_days(situation.period.next), "some": say("concerned", **situation.words)}
         yield Insight(PLANS[gap.kind], gap.subject, 3, {}, words, gap.units, fixed_key=gap.key)
 
 
-def plan_targets(survey: Survey) -> Iterator[Insight]:
+def plan_targets(situation: Situation) -> Iterator[Insight]:
     """Yield the yearly targets, if some are open."""
-    cells = {name: Cell(f"{achievements.TARGETS}.{name}", survey.period) for name in ("kept", "closed")}
-    if survey.counter.has(cells["closed"].code):
-        kept, closed = map(survey.counter.count, cells.values())
+    cells = {name: Cell(f"{achievements.TARGETS}.{name}", situation.period) for name in ("kept", "closed")}
+    if situation.counter.has(cells["closed"].code):
+        kept, closed = map(situation.counter.count, cells.values())
         if closed < kept:
             counted = cells if closed else {"kept": cells["kept"]}
-            yield Insight("plan_targets", "", 2, counted, survey.words | {"year": name_days(survey.period)})
+            yield Insight("plan_targets", "", 2, counted, situation.words | {"year": name_days(situation.period)})
 
 
-def plan_elections(survey: Survey) -> Iterator[Insight]:
+def plan_elections(situation: Situation) -> Iterator[Insight]:
     """Yield the organisations whose terms end in the next year."""
-    coming = survey.period.next
-    cell = Cell(f"elections.pending+{format_due_from(coming.first)}", Span(survey.until, coming.last))
-    if survey.viewer.today <= coming.last and survey.counter.has(cell.code) and survey.counter.count(cell):
-        words = survey.words | {"next": name_days(coming), "due": name_day(coming.last, survey.period.last)}
-        request = Request("terms", "count", due_on=coming.last, is_assigned=False)
+    coming = situation.period.next
+    cell = Cell(f"elections.pending+{format_due_from(coming.first)}", Span(situation.until, coming.last))
+    if situation.viewer.today <= coming.last and situation.counter.has(cell.code) and situation.counter.count(cell):
+        words = situation.words | {"next": name_days(coming), "due": name_day(coming.last, situation.period.last)}
+        request = RequestedWork("terms", "count", due_on=coming.last, is_assigned=False)
         yield Insight("plan_elections", "", 1, {"count": cell}, words, request=request)
 
 
-def _was_always_lowest(survey: Survey, code: str) -> bool:
-    last = (survey.judged or survey.period).last
-    quarters = [quarter for quarter in survey.period.split(Kind.QUARTER) if find_records_start() <= quarter.last]
+def _was_always_lowest(situation: Situation, code: str) -> bool:
+    last = (situation.judged or situation.period).last
+    quarters = [quarter for quarter in situation.period.split(Kind.QUARTER) if find_records_start() <= quarter.last]
     spans = [name_span(Span(quarter.first, min(quarter.last, last))) for quarter in quarters if quarter.first <= last]
-    lowest = (gaps.find_lowest(count_parts(survey.viewer, survey.place, span)) for span in spans)
+    lowest = (gaps.find_lowest(count_parts(situation.viewer, situation.place, span)) for span in spans)
     return len(spans) > 1 and all(found == code for found in lowest)
 
 
-def _name_recorded_months(survey: Survey, insights: Iterable[Insight]) -> Iterator[Insight]:
+def _name_recorded_months(situation: Situation, insights: Iterable[Insight]) -> Iterator[Insight]:
     """Speak only of the months since the records began, in a first year."""
     start = find_records_start()
-    judged = survey.judged or survey.period
+    judged = situation.judged or situation.period
     for insight in insights:
         if "when" in insight.words and judged.first < start.replace(day=1) <= judged.last:
             yield replace(insight, words={**insight.words, "when": name_days(Span(start, judged.last))})

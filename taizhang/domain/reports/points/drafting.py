@@ -10,7 +10,7 @@ from taizhang.domain.insights.finders.grave import omit_told_gaps
 from taizhang.domain.insights.finders.judgements import conclude
 from taizhang.domain.insights.insight import Insight, Section
 from taizhang.domain.insights.selection import GENERAL, list_insights
-from taizhang.domain.insights.survey import Survey
+from taizhang.domain.insights.survey import Situation
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Scope
 from taizhang.domain.reports.points.follow_up import draft_follow_ups
 from taizhang.domain.reports.points.point import Choice, Point
@@ -51,8 +51,8 @@ class Drafter:
         self._earlier = {point.id: point for point in wording.points}
         self._outline = outline
         self._scope = scope
-        catalogue = None if scope.published_at else scope.catalogue  # A circular's survey builds that of its moment.
-        self._survey = Survey(scope.calculation.viewer, scope.place, scope.period, catalogue=catalogue)
+        catalogue = None if scope.published_at else scope.catalogue  # A circular's situation builds that of its moment.
+        self._situation = Situation(scope.calculation.viewer, scope.place, scope.period, catalogue=catalogue)
         self._values = scope.build_once(PointValues)
         self._writer = PointWriter(outline.kind, scope, self._values)
 
@@ -77,13 +77,13 @@ class Drafter:
                 yield from self._state(section, self._find(section))
 
     def _find(self, section: Section) -> list[Insight]:
-        return list_insights(self._survey, section, self._outline.topic)
+        return list_insights(self._situation, section, self._outline.topic)
 
     def _find_problems(self) -> list[Insight]:
-        problems = omit_told_gaps(self._survey, self._find(Section.PROBLEMS))
+        problems = omit_told_gaps(self._situation, self._find(Section.PROBLEMS))
         if self._outline.topic != GENERAL:
             return problems
-        return [*problems, *find_untold_shortfall(self._survey, problems)]
+        return [*problems, *find_untold_shortfall(self._situation, problems)]
 
     def _state(self, section: Section, insights: Sequence[Insight]) -> list[Point]:
         grave = {insight.key for insight in insights if insight.is_grave}

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from taizhang.domain.assignments.demands import OpenDemand, split_among_units
 from taizhang.domain.assignments.watches import find_open_rows
-from taizhang.domain.insights.insight import DUE, NAME, WHO, Insight, Request, Section, drop_clauses
+from taizhang.domain.insights.insight import DUE, NAME, WHO, Insight, RequestedWork, Section, drop_clauses
 from taizhang.domain.insights.patterns import get_watches, say
 from taizhang.domain.insights.words import name_day
 from taizhang.domain.orgs.calendar import load_calendar
@@ -50,7 +50,7 @@ class PointWriter:
         point = self._write(insight, Section.REQUIREMENTS, sentence, request)
         return replace(point, no_names=say("concerned", unit=insight.words["unit"]))
 
-    def _write(self, insight: Insight, section: Section, sentence: str, request: Request | None) -> Point:
+    def _write(self, insight: Insight, section: Section, sentence: str, request: RequestedWork | None) -> Point:
         words = dict(insight.words)
         demand = None
         if request:
@@ -70,7 +70,7 @@ class PointWriter:
         )
         return fill_sentence(point, sentence, words)
 
-    def _build_demand(self, insight: Insight, request: Request, earlier: Sequence[OpenDemand | None]) -> Demand:
+    def _build_demand(self, insight: Insight, request: RequestedWork, earlier: Sequence[OpenDemand | None]) -> Demand:
         usual = self._calendar.add_workdays(self._today, get_watches()[request.watch].workdays)
         due_on = max(request.due_on or usual, usual) if request.is_later else request.due_on or usual
         days = [demand.due_on for demand in earlier if demand and demand.due_on >= self._today]
@@ -80,19 +80,24 @@ class PointWriter:
         matter = matter.format_map({**insight.words, WHO: f"{{{WHO}}}"})
         return Demand(request.watch, request.cell, due_on, matter, request.is_assigned)
 
-    def _find_earlier(self, insight: Insight, request: Request) -> list[OpenDemand | None]:
+    def _find_earlier(self, insight: Insight, request: RequestedWork) -> list[OpenDemand | None]:
         """Find for each unit that a request will reach the demand that it owes already, if any."""
         if not request.is_assigned or not (demands := self._values.list_demands(request.watch)):
             return []
         return [demands.get(unit) for unit in self._list_units(insight, request)]
 
-    def _list_units(self, insight: Insight, request: Request) -> list[UUID]:
+    def _list_units(self, insight: Insight, request: RequestedWork) -> list[UUID]:
         """List the units that can still deal with its rows."""
         rows = find_open_rows(request.watch, self._values.list_rows(insight.cells[request.cell]), self._today)
         return list(split_among_units(self._office, rows, self._today))
 
     def _add_repetition(
-        self, sentence: str, insight: Insight, request: Request, earlier: Sequence[OpenDemand | None], section: Section
+        self,
+        sentence: str,
+        insight: Insight,
+        request: RequestedWork,
+        earlier: Sequence[OpenDemand | None],
+        section: Section,
     ) -> str:
         """Say that units have let the day pass. If all have, the sentence gets no new day."""
         overdue = [demand for demand in earlier if demand and demand.due_on < self._today]
