@@ -69,7 +69,7 @@ class Findings:
             states.add("findings_of", state.replace("-", ""), name=str(STATE_LABELS[state]), count=cell)
         if states:
             words = self.situation.words | states.words | {"day": name_day(self.situation.period_known_on)}
-            yield Insight(kind, "", 0, {"found": self.find_cell(), **states.cells}, words, items=states.join())
+            yield Insight(kind, cells={"found": self.find_cell(), **states.cells}, words=words, items=states.join())
 
     def find_kinds(self) -> Iterator[Insight]:
         """Yield the most frequent kinds, and all others as one."""
@@ -90,13 +90,21 @@ class Findings:
         today = replace(self, known_on=situation.viewer.today if situation.period_known_on != situation.on else None)
         request = RequestedWork("findings", "count", is_assigned=False)
         if with_overdue and (cells := today.keep_counted({"count": STATE + OVERDUE})):
-            yield Insight("correct_overdue", "", 3, cells, situation.words, request=replace(request, is_assigned=True))
+            yield Insight(
+                "correct_overdue",
+                weight=3,
+                cells=cells,
+                words=situation.words,
+                request=replace(request, is_assigned=True),
+            )
         if today.count(IN_TIME):
             cells = today.keep_counted({"count": IN_TIME, "unplanned": STATE + FindingState.TOLD})
             last = today.select(IN_TIME).aggregate(last=Max("rectification__due_on"))["last"]
-            yield Insight("correct_in_time", "", 2, cells, situation.words, request=replace(request, due_on=last))
+            yield Insight(
+                "correct_in_time", weight=2, cells=cells, words=situation.words, request=replace(request, due_on=last)
+            )
         if cells := today.keep_counted({"count": STATE + FindingState.HANDED_IN}):
-            yield Insight("accept_corrections", "", 1, cells, situation.words, request=request)
+            yield Insight("accept_corrections", weight=1, cells=cells, words=situation.words, request=request)
 
     def select(self, *conditions: str) -> FindingQuerySet:
         """Select the rows of a cell, to read their words and days."""
@@ -119,4 +127,6 @@ class Findings:
         gravest_first = sorted(rows, key=lambda row: -Severity.values.index(row[0]))
         for example in Quoter(situation.place).select(text for _severity, text in gravest_first):
             words["example"] = say_word("such_as" if count > 1 else "namely") + say("quotation", text=example)
-        return Insight(kind, subject, weight, cells, words, situation.list_units(paths))
+        return Insight(
+            kind, subject=subject, weight=weight, cells=cells, words=words, units=situation.list_units(paths)
+        )

@@ -46,7 +46,10 @@ Request = RequestedWork  # the earlier name, which extensions may import
 
 @dataclass(frozen=True, slots=True)
 class Insight:
-    """The numbers and the words for a kind's pattern. Its first cell is the one that it is about."""
+    """The numbers and the words for a kind's pattern. Its first cell is the one that it is about.
+
+    Pass every field after `kind` by keyword. Their order stays, because earlier extensions pass them by position.
+    """
 
     kind: str
     subject: str = ""  # tells several of one kind apart, such as the code of a requirement

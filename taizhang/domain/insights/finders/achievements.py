@@ -36,7 +36,7 @@ def find_covered(situation: Situation) -> Iterator[Insight]:
             words["all"] = get_patterns()["all_met"].say("all")
         elif situation.counter.count(on_time):
             cells["on_time"] = on_time
-        yield Insight("all_met", "", WEIGHTS["all_met"], cells, words)
+        yield Insight("all_met", weight=WEIGHTS["all_met"], cells=cells, words=words)
         return
     good = {
         code: progress
@@ -49,7 +49,13 @@ def find_covered(situation: Situation) -> Iterator[Insight]:
         cells["rate"] = situation.find_cell(f"duties.recorded_rate+{code}")
         kind = "covered" if good[code].recorded < good[code].owed else "fully_covered"
         weight = WEIGHTS["more_covered"] / position if position else WEIGHTS["covered"]
-        yield Insight(kind, code, weight, cells, situation.words | {"name": situation.name_requirement(code)})
+        yield Insight(
+            kind,
+            subject=code,
+            weight=weight,
+            cells=cells,
+            words=situation.words | {"name": situation.name_requirement(code)},
+        )
 
 
 def find_units_ahead(situation: Situation) -> Iterator[Insight]:
@@ -91,7 +97,7 @@ def _describe_ahead(situation: Situation, paths: list[str], count: int, *, is_co
     cells = {name: situation.find_cell(f"duties.{name}", Area.of(*named)) for name in ("owed", "met", "rate")}
     words = situation.name_units(named)
     kind = "complete" if is_complete else "ahead"
-    insight = Insight(kind, "", WEIGHTS["ahead"], cells, words, situation.list_units(named))
+    insight = Insight(kind, weight=WEIGHTS["ahead"], cells=cells, words=words, units=situation.list_units(named))
     if is_complete and count > len(named):
         return replace(insight, kind="among_complete", fixed_key=kind, words=words | {"count": str(count)})
     return insight
@@ -134,7 +140,9 @@ def find_recovered(situation: Situation) -> Iterator[Insight]:
         area = Area.of(*paths)
         cells = {"now": situation.find_cell(before.code, area), "before": replace(before, area=area)}
         words = situation.name_units(paths) | {"previous": name_days(previous)}
-        yield Insight("recovered", "", WEIGHTS["recovered"], cells, words, situation.list_units(paths))
+        yield Insight(
+            "recovered", weight=WEIGHTS["recovered"], cells=cells, words=words, units=situation.list_units(paths)
+        )
 
 
 def _narrow(parts: Parts, codes: Collection[str]) -> Parts:
@@ -163,9 +171,9 @@ def find_programme_progress(situation: Situation) -> Iterator[Insight]:
     words = situation.words | {"year": name_days(situation.year_so_far)}
     is_advanced = issued >= limits.least_rows and counter.count(items["met"]) >= limits.on_course * issued
     if is_advanced and counter.count(overdue) <= (1 - limits.normal) * issued:
-        yield Insight("on_course", "", WEIGHTS["on_course"], items | targets, words)
+        yield Insight("on_course", weight=WEIGHTS["on_course"], cells=items | targets, words=words)
     elif targets and situation.until < year.last:
-        yield Insight("targets_reached", "", WEIGHTS["on_course"], targets, words)
+        yield Insight("targets_reached", weight=WEIGHTS["on_course"], cells=targets, words=words)
 
 
 def find_rectified(situation: Situation) -> Iterator[Insight]:
@@ -178,4 +186,4 @@ def find_rectified(situation: Situation) -> Iterator[Insight]:
     found = counter.count(cells["found"])
     if found >= limits.least_rows and counter.count(cells["closed"]) >= limits.on_course * found:
         words = situation.words | {"year": name_days(situation.year_so_far)}
-        yield Insight("rectified", "", WEIGHTS["rectified"], cells, words)
+        yield Insight("rectified", weight=WEIGHTS["rectified"], cells=cells, words=words)

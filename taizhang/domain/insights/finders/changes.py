@@ -46,7 +46,7 @@ def find_change(situation: Situation) -> Iterator[Insight]:
     has_grown = counts[cause] > situation.counter.count(before[cause])
     if kind == "fallen" and has_grown and moved[cause] >= limits.concentration * -moved["met"]:
         cells[cause] = now[cause]
-    yield Insight(kind, "", 2, cells, words)
+    yield Insight(kind, weight=2, cells=cells, words=words)
 
 
 def list_like_requirements(situation: Situation) -> list[str]:
@@ -78,7 +78,7 @@ def find_trend(situation: Situation) -> Iterator[Insight]:
     words = situation.words | {"months": join_names(list(map(name_days, months)))}
     if sorted(rates)[1] - min(rates) >= get_thresholds().change:
         words["lowest"] = name_days(months[rates.index(min(rates))])
-    yield Insight("trend", "", 1, dict(zip(("first", "second", "third"), cells, strict=True)), words)
+    yield Insight("trend", weight=1, cells=dict(zip(("first", "second", "third"), cells, strict=True)), words=words)
 
 
 def find_progress(situation: Situation) -> Iterator[Insight]:
@@ -93,7 +93,10 @@ def find_progress(situation: Situation) -> Iterator[Insight]:
     if month.first <= situation.until - WEEK and situation.counter.count(before) < situation.counter.count(recorded):
         cells["added"] = replace(recorded, minus=before)
     yield Insight(
-        "progress", "", 1, cells, situation.words | {"month": name_days(month), "day": name_day(situation.until)}
+        "progress",
+        weight=1,
+        cells=cells,
+        words=situation.words | {"month": name_days(month), "day": name_day(situation.until)},
     )
 
 
@@ -106,4 +109,4 @@ def find_events(situation: Situation) -> Iterator[Insight]:
         }
         counted = {name: cell for name, cell in cells.items() if situation.counter.count(cell)}
         if "count" in counted:
-            yield Insight(kind, "", pattern.worth, counted, situation.words)
+            yield Insight(kind, weight=pattern.worth, cells=counted, words=situation.words)

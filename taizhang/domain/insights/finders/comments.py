@@ -45,7 +45,7 @@ def find_comments(situation: Situation) -> Iterator[Insight]:
         complete = sum(0 < by_child[path].owed == by_child[path].done for path in rest)
         words = situation.words | ({"complete": str(complete)} if complete else {})
         cells |= _find_unmet(situation, *rest)
-        yield _ask_for_records(situation, Insight("rest_comment", "", 0, cells, words), rest)
+        yield _ask_for_records(situation, Insight("rest_comment", cells=cells, words=words), rest)
 
 
 def _find_unmet(situation: Situation, *paths: str) -> dict[str, Cell]:
@@ -80,7 +80,12 @@ def _comment_on_reviews(situation: Situation, path: str) -> Insight:
     }
     words = situation.name_units([path])
     return Insight(
-        "review_comment", unit.organization.code, 0, cells, words, [unit], RequestedWork("reviews", "waiting")
+        "review_comment",
+        subject=unit.organization.code,
+        cells=cells,
+        words=words,
+        units=[unit],
+        request=RequestedWork("reviews", "waiting"),
     )
 
 
@@ -90,9 +95,12 @@ def _comment_on_alike(situation: Situation, code: str, paths: Sequence[str]) -> 
     words = situation.name_units(paths) | {WHO: join_names([unit.short_name for unit in units])}
     if code:
         words["name"] = situation.name_requirement(code)
-        return _ask_for_records(situation, Insight("shared_comment", code, words=words, units=units), paths)
+        return _ask_for_records(situation, Insight("shared_comment", subject=code, words=words, units=units), paths)
     return Insight(
-        "complete_comment", "", 0, {"owed": situation.find_cell("duties.owed", Area.of(*paths))}, words, units
+        "complete_comment",
+        cells={"owed": situation.find_cell("duties.owed", Area.of(*paths))},
+        words=words,
+        units=units,
     )
 
 
@@ -102,7 +110,7 @@ def _comment_on_duties(situation: Situation, path: str) -> Insight:
     whole = situation.parts.by_child[path]
     cells = {"rate": situation.find_cell("duties.rate", area), **_find_unmet(situation, path)}
     words = situation.name_units([path])
-    insight = Insight("comment", unit.organization.code, 0, cells, words, [unit])
+    insight = Insight("comment", subject=unit.organization.code, cells=cells, words=words, units=[unit])
     lead = whole.done / whole.owed - situation.parts.total.done / situation.parts.total.owed
     if path in find_barred_units(situation):
         cells["found"] = replace(build_false_findings_cell(situation), area=area)

@@ -51,7 +51,9 @@ def find_untold_shortfall(situation: Situation, problems: Collection[Insight]) -
     is_named = sum(parts.by_child[path].unrecorded for path in paths) == parts.total.unrecorded
     if is_named and list_moved_units(situation).isdisjoint(paths):
         cells = {"missing": situation.find_cell("duties.unrecorded")}
-        insight = Insight("shortfall", "", 0, cells, situation.name_units(paths), situation.list_units(paths))
+        insight = Insight(
+            "shortfall", cells=cells, words=situation.name_units(paths), units=situation.list_units(paths)
+        )
         yield _add_request(situation, insight)
 
 
@@ -105,7 +107,9 @@ def _expect_missing(parts: Parts, path: str) -> float:
 
 def _describe_silent(situation: Situation, paths: list[str], weight: float) -> Insight:
     cells = {"missing": situation.find_cell("duties.unrecorded", Area.of(*paths))}
-    return Insight("silent", "", weight, cells, situation.name_units(paths), situation.list_units(paths))
+    return Insight(
+        "silent", weight=weight, cells=cells, words=situation.name_units(paths), units=situation.list_units(paths)
+    )
 
 
 def _describe_behind(situation: Situation, paths: list[str], weight: float) -> Insight:
@@ -121,7 +125,7 @@ def _describe_behind(situation: Situation, paths: list[str], weight: float) -> I
     if main := find_main(missing):
         cells["part"] = situation.find_cell(f"duties.unrecorded+{main}", area)
         words["name"] = situation.name_requirement(main)
-    return Insight("behind", "", weight, cells, words, situation.list_units(paths))
+    return Insight("behind", weight=weight, cells=cells, words=words, units=situation.list_units(paths))
 
 
 def _find_requirements(situation: Situation, explained: Collection[str]) -> Iterator[Insight]:
@@ -139,7 +143,7 @@ def _find_requirements(situation: Situation, explained: Collection[str]) -> Iter
     expected = 1 - limits.good
     if weight := weigh_excess(rest.unrecorded, rest.owed, expected, limits.widespread - expected, is_joint=True):
         cells = {"missing": situation.find_cell("duties.unrecorded"), "owed": situation.find_cell("duties.owed")}
-        yield Insight("widespread", "", weight, cells, situation.words)
+        yield Insight("widespread", weight=weight, cells=cells, words=situation.words)
 
 
 def _describe_gap(situation: Situation, code: str, weight: float, explained: Collection[str]) -> Insight:
@@ -164,7 +168,7 @@ def _describe_gap(situation: Situation, code: str, weight: float, explained: Col
     if paths:
         cells["part"] = situation.find_cell(f"duties.unrecorded+{code}", Area.of(main))
         words |= situation.name_units(paths)
-    return Insight("gap", code, weight, cells, words, situation.list_units(paths))
+    return Insight("gap", subject=code, weight=weight, cells=cells, words=words, units=situation.list_units(paths))
 
 
 def _count_run(situation: Situation, code: str) -> int:

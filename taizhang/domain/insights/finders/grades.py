@@ -106,7 +106,7 @@ def judge_results(situation: Situation) -> Iterator[Insight]:
         )
         if results.assessment.organization_id != situation.place.organization_id and (band := next(own, None)):
             words["own"] = name_grades([band])
-        yield Insight(kind, "", 0, cells if ungraded else {"participants": cells["participants"]}, words)
+        yield Insight(kind, cells=cells if ungraded else {"participants": cells["participants"]}, words=words)
 
 
 def enumerate_grades(results: Results, *conditions: str) -> Enumeration:
@@ -127,7 +127,7 @@ def describe_levels(situation: Situation) -> Iterator[Insight]:
             if grades := enumerate_grades(results, condition):
                 words = results.words | grades.words | {"level": say(level)}
                 counts = {"judged": results.find_cell(condition), **grades.cells}
-                yield Insight("level_grades", level, 0, counts, words, items=grades.join())
+                yield Insight("level_grades", subject=level, cells=counts, words=words, items=grades.join())
 
 
 def list_unit_grades(situation: Situation) -> Iterator[Insight]:
@@ -146,7 +146,7 @@ def list_unit_grades(situation: Situation) -> Iterator[Insight]:
                 cells["unnamed"] = results.find_cell(results.direct, results.match(band), LEVELS["branches"])
             if named:
                 words[WHO] = _join_units(situation, named, is_commonest=band is commonest)
-            yield Insight("unit_grade", band.code, 0, cells, words, situation.list_units(named))
+            yield Insight("unit_grade", subject=band.code, cells=cells, words=words, units=situation.list_units(named))
 
 
 def _join_units(situation: Situation, paths: Sequence[str], *, is_commonest: bool) -> str:
@@ -187,7 +187,7 @@ def find_praised(situation: Situation) -> Iterator[Insight]:
             continue
         words = results.words | situation.name_units(paths) | {"grade": name_grades(results.bands[:1])}
         words["commended"] = say("commended")
-        yield Insight(kind, "", 0, cells, words, situation.list_units(paths))
+        yield Insight(kind, cells=cells, words=words, units=situation.list_units(paths))
 
 
 def _select_praised(results: Results, candidates: Sequence[str], most: int) -> list[str]:
@@ -240,7 +240,14 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
     if losses:
         words["by_scores"] = get_patterns()["low_grades"].say("by_scores")
     weight = GRADE_WEIGHT + results.bands.index(bands[-1])
-    return Insight("low_grades", level, weight, cells | losses.cells, words | losses.words, items=losses.join("and"))
+    return Insight(
+        "low_grades",
+        subject=level,
+        weight=weight,
+        cells=cells | losses.cells,
+        words=words | losses.words,
+        items=losses.join("and"),
+    )
 
 
 def find_problems(situation: Situation) -> Iterator[Insight]:
@@ -277,7 +284,7 @@ def follow_lowest(situation: Situation) -> Iterator[Insight]:
             }
             if cells := {name: cell for name, cell in cells.items() if situation.counter.count(cell)}:
                 words = results.words | {"previous": name_days(previous), "grade": name_grades(bands[-1:])}
-                yield Insight("were_lowest", "", 0, cells, words)
+                yield Insight("were_lowest", cells=cells, words=words)
 
 
 def require_help(situation: Situation) -> Iterator[Insight]:
@@ -286,7 +293,7 @@ def require_help(situation: Situation) -> Iterator[Insight]:
         for band in [band for band in results.low_bands if results.count(results.match(band))][-1:]:
             words = results.words | {"grade": name_grades([band])}
             cells = {"count": results.find_cell(results.match(band))}
-            insight = Insight("help_lowest", "", 0, cells, words, request=RequestedWork("grades", "count"))
+            insight = Insight("help_lowest", cells=cells, words=words, request=RequestedWork("grades", "count"))
             if band is results.bands[-1] and (register := situation.catalogue.find(WEAK_BRANCHES)):
                 insight = replace(insight, words=words | {"register": str(register.subject.label)})
             yield insight

@@ -196,7 +196,7 @@ def _describe(situation: Situation, kind: str, cells: dict[str, Cell], words: di
     some = say("few" if len(paths) <= MOST_FEW else "several", unit=say("organization"))
     words = situation.words | words | {WHO: _name_organizations(situation, paths), "some": some}
     units = situation.list_units([path for path in situation.units if path in counts])
-    return Insight(kind, "", WEIGHTS.get(kind, 0), cells, words, units, is_grave=kind in WEIGHTS)
+    return Insight(kind, weight=WEIGHTS.get(kind, 0), cells=cells, words=words, units=units, is_grave=kind in WEIGHTS)
 
 
 def _count_by_unit(situation: Situation, paths: Iterable[str]) -> Counter[str]:

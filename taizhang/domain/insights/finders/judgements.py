@@ -82,4 +82,4 @@ def find_upcoming(situation: Situation) -> Iterator[Insight]:
         names = join_first_names(list(map(situation.name_requirement, codes)))
         words = situation.words | {"names": names, "month": name_days(month), "due": name_day(month.last)}
         request = RequestedWork("duties", "count", due_on=month.last, is_assigned=False)
-        yield Insight("upcoming", "", 0, {"count": find_cell(EITHER.join(sorted(codes)))}, words, request=request)
+        yield Insight("upcoming", cells={"count": find_cell(EITHER.join(sorted(codes)))}, words=words, request=request)

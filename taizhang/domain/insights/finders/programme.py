@@ -38,7 +38,9 @@ def describe_parts(situation: Situation) -> Iterator[Insight]:
             if lines:
                 words = situation.words | lines.words | {"name": in_words(part.name)}
                 subject = f"{section}:{part.code}"
-                yield Insight("programme_part", subject, 0, lines.cells, words, items=lines.join("semicolon"))
+                yield Insight(
+                    "programme_part", subject=subject, cells=lines.cells, words=words, items=lines.join("semicolon")
+                )
 
 
 def _add_line(

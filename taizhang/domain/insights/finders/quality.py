@@ -22,7 +22,7 @@ def find_late_entries(situation: Situation) -> Iterator[Insight]:
     expected = 1 - limits.good
     if weight := weigh_excess(situation.counter.count(late), met, expected, limits.late_entries - expected):
         cells = {"late": late, "share": situation.find_cell("duties.entered_late_share")}
-        yield Insight("entered_late", "", weight, cells, situation.words)
+        yield Insight("entered_late", weight=weight, cells=cells, words=situation.words)
 
 
 def find_low_attendance(situation: Situation) -> Iterator[Insight]:
@@ -36,7 +36,13 @@ def find_low_attendance(situation: Situation) -> Iterator[Insight]:
         area = Area.of(*paths)
         cells = {"rate": replace(rate, area=area), "others": replace(rate, area=replace(area, is_rest=True))}
         weight = sum(weights[path] for path in paths)
-        yield Insight("attendance", "", weight, cells, situation.name_units(paths), situation.list_units(paths))
+        yield Insight(
+            "attendance",
+            weight=weight,
+            cells=cells,
+            words=situation.name_units(paths),
+            units=situation.list_units(paths),
+        )
 
 
 def _weigh_absences(situation: Situation, area: Area) -> float:

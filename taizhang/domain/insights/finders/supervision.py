@@ -35,9 +35,9 @@ def judge_visits(situation: Situation) -> Iterator[Insight]:
     cells = {"found": findings.find_cell(), "organizations": Cell("findings.organizations", situation.period)}
     paths = findings.find_units()
     if len(paths) == 1:
-        yield Insight(kind, "", 0, cells, situation.name_units(paths) | words, situation.list_units(paths))
+        yield Insight(kind, cells=cells, words=situation.name_units(paths) | words, units=situation.list_units(paths))
     else:
-        yield Insight(kind, "", 0, cells, words)
+        yield Insight(kind, cells=cells, words=words)
 
 
 def judge_states(situation: Situation) -> Iterator[Insight]:
@@ -61,7 +61,7 @@ def describe_visits(situation: Situation) -> Iterator[Insight]:
         if situation.counter.count(cells[RoundKind.RANDOM]):
             words["drawn"] = get_patterns()["visits"].say("drawn")
         counts = {"made": cells["made"], "organizations": cells["organizations"], **ways.cells}
-        yield Insight("visits", "", 0, counts, words, items=ways.join())
+        yield Insight("visits", cells=counts, words=words, items=ways.join())
 
 
 def describe_origins(situation: Situation) -> Iterator[Insight]:
@@ -71,7 +71,9 @@ def describe_origins(situation: Situation) -> Iterator[Insight]:
     for code, cell in cells.items():
         origins.add("findings_of", code.replace("-", ""), name=str(CameToLight(code).label), count=cell)
     if origins:
-        yield Insight("finding_origins", "", 0, origins.cells, situation.words | origins.words, items=origins.join())
+        yield Insight(
+            "finding_origins", cells=origins.cells, words=situation.words | origins.words, items=origins.join()
+        )
 
 
 def describe_states(situation: Situation) -> Iterator[Insight]:
@@ -86,10 +88,10 @@ def find_visits_without_findings(situation: Situation) -> Iterator[Insight]:
     if not count or not Findings(situation, situation.period).count():
         return
     if count == made:
-        yield Insight("all_visits_without_findings", "", 9, {"made": cells["made"]}, situation.words)
+        yield Insight("all_visits_without_findings", weight=9, cells={"made": cells["made"]}, words=situation.words)
     else:
         share = get_patterns()["visits_without_findings"].say("most" if 2 * count > made else "some")
-        yield Insight("visits_without_findings", "", 9, cells, situation.words | {"share": share})
+        yield Insight("visits_without_findings", weight=9, cells=cells, words=situation.words | {"share": share})
 
 
 def find_kinds(situation: Situation) -> Iterator[Insight]:

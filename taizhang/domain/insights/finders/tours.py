@@ -30,7 +30,7 @@ def judge_tours(situation: Situation) -> Iterator[Insight]:
         is_closed = findings.count("state:closed") == findings.count()
         pace = "closed" if is_closed else "overdue" if findings.count("state:overdue") else "in_time"
         words["pace"] = get_patterns()["supervised"].say(pace)
-        yield Insight("toured", "", 0, {"found": findings.find_cell()}, words)
+        yield Insight("toured", cells={"found": findings.find_cell()}, words=words)
 
 
 def describe_states(situation: Situation) -> Iterator[Insight]:
@@ -57,7 +57,9 @@ def find_practices(situation: Situation) -> Iterator[Insight]:
             paths = [path] if path else []
             words = situation.name_units(paths) if paths else situation.words
             words = words | {"notes": "".join(say("quotation", text=note) for note in notes)}
-            yield Insight("practices" if path else "own_practices", path, 0, {}, words, situation.list_units(paths))
+            yield Insight(
+                "practices" if path else "own_practices", subject=path, words=words, units=situation.list_units(paths)
+            )
 
 
 def find_kinds(situation: Situation) -> Iterator[Insight]:
@@ -81,7 +83,7 @@ def require_coverage(situation: Situation) -> Iterator[Insight]:
         and all(map(situation.counter.count, cells.values()))
     ):
         request = RequestedWork("villages", "unvisited", due_on=year.last, is_assigned=False)
-        yield Insight("tour_the_rest", "", 0, cells, situation.words, request=request)
+        yield Insight("tour_the_rest", cells=cells, words=situation.words, request=request)
 
 
 def _find_findings(situation: Situation) -> Findings:

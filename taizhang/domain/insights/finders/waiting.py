@@ -71,9 +71,9 @@ def _describe_backlog(situation: Situation, kind: str, area: Area, weight: float
     late = replace(waiting, code="reviews.late")
     request = RequestedWork("reviews", "waiting")
     if situation.counter.count(late) < situation.counter.count(waiting):
-        return Insight(kind, "", weight, {"waiting": waiting, "late": late}, words, request=request)
+        return Insight(kind, weight=weight, cells={"waiting": waiting, "late": late}, words=words, request=request)
     words |= {"all": get_patterns()[kind].say("all")}
-    return Insight(kind, "", weight, {"waiting": waiting}, words, request=request)
+    return Insight(kind, weight=weight, cells={"waiting": waiting}, words=words, request=request)
 
 
 def find_overdue_findings(situation: Situation) -> Iterator[Insight]:
@@ -133,4 +133,12 @@ def _describe_overdue(situation: Situation, kind: str, cell: Cell, request: Requ
     words = situation.name_units(paths) if paths else situation.words | {"anybody": say("concerned", **situation.words)}
     weight = count * get_patterns()[kind].worth
     is_minor = count < get_thresholds().least_rows
-    yield Insight(kind, "", weight, {"count": cell}, words, situation.list_units(paths), request, is_minor)
+    yield Insight(
+        kind,
+        weight=weight,
+        cells={"count": cell},
+        words=words,
+        units=situation.list_units(paths),
+        request=request,
+        is_minor=is_minor,
+    )

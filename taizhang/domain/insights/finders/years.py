@@ -46,7 +46,13 @@ def describe_meetings(situation: Situation) -> Iterator[Insight]:
         count = situation.find_cell(f"duties.met+{code}")
         items.add("line", code.lower(), name=situation.name_requirement(code), count=count, unit=say("item"))
     if items:
-        yield Insight("year_meetings", "", WORK_WEIGHT, items.cells, situation.words | items.words, items=items.join())
+        yield Insight(
+            "year_meetings",
+            weight=WORK_WEIGHT,
+            cells=items.cells,
+            words=situation.words | items.words,
+            items=items.join(),
+        )
 
 
 def describe_appraisals(situation: Situation) -> Iterator[Insight]:
@@ -57,7 +63,7 @@ def describe_appraisals(situation: Situation) -> Iterator[Insight]:
         name: cell for name, cell in cells.items() if situation.counter.has(cell.code) and situation.counter.count(cell)
     }
     if "branches" in known:
-        yield Insight("year_appraisals", "", WORK_WEIGHT, known, situation.words)
+        yield Insight("year_appraisals", weight=WORK_WEIGHT, cells=known, words=situation.words)
 
 
 def describe_assessments(situation: Situation) -> Iterator[Insight]:
@@ -70,10 +76,10 @@ def describe_assessments(situation: Situation) -> Iterator[Insight]:
     for results in grades.Results.find(situation):
         if given := grades.enumerate_grades(results):
             cells = {"judged": results.find_cell(), **given.cells}
-            yield Insight("year_grades", "", WORK_WEIGHT, cells, words | given.words, items=given.join())
+            yield Insight("year_grades", weight=WORK_WEIGHT, cells=cells, words=words | given.words, items=given.join())
             return
     if names:
-        yield Insight("year_quarters", "", WORK_WEIGHT, {}, words)
+        yield Insight("year_quarters", weight=WORK_WEIGHT, words=words)
 
 
 def find_achievements(situation: Situation) -> Iterator[Insight]:
@@ -103,7 +109,11 @@ def find_recurring(situation: Situation) -> Iterator[Insight]:
     if count := situation.counter.count(cell):
         weight = count * get_patterns()["came_back"].worth
         yield Insight(
-            "came_back", "", weight, {"count": cell}, situation.words, is_minor=count < get_thresholds().least_rows
+            "came_back",
+            weight=weight,
+            cells={"count": cell},
+            words=situation.words,
+            is_minor=count < get_thresholds().least_rows,
         )
 
 
@@ -146,7 +156,9 @@ def follow_weakest(situation: Situation) -> Iterator[Insight]:
             "name": situation.name_requirement(code),
             "when": name_days(situation.judged or situation.period),
         }
-        yield Insight("last_weakest", code, 0, {"now": rate, "before": replace(rate, days=previous)}, words)
+        yield Insight(
+            "last_weakest", subject=code, cells={"now": rate, "before": replace(rate, days=previous)}, words=words
+        )
 
 
 def plan_against_low_grades(situation: Situation) -> Iterator[Insight]:
@@ -154,7 +166,7 @@ def plan_against_low_grades(situation: Situation) -> Iterator[Insight]:
     for problem in sorted(grades.find_low_grades(situation), key=lambda problem: -problem.weight)[:1]:
         grade = problem.words.get("worst_grade", problem.words["grade"])
         words = situation.words | {"next": name_days(situation.period.next), "grade": grade}
-        yield Insight("plan_low_grades", "", 4, {}, words, fixed_key=problem.key)
+        yield Insight("plan_low_grades", weight=4, words=words, fixed_key=problem.key)
 
 
 def plan_against_gaps(situation: Situation) -> Iterator[Insight]:
@@ -162,7 +174,7 @@ def plan_against_gaps(situation: Situation) -> Iterator[Insight]:
     problems = (problem for problem in grades.find_problems(situation) if problem.kind in PLANS)
     for gap in sorted(problems, key=lambda gap: -gap.weight):
         words = {**gap.words, "next": name_days(situation.period.next), "some": say("concerned", **situation.words)}
-        yield Insight(PLANS[gap.kind], gap.subject, 3, {}, words, gap.units, fixed_key=gap.key)
+        yield Insight(PLANS[gap.kind], subject=gap.subject, weight=3, words=words, units=gap.units, fixed_key=gap.key)
 
 
 def plan_targets(situation: Situation) -> Iterator[Insight]:
@@ -172,7 +184,9 @@ def plan_targets(situation: Situation) -> Iterator[Insight]:
         kept, closed = map(situation.counter.count, cells.values())
         if closed < kept:
             counted = cells if closed else {"kept": cells["kept"]}
-            yield Insight("plan_targets", "", 2, counted, situation.words | {"year": name_days(situation.period)})
+            yield Insight(
+                "plan_targets", weight=2, cells=counted, words=situation.words | {"year": name_days(situation.period)}
+            )
 
 
 def plan_elections(situation: Situation) -> Iterator[Insight]:
@@ -182,7 +196,7 @@ def plan_elections(situation: Situation) -> Iterator[Insight]:
     if situation.viewer.today <= coming.last and situation.counter.has(cell.code) and situation.counter.count(cell):
         words = situation.words | {"next": name_days(coming), "due": name_day(coming.last, situation.period.last)}
         request = RequestedWork("terms", "count", due_on=coming.last, is_assigned=False)
-        yield Insight("plan_elections", "", 1, {"count": cell}, words, request=request)
+        yield Insight("plan_elections", weight=1, cells={"count": cell}, words=words, request=request)
 
 
 def _was_always_lowest(situation: Situation, code: str) -> bool:
