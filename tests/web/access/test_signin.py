@@ -145,8 +145,9 @@ def test_whoever_is_awake_stays(account, settings):
     session = client.session
     session["seen"] = int(time.time()) - settings.IDLE_SECONDS + 60
     session.save()
+    before = int(time.time())
     assert client.get("/gallery/").status_code == 200
-    assert client.session["seen"] >= int(time.time()) - 5
+    assert client.session["seen"] >= before
 
 
 def test_the_demo_features_one_person_of_a_role_and_folds_the_others(tree, settings):

@@ -5,6 +5,7 @@ import time
 from datetime import date
 
 import pytest
+import time_machine
 
 from taizhang.domain.burden.models import Effort
 from taizhang.kernel.ids import uuid7
@@ -58,10 +59,12 @@ def test_everything_changed_or_added_counts_as_one_input_each(signed_in, cast):
 
 def test_the_time_since_it_was_opened_is_counted_but_not_the_hours_somebody_was_away(signed_in, cast):
     client = signed_in("secretary")
-    client.post(NEW, typed(opened=ago(95)))
-    assert 95 <= effort().seconds <= 100
-    client.post(NEW, typed(opened=ago(50_000), held_on="2018-05-15"))
-    assert effort().seconds <= 100 + 3 * 120
+    with time_machine.travel(time.time(), tick=False):
+        client.post(NEW, typed(opened=ago(95)))
+        assert effort().seconds == 95
+        earlier_inputs = effort().inputs
+        client.post(NEW, typed(opened=ago(50_000), held_on="2018-05-15"))
+        assert effort().seconds == 95 + (effort().inputs - earlier_inputs) * 120
 
 
 def test_sent_twice_it_is_counted_once_and_refused_not_at_all(signed_in, cast):
