@@ -27,7 +27,7 @@ def list_versions(form: CollectionForm) -> list[CollectionForm]:
 
 
 def list_openings(form: CollectionForm, on: date) -> Iterator[Opening]:
-    """Yield the periods after the last one sent. Each is due as long after its start as the first one was."""
+    """Yield the periods after the last one sent. If May was due on 5 June, June is due on 5 July."""
     if form.frequency == Frequency.ONCE or form.stage(on) is not Stage.LIVE:
         return
     sendings = Sending.objects.filter(form__in=list_versions(form), form__frequency=form.frequency)
