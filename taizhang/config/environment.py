@@ -36,6 +36,7 @@ def check_environment() -> None:
     read_wecom_domain_code()
     password_days()
     staff_second_factor()
+    is_container()
     admin_networks()
     audit_syslog()
     workers()
@@ -122,6 +123,11 @@ def password_days() -> int | None:
 def staff_second_factor() -> bool:
     """Return whether everyone who holds a role needs a second factor, and not only the administrators."""
     return _one_of("TAIZHANG_STAFF_SECOND_FACTOR", SWITCH, "0").lower() not in OFF
+
+
+def is_container() -> bool:
+    """Return whether this is a container whose port is published on the loopback address of its host."""
+    return _one_of("TAIZHANG_CONTAINER", SWITCH, "0").lower() not in OFF
 
 
 def audit_syslog() -> Receiver | None:

@@ -38,6 +38,7 @@ from taizhang.kernel.errors import N_
 
 LOOPBACK = {"127.0.0.1", "::1", "localhost"}
 EVERYWHERE = {"0.0.0.0", "::", ""}  # noqa: S104  # compared with, not listened on
+ALL_INTERFACES = "0.0.0.0"  # noqa: S104  # of a container, whose host decides where the port is published
 SERVING = {"DJANGO_SETTINGS_MODULE": "taizhang.config.settings", "TAIZHANG_POOL": "1"}
 LOADING_DEMO = N_("Loading the demo district …")
 PATIENCE = 10  # seconds for what is being answered when the server is stopped
@@ -67,13 +68,15 @@ class ProgressDisplay:
         """Name the step that begins now; it is a message of the catalogue."""
         self._step = step
         if not self._server:
-            self._server = ProgressServer(self._host, self._port, self._read_progress)
+            self._server = ProgressServer(find_interface(self._host), self._port, self._read_progress)
             self._name_address()
         _tell(step)
 
     def finish(self) -> str:
         """Stop showing the progress, and return what gunicorn is to listen on."""
-        return f"fd://{self._server.hand_over()}" if self._server else f"{_in_url(self._host)}:{self._port}"
+        if self._server:
+            return f"fd://{self._server.hand_over()}"
+        return f"{_in_url(find_interface(self._host))}:{self._port}"
 
     def _read_progress(self) -> Progress:
         if self._step != LOADING_DEMO:
@@ -87,6 +90,11 @@ class ProgressDisplay:
         name = next(iter(find_host_names(self._host)), _in_url(self._host))
         sentence = N_("Open {address} in a browser to follow the progress.")
         print(format_message(sentence, address=f"{scheme}{name}:{self._port}"), file=sys.stderr, flush=True)
+
+
+def find_interface(host: str) -> str:
+    """Return the address to listen on. A container's own loopback address cannot be reached from its host."""
+    return ALL_INTERFACES if host in LOOPBACK and environment.is_container() else host
 
 
 def find_host_names(host: str) -> list[str]:
@@ -111,10 +119,11 @@ def serve(host: str, port: int, *, empty: bool, allow_http: bool = False, jobs: 
     folder = find_data_folder()
     if empty:
         set_demo_aside(folder)
-    if refusal := _explain_exposure(host, folder) or explain_unsafe_transport(host, allow_http=allow_http):
+    exposed = find_interface(host) if _is_reached_by_others(host) else host
+    if refusal := _explain_exposure(host, folder) or explain_unsafe_transport(exposed, allow_http=allow_http):
         print(refusal, file=sys.stderr)
         return 1
-    bind_port(host, port).close()  # A busy port is refused before the work, not after it.
+    bind_port(find_interface(host), port).close()  # A busy port is refused before the work, not after it.
     display = ProgressDisplay(host, port, folder)
     create_data_folder(folder)
     if database.uses_external_server():
@@ -126,7 +135,7 @@ def serve(host: str, port: int, *, empty: bool, allow_http: bool = False, jobs: 
     if refusal := _explain_exposure(host, folder):  # a demo may have come from a backup
         print(refusal, file=sys.stderr)
         return 1
-    if warning := find_transport_warning(host):
+    if warning := find_transport_warning(exposed):
         _tell(warning)
     if setup := describe_setup(folder):
         print(setup, flush=True)

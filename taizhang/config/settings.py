@@ -27,6 +27,7 @@ DEMO_PASSWORD = "Taizhang-2018"  # noqa: S105  # of all whom the demo offers; it
 TODAY = demo_day(HOME)  # None: the real day
 DEBUG = environment.is_on("TAIZHANG_DEBUG")
 HTTPS = environment.is_on("TAIZHANG_HTTPS")
+CONTAINER = environment.is_container()  # Its host's browser then comes from a private address.
 LOOPBACK = ["127.0.0.1", "localhost", "[::1]"]
 # A demo signs people in without a password, so it answers to loopback names only.
 ALLOWED_HOSTS = LOOPBACK if DEMO else [*os.environ.get("TAIZHANG_HOSTS", "").replace(",", " ").split(), *LOOPBACK]

@@ -22,7 +22,7 @@ def serve(monkeypatch, tmp_path, capsys):
     """Run `taizhang serve` up to where it would listen; return whether it got there, and what it said."""
 
     def run(*words, **variables):
-        for name in ("HTTPS", "DEBUG", "HOSTS", "PROXIES"):
+        for name in ("HTTPS", "DEBUG", "HOSTS", "PROXIES", "CONTAINER"):
             monkeypatch.setenv(f"TAIZHANG_{name}", variables.get(name, ""))
         return cli.main(["serve", *words]) == 0, capsys.readouterr().err
 
@@ -44,6 +44,9 @@ def serve(monkeypatch, tmp_path, capsys):
         ((), {"HOSTS": "dangjian.example"}, True, "明文"),
         ((*NETWORK, "--allow-http"), {"DEBUG": "1"}, False, "TAIZHANG_DEBUG"),
         (NETWORK, {"DEBUG": "1", "HTTPS": "1"}, False, "TAIZHANG_DEBUG"),
+        ((), {"CONTAINER": "1", "HOSTS": "dangjian.example"}, False, "--allow-http"),
+        ((), {"CONTAINER": "1", "HOSTS": "dangjian.example", "HTTPS": "1"}, True, "TAIZHANG_PROXIES"),
+        ((), {"CONTAINER": "flase"}, False, "TAIZHANG_CONTAINER"),
         ((), {"DEBUG": "1", "HTTPS": "1"}, False, "TAIZHANG_DEBUG"),
         ((), {"DEBUG": "1", "HOSTS": "dangjian.example"}, False, "TAIZHANG_DEBUG"),
     ],
@@ -60,6 +63,13 @@ def test_serving_others_unsafely_is_refused_or_warned_of(serve, words, variables
 def test_safe_ways_of_serving_pass_without_a_warning(serve, words, variables):
     served, text = serve(*words, **variables)
     assert (served, "TAIZHANG_" in text) == (True, False)
+
+
+@pytest.mark.parametrize(("container", "bind"), [("1", "0.0.0.0:8000"), ("", "127.0.0.1:8000")])
+def test_only_a_container_listens_beyond_the_loopback_address(serve, tmp_path, container, bind):
+    served, text = serve(CONTAINER=container)
+    assert (served, "TAIZHANG_" in text) == (True, False)
+    assert server.ProgressDisplay("127.0.0.1", 8000, tmp_path).finish() == bind
 
 
 @pytest.fixture
