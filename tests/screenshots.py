@@ -41,6 +41,7 @@ def open_page(browser: Browser, site: str, post: str) -> Page:
     page = browser.new_context(base_url=site, locale="zh-CN", bypass_csp=True, **screen).new_page()
     page.set_default_timeout(MOST_WAIT_MS)
     page.goto("/accounts/login/")
+    page.locator(".tz-demo summary").click()
     page.locator(f"button[value={PICTURES['users'][post]}]").click()
     page.wait_for_url(lambda address: "/login/" not in address)
     return page

@@ -118,6 +118,7 @@ TEMPLATES = [
             "context_processors": [
                 "django.contrib.messages.context_processors.messages",
                 "taizhang.web.ui.pages.frame_context",
+                "taizhang.web.access.demo_story.story_context",
             ],
         },
     },

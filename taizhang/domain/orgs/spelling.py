@@ -11,6 +11,8 @@ KEY_LENGTH = 120
 DIGITS = "零一二三四五六七八九"
 # A number in the name of an organisation, such as 第十二支部 or 汇金二支部; 二七支部 is named after a place.
 ORDINAL = re.compile(r"(?<=第)[一二三四五六七八九十]+|[一二三四五六七八九十]+(?=党?(?:支部|总支|小组))|\d+")
+# The generic parts of the names of places, which pinyin writes as words of their own.
+GENERIC_PLACE = re.compile("(街道|社区|党?支部|党?总支|党工?委|[区县]委|管委会|组织部|(?<=..)[区县乡镇村]$)")
 # Characters that a given name reads differently than a dictionary's first entry.
 GIVEN_NAME_READINGS = {
     "长": "chang",
@@ -64,6 +66,24 @@ def latin(name: str) -> str:
     """Return a person's name in ASCII letters: its pinyin in lower case, without tones and spaces."""
     syllables = "".join(_readings(normal_name(name).lower(), True, toned=False)[0])
     return "".join(sign for sign in syllables if sign.isascii() and sign.isalnum())
+
+
+def romanize_person(name: str) -> str:
+    """Write a person's name for readers of English, such as "Li Jiayan"."""
+    reading = _readings(normal_name(name).lower(), True, toned=False)[0]
+    size = 2 if len(name) > 2 and _surname(name[:2]) else 1
+    return " ".join(filter(None, map(_join_syllables, (reading[:size], reading[size:]))))
+
+
+def romanize_place(name: str) -> str:
+    """Write the name of a place or an organisation for readers of English, such as "Huaihelu Jiedao"."""
+    return " ".join(_join_syllables(syllables(word)) for word in GENERIC_PLACE.split(name) if word)
+
+
+def _join_syllables(parts: list[str]) -> str:
+    """Join syllables to a word. An apostrophe separates those that begin with a vowel, as in "Xi'an"."""
+    word = "".join(f"'{part}" if index and part[0] in "aoe" else part for index, part in enumerate(parts))
+    return word.replace("v", "ü").capitalize()
 
 
 def syllables(text: str) -> list[str]:

@@ -1,4 +1,4 @@
-"""Signing in, being locked out, falling asleep, one tap in the demo, and the trace each leaves."""
+"""Signing in, being locked out, falling asleep, and the trace each leaves."""
 
 import re
 import time
@@ -148,66 +148,6 @@ def test_whoever_is_awake_stays(account, settings):
     before = int(time.time())
     assert client.get("/gallery/").status_code == 200
     assert client.session["seen"] >= before
-
-
-def test_the_demo_features_one_person_of_a_role_and_folds_the_others(tree, settings):
-    settings.DEMO = True
-    hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
-    hold(someone("demo2", "钱芳", demo=True), Role.SECRETARY, tree.east_first)
-    someone("demo3", "孙平", demo=True)
-    cards, folded = Client().get("/accounts/login/").text.split("tz-demo-cards")[1].split("<details", 1)
-    assert [name in cards for name in ("赵静", "一分钟完成会议登记", "孙平", "钱芳")] == [True, True, True, False]
-    assert "钱芳" in folded
-
-
-def test_the_demo_invites_to_the_overview_first(tree, settings):
-    settings.DEMO = True
-    hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
-    hold(someone("demo3", "孙平", demo=True), Role.LEADER, tree.east_first)
-    hold(someone("demo2", "钱芳", demo=True), Role.LEADER, tree.district)
-    text = Client().get("/accounts/login/").text
-    assert (
-        text.index(f"{tree.district.short_name}基层党建标准化信息系统")
-        < text.index("一页总览")
-        < text.index("钱芳")
-        < text.index("赵静")
-    )
-
-
-def test_the_demo_signs_in_with_one_tap(tree, settings):
-    settings.DEMO = True
-    hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
-    client = Client()
-    assert "赵静" in client.get("/accounts/login/").content.decode()
-    response = client.post("/demo/sign-in/", {"username": "demo1", "next": "/gallery/"})
-    assert (response.status_code, response.url) == (302, "/gallery/")
-    assert AuditEntry.objects.get(verb="access.sign-in").details == {"method": "demo"}
-
-
-def test_the_demo_signs_in_only_whom_it_offers(account, settings):
-    settings.DEMO = True
-    assert Client().post("/demo/sign-in/", {"username": "wang"}).status_code == 303
-    assert "access.sign-in" not in verbs()
-
-
-@pytest.mark.parametrize(
-    "whence",
-    [
-        {"REMOTE_ADDR": "10.0.0.7"},
-        *({f"HTTP_{name}": "203.0.113.9"} for name in ("X_FORWARDED_FOR", "X_REAL_IP", "FORWARDED", "VIA")),
-    ],
-)
-def test_the_demo_answers_only_this_machine(tree, settings, whence):
-    settings.DEMO = True
-    someone("demo1", demo=True)
-    assert Client().post("/demo/sign-in/", {"username": "demo1"}, **whence).status_code == 404
-
-
-def test_outside_the_demo_there_is_no_one_tap(tree, settings):
-    settings.DEMO = False
-    someone("demo1", demo=True)
-    assert Client().post("/demo/sign-in/", {"username": "demo1"}).status_code == 404
-    assert "demo1" not in Client().get("/accounts/login/").content.decode()
 
 
 def test_nobody_registers_himself_or_asks_for_a_mail():

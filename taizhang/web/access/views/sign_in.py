@@ -16,9 +16,10 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.password_age import find_password_age
 from taizhang.domain.orgs.names import find_district_name
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.access.demo_people import list_demo_people
+from taizhang.web.access.demo_people import allows_one_tap, list_demo_people
+from taizhang.web.access.demo_story import SESSION_KEY, find_scene, list_scenes
 from taizhang.web.access.forms import PasswordForm
-from taizhang.web.access.networks import check_network, find_network_refusal, is_proxied
+from taizhang.web.access.networks import check_network, find_network_refusal
 from taizhang.web.access.outside.pending import find_identity
 from taizhang.web.access.outside.registry import name_service
 from taizhang.web.ui import clock
@@ -26,8 +27,6 @@ from taizhang.web.ui.http import refusal_sentence, show_message
 from taizhang.web.ui.language import restore_language
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
-
-LOOPBACK = {"127.0.0.1", "::1"}
 
 
 class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
@@ -48,9 +47,10 @@ class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
         linking = name_service(identity.service) if identity else ""
         refusal = find_network_refusal(self.request) if context["form"].non_field_errors() else None
         network = refusal_sentence(refusal) if refusal else ""
-        people = list_demo_people() if demo_allowed(self.request) else []
+        people = list_demo_people() if allows_one_tap(self.request) else []
+        demo = {"demo_people": people, "scenes": list_scenes(people)}
         name = find_district_name(clock.today())
-        return {**context, "demo_people": people, "district_name": name, "linking": linking, "network": network}
+        return {**context, **demo, "district_name": name, "linking": linking, "network": network}
 
 
 class SignOut(LogoutView):  # type: ignore[misc]  # allauth ships no types
@@ -77,10 +77,12 @@ class ChangePassword(PasswordChangeView):  # type: ignore[misc]  # allauth ships
 
 @page(public=True, methods=("POST",))
 def demo_sign_in(request: PageRequest) -> HttpResponse:
-    """Sign in as one of the demo's people, without a password; in demo mode and from this machine only."""
-    if not demo_allowed(request):
+    """Sign in as one of the demo's people without a password, by their name or by a step of the story."""
+    if not allows_one_tap(request):
         raise Http404
-    accounts = Account.objects.filter(username=request.POST.get("username", ""), demo=True, is_active=True)
+    scene = find_scene(request.POST["step"]) if "step" in request.POST else None
+    username = scene.person.username if scene else request.POST.get("username", "")
+    accounts = Account.objects.filter(username=username, demo=True, is_active=True)
     refusal = Refused(
         N_("This person is not offered for one-tap sign-in."),
         N_("Choose one of the people on the sign-in page."),
@@ -91,15 +93,11 @@ def demo_sign_in(request: PageRequest) -> HttpResponse:
         raise wrong_network
     request.sign_in_method = "demo"  # type: ignore[attr-defined]  # read by the receiver that notes the sign-in
     login(request, account)
-    response = HttpResponseRedirect(_next(request))
-    restore_language(response, account)
+    request.session[SESSION_KEY] = scene.number if scene else None
+    response = HttpResponseRedirect(scene.step.address if scene else _next(request))
+    if not scene:  # The visitor reads the whole story in one language.
+        restore_language(response, account)
     return response
-
-
-def demo_allowed(request: HttpRequest) -> bool:
-    """Return whether one-tap sign-in is allowed: in demo mode, from this very machine without a proxy."""
-    local = request.META.get("REMOTE_ADDR") in LOOPBACK and not is_proxied(request)
-    return bool(settings.DEMO) and local
 
 
 @page(signed_in=True, methods=("GET", "POST"))

@@ -1,0 +1,155 @@
+"""The story of the demo: one meeting and one subsidy on their way from a branch to the district.
+
+Only the number of the present step is stored, in the visitor's session. Nothing checks what the visitor has done.
+"""
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any, NamedTuple
+
+from django.http import HttpRequest
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
+
+from taizhang.domain.access.roles import Role
+from taizhang.web.access.demo_people import DemoPerson, allows_one_tap, list_demo_people
+from taizhang.web.ui import clock
+
+SESSION_KEY = "demo_step"
+PLACES = {"branch": Role.SECRETARY, "street": Role.OFFICE, "district": Role.DISTRICT_OFFICE}
+
+
+class Link(NamedTuple):
+    """A further page of a step."""
+
+    label: StrPromise
+    address: str
+
+
+class Step(NamedTuple):
+    """What one person does. An address can name the `branch`, the `street`, the `district` and the `year`."""
+
+    role: Role
+    title: StrPromise
+    instruction: StrPromise
+    address: str
+    links: Sequence[Link] = ()
+    colleague: int = 0  # the position among the people with the role; nobody confirms their own step
+
+
+class Scene(NamedTuple):
+    """A step with its number, its person and its complete addresses."""
+
+    number: int
+    person: DemoPerson
+    step: Step
+
+
+class Banner(NamedTuple):
+    """The present scene among its neighbours."""
+
+    previous: Scene | None
+    present: Scene
+    following: Scene | None
+    total: int
+
+
+STEPS = (
+    Step(
+        Role.SECRETARY,
+        _("The secretary records a meeting"),
+        _("Record the committee meeting that is due today, with a topic such as “Visit the members in hardship”."),
+        "/",
+        [Link(_("See the score before"), "/scores/")],
+    ),
+    Step(
+        Role.OFFICE,
+        _("The street approves it"),
+        _("The list is filtered for the secretary's branch. Open its record, read it and approve it."),
+        "/reviews/?q={branch}",
+    ),
+    Step(
+        Role.SECRETARY,
+        _("The ledger and the score change"),
+        _("With the approval, May's committee meeting counts in the ledger and in the score. Numbers open their rows."),
+        "/ledger/",
+        [Link(_("See the score now"), "/scores/")],
+    ),
+    Step(
+        Role.DISTRICT_OFFICE,
+        _("The district drafts its bulletin"),
+        _("Choose May and draft the report. It is written from the records, and each number opens its rows."),
+        "/reports/new/?kind=monthly-report&organization={district}",
+    ),
+    Step(
+        Role.OFFICE,
+        _("The street checks a request for a subsidy"),
+        _("Open the Party centre that waits for the street. Propose a grade, and submit it for confirmation."),
+        "/registers/building-sites/",
+    ),
+    Step(
+        Role.OFFICE,
+        _("A colleague hands it on"),
+        _("The centre is now on your to-do list. Open it and confirm the check; it then goes to the district."),
+        "/inbox/",
+        colleague=1,
+    ),
+    Step(
+        Role.DISTRICT_OFFICE,
+        _("The district grades the centre"),
+        _("Open the centre that now waits for you, and enter a grade and the cost. The subsidy is calculated."),
+        "/registers/building-sites/?organization={street}",
+        [Link(_("To-do list"), "/inbox/")],
+    ),
+    Step(
+        Role.SECRETARY,
+        _("The branch prints its work book"),
+        _("The book of the year is made from the records, with the meeting of the first step. Download it."),
+        "/ledger/",
+        [Link(_("Work book as PDF"), "/organizations/{branch}/book.pdf?period={year}")],
+    ),
+    Step(
+        Role.DISTRICT_OFFICE,
+        _("Fill a form, and try a rule"),
+        _("Open a sample form to have it filled. A draft of the rule pack shows what a change would cause."),
+        "/filling/",
+        [Link(_("Rule pack"), "/settings/?view=packs"), Link(_("Wall screen"), "/wall/")],
+    ),
+)
+
+
+def list_scenes(people: Sequence[DemoPerson]) -> list[Scene]:
+    """Give each step to a person with its role. If one of these people is missing, there is no story."""
+    posts = [(person, person.post) for person in people if person.post]
+    holders = {role: [person for person, post in posts if post.role is role] for role in Role}
+    if any(len(holders[step.role]) <= step.colleague for step in STEPS):
+        return []
+    codes = {post.role: post.code for _person, post in reversed(posts)}
+    values = {name: codes[role] for name, role in PLACES.items()} | {"year": str(clock.today().year)}
+    return [
+        Scene(number, holders[step.role][step.colleague], _complete(step, values))
+        for number, step in enumerate(STEPS, 1)
+    ]
+
+
+def find_scene(number: str) -> Scene | None:
+    """Return the scene whose number a form has sent."""
+    return next((scene for scene in list_scenes(list_demo_people()) if str(scene.number) == number), None)
+
+
+def story_context(request: HttpRequest) -> dict[str, Any]:
+    """Let the frame ask for the banner while a visitor follows the story; this is a context processor."""
+    number = getattr(request, "session", {}).get(SESSION_KEY) if allows_one_tap(request) else None
+    return {"build_story_banner": partial(_build_banner, number)} if number else {}
+
+
+def _build_banner(number: int) -> Banner | None:
+    scenes = {scene.number: scene for scene in list_scenes(list_demo_people())}
+    if number not in scenes:
+        return None
+    return Banner(scenes.get(number - 1), scenes[number], scenes.get(number + 1), len(scenes))
+
+
+def _complete(step: Step, values: Mapping[str, str]) -> Step:
+    links = [link._replace(address=link.address.format_map(values)) for link in step.links]
+    return step._replace(address=step.address.format_map(values), links=links)

@@ -1,0 +1,113 @@
+"""One tap signs a visitor in to the demo, and its banner keeps the present step of the story."""
+
+import pytest
+from django.test import Client
+from lxml import html
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access.roles import Role
+from tests.web.cast import hold, someone
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+SIGN_IN = "/demo/sign-in/"
+PAGE = "/help/"
+CONTAINER_HOST = "172.17.0.1"
+PROXY_HEADERS = ("X_FORWARDED_FOR", "X_REAL_IP", "FORWARDED", "VIA")
+
+
+@pytest.fixture(autouse=True)
+def demo(settings):
+    settings.DEMO = True
+
+
+@pytest.fixture
+def cast(tree):
+    hold(someone("secretary", "刘真", demo=True), Role.SECRETARY, tree.east_first)
+    hold(someone("other", "钱芳", demo=True), Role.SECRETARY, tree.west_first)
+    hold(someone("street", "梁东", demo=True), Role.OFFICE, tree.east)
+    hold(someone("colleague", "王辉", demo=True), Role.OFFICE, tree.east)
+    hold(someone("district", "李佳艳", demo=True), Role.DISTRICT_OFFICE, tree.district)
+    someone("member", "孙平", demo=True)
+
+
+def read(response, path):
+    return " ".join(html.fromstring(response.text).xpath(f"string({path})").split())
+
+
+def read_banner(client, **headers):
+    return read(client.get(PAGE, headers=headers), "//form[@class='tz-story']")
+
+
+def count_sign_ins():
+    return AuditEntry.objects.filter(verb="access.sign-in").count()
+
+
+def test_the_sign_in_page_lists_the_story_and_folds_all_people(cast, client):
+    page = client.get("/accounts/login/")
+    story = read(page, "//form[contains(@class, 'tz-demo')]/ol")
+    assert story.index("刘真") < story.index("梁东") < story.index("李佳艳") < story.index("王辉")
+    assert "钱芳" not in story
+    assert all(name in read(page, "//form[contains(@class, 'tz-demo')]/details") for name in ("刘真", "钱芳", "孙平"))
+
+
+def test_a_step_signs_its_person_in_and_stays_until_the_visitor_leaves_the_story(cast, client):
+    assert client.post(SIGN_IN, {"step": "2"}).url == "/reviews/?q=E1"
+    banner = read_banner(client)
+    assert banner.startswith("第2步（共9步）：街道审核记录 梁东")
+    assert banner.endswith("下一步：刘真")
+    assert "上一步" in banner
+    client.post(SIGN_IN, {"username": "street"})
+    assert read_banner(client) == ""
+
+
+@pytest.mark.parametrize(("step", "absent"), [("1", "上一步"), ("9", "下一步")])
+def test_the_story_has_no_step_beyond_its_ends(cast, client, step, absent):
+    client.post(SIGN_IN, {"step": step})
+    banner = read_banner(client)
+    assert (f"第{step}步" in banner, absent in banner) == (True, False)
+
+
+def test_english_pages_add_pinyin_to_people_and_places(cast, client):
+    client.post(SIGN_IN, {"step": "4"})
+    banner = read_banner(client, accept_language="en")
+    assert "李佳艳 (Li Jiayan) · District office · 二七区委 (Erqi Quwei)" in banner
+    assert "Continue as 梁东 (Liang Dong)" in banner
+
+
+@pytest.mark.parametrize("form", [{"step": "0"}, {"step": "10"}, {"step": "二"}, {"username": "wang"}])
+def test_only_an_offered_person_or_step_signs_in(cast, client, form):
+    someone("wang")
+    assert client.post(SIGN_IN, form).status_code == 303
+    assert count_sign_ins() == 0
+
+
+def test_without_the_people_of_the_story_one_tap_still_signs_in(tree, client):
+    hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
+    page = client.get("/accounts/login/").text
+    assert ("赵静" in page, 'name="step"' in page) == (True, False)
+    response = client.post(SIGN_IN, {"username": "demo1", "next": "/gallery/"})
+    assert (response.status_code, response.url) == (302, "/gallery/")
+    assert AuditEntry.objects.get(verb="access.sign-in").details == {"method": "demo"}
+
+
+@pytest.mark.parametrize(
+    ("is_container", "origin", "status"),
+    [
+        (False, {"REMOTE_ADDR": CONTAINER_HOST}, 404),
+        *((False, {f"HTTP_{name}": "203.0.113.9"}, 404) for name in PROXY_HEADERS),
+        (True, {"REMOTE_ADDR": CONTAINER_HOST}, 302),
+        (True, {"REMOTE_ADDR": CONTAINER_HOST, "HTTP_X_FORWARDED_FOR": "10.0.0.7"}, 404),
+        (True, {"REMOTE_ADDR": "192.88.99.1"}, 404),
+    ],
+)
+def test_the_demo_answers_only_its_machine_or_the_host_of_its_container(settings, is_container, origin, status):
+    settings.CONTAINER = is_container
+    someone("demo1", demo=True)
+    assert Client().post(SIGN_IN, {"username": "demo1"}, **origin).status_code == status
+
+
+def test_outside_the_demo_there_is_no_one_tap(cast, client, settings):
+    settings.DEMO = False
+    assert client.post(SIGN_IN, {"username": "secretary"}).status_code == 404
+    assert client.post(SIGN_IN, {"step": "1"}).status_code == 404
+    assert "刘真" not in client.get("/accounts/login/").text
