@@ -16,7 +16,7 @@ from taizhang.web.access.demo_people import DemoPerson, allows_one_tap, list_dem
 from taizhang.web.ui import clock
 
 SESSION_KEY = "demo_step"
-PLACES = {"branch": Role.SECRETARY, "street": Role.OFFICE, "district": Role.DISTRICT_OFFICE}
+PLACES = {"branch": Role.SECRETARY, "district": Role.DISTRICT_OFFICE}
 
 
 class Link(NamedTuple):
@@ -27,7 +27,7 @@ class Link(NamedTuple):
 
 
 class Step(NamedTuple):
-    """What one person does. An address can name the `branch`, the `street`, the `district` and the `year`."""
+    """What one person does. An address can name the `branch`, the `district` and the `year`."""
 
     role: Role
     title: StrPromise
@@ -78,7 +78,7 @@ STEPS = (
     Step(
         Role.DISTRICT_OFFICE,
         _("The district drafts its bulletin"),
-        _("Choose May and draft the report. It is written from the records, and each number opens its rows."),
+        _("Draft the monthly report of May, and click one of its numbers. Official documents are in Chinese."),
         "/reports/new/?kind=monthly-report&organization={district}",
     ),
     Step(
@@ -90,15 +90,15 @@ STEPS = (
     Step(
         Role.OFFICE,
         _("A colleague hands it on"),
-        _("The centre is now on your to-do list. Open it and confirm the check; it then goes to the district."),
+        _("Open the Party centre on your to-do list and accept the check. It then goes to the district."),
         "/inbox/",
         colleague=1,
     ),
     Step(
         Role.DISTRICT_OFFICE,
         _("The district grades the centre"),
-        _("Open the centre that now waits for you, and enter a grade and the cost. The subsidy is calculated."),
-        "/registers/building-sites/?organization={street}",
+        _("Open the centre, and enter a grade and its cost. The subsidy is calculated; a colleague confirms it later."),
+        "/registers/building-sites/?step=checked",
         [Link(_("To-do list"), "/inbox/")],
     ),
     Step(
@@ -110,8 +110,8 @@ STEPS = (
     ),
     Step(
         Role.DISTRICT_OFFICE,
-        _("Fill a form, and try a rule"),
-        _("Open a sample form to have it filled. A draft of the rule pack shows what a change would cause."),
+        _("Finally, fill a form or try a rule"),
+        _("Open one of the “Forms to try” below. Or draft a new rule pack, and make a monthly meeting quarterly."),
         "/filling/",
         [Link(_("Rule pack"), "/settings/?view=packs"), Link(_("Wall screen"), "/wall/")],
     ),

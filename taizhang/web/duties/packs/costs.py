@@ -48,7 +48,7 @@ class Cost:
         if self.change > 0:
             text = ngettext("Each %(kind)s: %(n)s time more a year", "Each %(kind)s: %(n)s times more a year", count)
         else:
-            text = ngettext("Each %(kind)s: %(n)s time less a year", "Each %(kind)s: %(n)s times less a year", count)
+            text = ngettext("Each %(kind)s: %(n)s fewer time a year", "Each %(kind)s: %(n)s fewer times a year", count)
         return text % {"kind": labels.kind(self.kind), "n": count}
 
 
