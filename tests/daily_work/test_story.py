@@ -20,7 +20,7 @@ def read_score(hand):
     return float(re.search(r"\d+\.\d\d", hand.fetch(address).xpath("string(//main)"))[0])
 
 
-def test_the_story_can_be_followed_to_its_end(hand):
+def record_and_report_the_meeting(hand):
     hand.page.goto(f"{hand.address}/accounts/login/")
     hand.tap("开始体验")
     expect(hand.page.locator(".tz-story")).to_contain_text(TOPIC)
@@ -42,6 +42,8 @@ def test_the_story_can_be_followed_to_its_end(hand):
     hand.tap("生成报告")
     hand.expect_text("二七区2018年5月基层党建工作情况")
 
+
+def hand_on_the_subsidy(hand):
     go_on(hand, "梁东", "街道考评奖补申请")
     hand.tap(CENTRE)
     hand.choose(hand.page.get_by_label("街道考评等次"), "B")
@@ -59,6 +61,11 @@ def test_the_story_can_be_followed_to_its_end(hand):
     hand.write("审定造价", "1000000")
     hand.tap(re.compile("^提交"))
     hand.expect_text("60万")
+
+
+def test_the_story_can_be_followed_to_its_end(hand):
+    record_and_report_the_meeting(hand)
+    hand_on_the_subsidy(hand)
 
     go_on(hand, "刘真", "支部打印工作手册")
     with hand.page.expect_download() as download:

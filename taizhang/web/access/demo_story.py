@@ -5,55 +5,18 @@ Only the number of the present step is stored, in the visitor's session. Nothing
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.http import HttpRequest
 from django.utils.translation import gettext_lazy as _
-from django_stubs_ext import StrPromise
 
 from taizhang.domain.access.roles import Role
 from taizhang.web.access.demo_people import DemoPerson, allows_one_tap, list_demo_people
+from taizhang.web.access.demo_scenes import Banner, Link, Scene, Step
 from taizhang.web.ui import clock
 
 SESSION_KEY = "demo_step"
 PLACES = {"branch": Role.SECRETARY, "district": Role.DISTRICT_OFFICE}
-
-
-class Link(NamedTuple):
-    """A further page of a step."""
-
-    label: StrPromise
-    address: str
-
-
-class Step(NamedTuple):
-    """What one person does. An address can name the `branch`, the `district` and the `year`."""
-
-    role: Role
-    title: StrPromise
-    instruction: StrPromise
-    address: str
-    links: Sequence[Link] = ()
-    colleague: int = 0  # the position among the people with the role; nobody confirms their own step
-
-
-class Scene(NamedTuple):
-    """A step with its number, its person and its complete addresses."""
-
-    number: int
-    person: DemoPerson
-    step: Step
-
-
-class Banner(NamedTuple):
-    """The present scene among its neighbours."""
-
-    previous: Scene | None
-    present: Scene
-    following: Scene | None
-    total: int
-
-
 STEPS = (
     Step(
         Role.SECRETARY,
