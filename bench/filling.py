@@ -6,6 +6,7 @@ from io import BytesIO
 from statistics import median
 from time import perf_counter
 
+from django.core.management import call_command
 from django.test import Client
 
 from bench.measurements import Figure
@@ -47,6 +48,7 @@ def _measure_roster() -> Figure:
 
 def _measure_changes() -> Figure:
     """Measure from the request of a street's office to the redrawn page, and take the median of the slower form."""
+    call_command("collectstatic", interactive=False, verbosity=0)  # Pages name style sheets by their hash.
     browser = Client(headers={"HX-Request": "true"}, SERVER_NAME="localhost")
     browser.force_login(Account.objects.get(username=STREET_OFFICE))
     seconds = []
