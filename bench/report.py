@@ -198,10 +198,14 @@ COMPARISONS = {
 SEPARATE_RUNS = "The two products were measured in separate runs, so a small difference means little."
 NO_REASON = "The cause has not been examined yet."
 DEMO_WORK = "The demo is built through the product's actions, which keeps both cores busy. No single step dominates."
+IN_PYTHON = "Most of the time is spent in one process of Python, whose speed varies with the machine."
 LARGER_DEMO = f"{DEMO_WORK} It holds more than the demo of that commit."
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
-    "Slowest page with empty caches in the fifth year": (
-        "This result is older than a change that made the slowest page, that for a new report, much cheaper."
+    "Slowest page with empty caches in the fifth year": "The slowest pages calculate the scores of the whole district.",
+    "Slowest response with empty caches in the demo district": "The slowest pages count for every organisation.",
+    "Time to import 5,000 applicants": IN_PYTHON,
+    "What-if preview: time to score the demo district again after changing two weights": (
+        "The result is at the limit, and the speed of the machine varies by more than the difference."
     ),
     "Page response time with 30 concurrent users, p95": (
         "All users start at the same moment, and a secretary's home page reads from about twenty sources."
@@ -210,9 +214,7 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
         "The bulletin also reports long silence, doubted duties and open demands, which that commit did not. Its "
         "queries alone take almost half of that commit's time."
     ),
-    "Time to preview and import 20,000 meetings": (
-        "Other work shared the two cores during this run, and the steps of an import run one after another."
-    ),
+    "Time to preview and import 20,000 meetings": "The steps of an import run one after another.",
     "Time until the sign-in page opens": DEMO_WORK,
     "Time until the demo is complete": DEMO_WORK,
     "Time until the sign-in page opens: ratio over commit a2fd0ab0": LARGER_DEMO,
