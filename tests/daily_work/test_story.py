@@ -38,7 +38,7 @@ def record_and_report_the_meeting(hand):
     go_on(hand, "刘真", "台账和得分随之更新")
     assert score < read_score(hand) == 100
 
-    go_on(hand, "李佳艳", "区级起草月报")
+    go_on(hand, "李佳艳", "上级党建办起草月报")
     hand.tap("生成报告")
     hand.expect_text("二七区2018年5月基层党建工作情况")
 
@@ -50,12 +50,12 @@ def hand_on_the_subsidy(hand):
     hand.tap(re.compile("^提交"))
     hand.expect_text("待确认")
 
-    go_on(hand, "王辉", "同事确认后转报区级")
+    go_on(hand, "王辉", "同事确认后上报")
     hand.tap(CENTRE)
     hand.tap("通过")
     hand.expect_text("已确认")
 
-    go_on(hand, "李佳艳", "区级复核定级")
+    go_on(hand, "李佳艳", "上级党建办复核定级")
     hand.tap(CENTRE)
     hand.choose(hand.page.get_by_label("核定等次"), "B")
     hand.write("审定造价", "1000000")
