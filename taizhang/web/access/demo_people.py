@@ -14,7 +14,7 @@ from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.spelling import romanize_person, romanize_place
-from taizhang.web.access.networks import find_client_address, is_proxied
+from taizhang.web.access.networks import is_proxied, parse_address
 from taizhang.web.ui import clock
 
 
@@ -52,8 +52,10 @@ class DemoPerson(NamedTuple):
 
 def allows_one_tap(request: HttpRequest) -> bool:
     """Return whether this is a demo, and a request comes without a proxy from its machine or its container's host."""
-    address = find_client_address(request) if settings.DEMO and not is_proxied(request) else None
-    return address is not None and (address.is_loopback or (settings.CONTAINER and address.is_private))
+    if not settings.DEMO or is_proxied(request):
+        return False
+    peer = parse_address(request.META.get("REMOTE_ADDR", ""))
+    return peer is not None and (peer.is_loopback or (settings.CONTAINER and peer.is_private))
 
 
 def list_demo_people() -> list[DemoPerson]:

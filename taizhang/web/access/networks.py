@@ -57,11 +57,11 @@ def check_network(request: HttpRequest, account: Account, entrance: Entrance) ->
 
 def find_client_address(request: HttpRequest) -> Address | None:
     """Return the address of the client, never one that it has supplied; None if a proxy hides it."""
-    peer = _parse_address(request.META.get("REMOTE_ADDR", ""))
+    peer = parse_address(request.META.get("REMOTE_ADDR", ""))
     if peer is None:
         return None
     if _is_within(peer, settings.PROXIES):
-        return _parse_address(request.headers.get("X-Forwarded-For", "").rpartition(",")[2])  # the proxy appends it
+        return parse_address(request.headers.get("X-Forwarded-For", "").rpartition(",")[2])  # the proxy appends it
     return None if peer.is_loopback and is_proxied(request) else peer
 
 
@@ -72,7 +72,7 @@ def is_proxied(request: HttpRequest) -> bool:
     return is_old or any(name.startswith(PROXY_HEADERS) for name in request.META)
 
 
-def _parse_address(text: str) -> Address | None:
+def parse_address(text: str) -> Address | None:
     """Parse an address, to which some proxies add a port; a server on :: sees IPv4 mapped into IPv6."""
     host = split_domain_port(text.strip())[0] or text.strip()
     try:

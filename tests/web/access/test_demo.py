@@ -1,5 +1,7 @@
 """One tap signs a visitor in to the demo, and its banner keeps the present step of the story."""
 
+from ipaddress import ip_network
+
 import pytest
 from django.test import Client
 from lxml import html
@@ -81,7 +83,8 @@ def test_only_an_offered_person_or_step_signs_in(cast, client, form):
     assert count_sign_ins() == 0
 
 
-def test_without_the_people_of_the_story_one_tap_still_signs_in(tree, client):
+def test_without_the_people_of_the_story_one_tap_still_signs_in(tree, client, settings):
+    settings.PROXIES = [ip_network("127.0.0.1")]  # Naming a proxy on this machine does not shut its browser out.
     hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
     page = client.get("/accounts/login/").text
     assert ("赵静" in page, 'name="step"' in page) == (True, False)
