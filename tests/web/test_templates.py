@@ -8,10 +8,12 @@ from pathlib import Path
 import pytest
 from django.contrib.staticfiles import finders
 from django.core.files.storage import FileSystemStorage
+from jinja2 import nodes
 
 from taizhang.web.ui.assets import COMBINED_SHEET, SCRIPT_MODULES, SCRIPT_SETTINGS, STYLES, HashedStorage
 from taizhang.web.ui.gallery import icon_names
 from taizhang.web.ui.subjects import BRANCH_MENU, LEADER_MENU, MEMBER_MENU, OFFICE_MENU
+from taizhang.web.ui.templating import environment
 
 pytestmark = pytest.mark.slow
 WEB = Path(__file__).parents[2] / "taizhang" / "web"
@@ -80,6 +82,23 @@ def test_every_sign_of_the_menu_is_in_the_sprite() -> None:
 def test_no_template_runs_a_script_of_its_own() -> None:
     script = re.compile(r'\son[a-z]+="|<script(?![^>]*(src=|application/json))')
     assert [path for path, text in read_templates().items() if script.search(text)] == []
+
+
+def test_the_frame_hides_no_variable_of_a_page() -> None:
+    """A name that the frame sets replaces the value that a view passes to the page under that name."""
+    pages = environment()
+    frame = pages.parse(read_templates()["web/templates/frame.html"])
+    hidden = {name.name for name in frame.find_all(nodes.Name) if name.ctx == "store"}
+    hidden -= {"nav", "nav_tabs", "nav_related"}  # The frame sets these only if the page has not.
+    assert "theme" in hidden
+    clashes = [
+        (path, name.name)
+        for path, text in read_templates().items()
+        if "{% extends" in text and any(word in text for word in hidden)
+        for name in pages.parse(text).find_all(nodes.Name)
+        if name.name in hidden
+    ]
+    assert clashes == []
 
 
 def test_a_class_is_drawn_by_one_sheet_only() -> None:
