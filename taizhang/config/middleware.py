@@ -14,6 +14,7 @@ from django.utils import translation
 from taizhang.core.time_limits import TimeLimitExceeded, extend_time_limit, time_limit
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.stack import call_with_room
+from taizhang.web.access.networks import UNNAMED_PROXY
 from taizhang.web.api.problems import failure_problem, problem_response
 from taizhang.web.ui.errors import server_error
 from taizhang.web.ui.http import SAFE
@@ -51,6 +52,7 @@ def trust_only_proxies(get_response: Handler) -> Handler:
         if settings.PROXIES and not _is_proxy(request.META.get("REMOTE_ADDR", "")):
             for name in [name for name in request.META if name.startswith(FORWARDED)]:
                 del request.META[name]
+                request.META[UNNAMED_PROXY] = "1"
         return get_response(request)
 
     return answer

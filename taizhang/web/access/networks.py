@@ -17,7 +17,8 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui import clock
 
 Address = IPv4Address | IPv6Address
-PROXY_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_REAL_IP")
+UNNAMED_PROXY = "taizhang.unnamed_proxy"  # in request.META, where the headers of such a proxy have been removed
+PROXY_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_REAL_IP", UNNAMED_PROXY)
 CODE = "access.network"
 
 

@@ -93,6 +93,7 @@ def test_without_the_people_of_the_story_one_tap_still_signs_in(tree, client, se
     assert AuditEntry.objects.get(verb="access.sign-in").details == {"method": "demo"}
 
 
+@pytest.mark.parametrize("proxies", [[], [ip_network("10.9.9.9")]], ids=["no proxy named", "another proxy named"])
 @pytest.mark.parametrize(
     ("is_container", "origin", "status"),
     [
@@ -103,7 +104,8 @@ def test_without_the_people_of_the_story_one_tap_still_signs_in(tree, client, se
         (True, {"REMOTE_ADDR": "192.88.99.1"}, 404),
     ],
 )
-def test_the_demo_answers_only_its_machine_or_the_host_of_its_container(settings, is_container, origin, status):
+def test_the_demo_answers_only_its_machine_or_its_containers_host(settings, proxies, is_container, origin, status):
+    settings.PROXIES = proxies
     settings.CONTAINER = is_container
     someone("demo1", demo=True)
     assert Client().post(SIGN_IN, {"username": "demo1"}, **origin).status_code == status
