@@ -14,11 +14,17 @@ from taizhang.domain.records.models import Activity, Draft, Evidence, PaperUploa
 
 @retention_sweep("drafts")
 def drafts(at: datetime) -> int:
-    """Delete drafts untouched for the retention period with their files, and what interrupted uploads left behind."""
+    """Delete drafts untouched for the retention period, the files that wait in vain, and interrupted uploads.
+
+    A file waits in vain if its draft has expired or was deleted, or if its record was never submitted.
+    """
     store.clear_cut_off(at)
-    expired = Draft.objects.filter(updated_at__lt=find_retention_rule("drafts").before(at))
+    limit = find_retention_rule("drafts").before(at)
+    expired = Draft.objects.filter(updated_at__lt=limit)
+    in_use = Draft.objects.filter(pk=OuterRef("draft_id"), updated_at__gte=limit)
     revised = Activity.objects.filter(pk=OuterRef("draft_id"))  # Its files may once have been a part of the record.
-    files = Evidence.objects.filter(~Exists(revised), draft_id__in=expired.values("pk"), activity=None)
+    waiting = Evidence.objects.filter(draft_id__isnull=False, activity=None, received_at__lt=limit)
+    files = waiting.filter(~Exists(in_use), ~Exists(revised))
     forget(*(content for file in files for content in file.contents))
     return files.delete()[0] + expired.delete()[0]
 

@@ -19,6 +19,7 @@ from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.records.actions.drafts import discard_draft
 from taizhang.domain.records.models import Draft, Evidence
 from taizhang.kernel.errors import Refused
 from tests.factories import access, assessments, cases, feeds, orgs, preferences, records
@@ -61,6 +62,23 @@ def test_a_draft_goes_after_its_time_and_not_before():
     assert (Draft.objects.count(), Evidence.objects.count()) == (0, 0)
 
 
+def test_the_files_of_a_deleted_draft_go_after_the_same_time_and_those_in_use_stay():
+    branch = records.branch()
+    deleted = records.draft(branch)
+    edited = records.draft(branch)
+    record = branch.submit()
+    owners = {"deleted": deleted.pk, "edited": edited.pk, "once in a record": record.pk, "of a closing": None}
+    for name, key in owners.items():
+        file = records.evidence(branch, f"{name}.txt")
+        Evidence.objects.filter(pk=file.pk).update(draft_id=key)
+    discard_draft(draft=deleted, person=deleted.person)
+    Draft.objects.filter(pk=edited.pk).update(updated_at=file.received_at + 2 * DAY)
+    sweep(file.received_at + 90 * DAY)
+    assert Evidence.objects.count() == 4
+    sweep(file.received_at + 91 * DAY)
+    assert {file.name for file in Evidence.objects.all()} == {"edited.txt", "once in a record.txt", "of a closing.txt"}
+
+
 def test_a_draft_of_a_scheme_goes_after_a_year_and_what_judged_stays():
     draft = assessments.scheme_draft()
     mark = assessments.mark()
@@ -73,8 +91,10 @@ def test_a_draft_of_a_scheme_goes_after_a_year_and_what_judged_stays():
     assert all(find_retention_rule(key).days is None for key in ("assessments", "marks", "reviews"))
 
 
-def test_evidence_never_goes():
-    kept = records.evidence()
+def test_the_evidence_of_a_record_never_goes():
+    branch = records.branch()
+    kept = records.evidence(branch)
+    branch.submit(evidence_ids=(kept.pk,), draft_id=kept.draft_id)
     sweep(cases.AT + 20 * 366 * DAY)
     assert Evidence.objects.get() == kept
 

@@ -314,7 +314,8 @@ def _fields(row: Any) -> dict[str, Any]:
 def upload(request: PageRequest) -> Created:
     """Upload a file for a gathering that is submitted later under this identifier and names the file.
 
-    The same file sent twice for the same gathering is stored once.
+    The same file sent twice for the same gathering is stored once. A file that no record names is deleted when a draft
+    would be, by default after 90 days.
     """
     place = find_organization(request, request.GET["organization"])
     key = UUID(request.GET["activity"])
