@@ -65,10 +65,10 @@ class EntrySelection:
         self.filter: EntryFilter = add_sides(filter_class, request, definition).from_query(request.GET)
         self.states: dict[UUID, EntryState] = {}  # those that this request has loaded to rank them
         self.reached = annotate_past(visible, definition, request.on, request.today)
-        self._path = ""
+        self.path = ""  # of the chosen organisation
         if self.filter.organization:
-            self._path = find_organization(request, self.filter.organization, VIEW).path
-            self.reached = self.reached.under(self._path)
+            self.path = find_organization(request, self.filter.organization, VIEW).path
+            self.reached = self.reached.under(self.path)
 
     @cached_property
     def candidates(self) -> EntryQuerySet:
@@ -84,7 +84,7 @@ class EntrySelection:
             counted = keep(Entry.objects.of(definition.code).standing(on), definition, measure.where, on)
             rows = rows.filter(pk__in=counted.values("pk"))
         if self.filter.admitted_in:
-            rows = keep_admitted(rows, definition, self._path, self.filter.admitted_in, on)
+            rows = keep_admitted(rows, definition, self.path, self.filter.admitted_in, on)
         return keep_by_steps(rows, self.filter, on)
 
     @cached_property
@@ -95,7 +95,7 @@ class EntrySelection:
 
     def _conceal(self, rows: EntryQuerySet) -> EntryQuerySet:
         """Hide from the conditions on fields those decisions that the user may not read yet."""
-        shown = self.concealed if self.request.GET else {}
+        shown = self.concealed
         if not shown:
             return rows
         own = Template("({} -> {}::text)", Value(shown, JSONField()), F("pk"), output_field=JSONField())
