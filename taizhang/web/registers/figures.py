@@ -59,13 +59,16 @@ class Totals:
     across: int = 0
 
 
-def list_figures(request: PageRequest, register: Register) -> list[Figure]:
-    """Return the measures of the part of the tree that a person reads; none while all of them are zero."""
+def list_figures(request: PageRequest, register: Register, chosen: str = "") -> list[Figure]:
+    """Return the measures of the part of the tree that a person reads; none while all of them are zero.
+
+    `chosen` is the path of the organisation to which a filter narrows the list.
+    """
     path = _find_measured_path(request, register)
     definition = register.definition
-    if path is None or not definition.measures:
+    if path is None or not definition.measures or (chosen and not chosen.startswith(path)):
         return []
-    measured = _measure(request, definition, path)
+    measured = _measure(request, definition, path, chosen)
     is_empty = not (measured.faults or measured.skipped) and all(
         value in (None, 0, (None, None)) for value in measured.values.values()
     )
@@ -74,15 +77,16 @@ def list_figures(request: PageRequest, register: Register) -> list[Figure]:
     )
 
 
-def _measure(request: PageRequest, definition: RegisterDefinition, path: str) -> Measured:
+def _measure(request: PageRequest, definition: RegisterDefinition, path: str, chosen: str) -> Measured:
     """Read the measures of a part of the tree, together with the entries that its reader sees as a party."""
     on = request.on
     if not sees_as_party(request, definition.code):
-        return measure_register(definition.code, on, path)
-    rows = Entries(definition).annotate_distinct(find_visible_entries(request, definition.code), on)
+        return measure_register(definition.code, on, chosen or path)
+    visible = find_visible_entries(request, definition.code)
+    rows = Entries(definition).annotate_distinct(visible.under(chosen) if chosen else visible, on)
     reader = MeasureReader(definition, ListCalculation(rows, on), rows, on)
     return cached_for_user(
-        request, ("measures", definition.sha256), lambda: reader.read(list(definition.measures.values()))
+        request, ("measures", definition.sha256, chosen), lambda: reader.read(list(definition.measures.values()))
     )
 
 

@@ -28,7 +28,7 @@ from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.returns import list_returnable
 from taizhang.domain.registers.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.step_order import find_end, find_filler, find_returned
-from taizhang.domain.registers.step_rules import list_excused_steps
+from taizhang.domain.registers.step_rules import find_authors, list_excused_steps
 from taizhang.domain.registers.values import missing_from
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.decisions import find_concealed_steps
@@ -89,6 +89,10 @@ class StepCard:
     def may_decide(self, taken: StepTaken) -> bool:
         """Check whether the reader confirms or returns a step or a proposal that waits."""
         return self.may_write and may_decide(self.request, taken)
+
+    def is_author(self, taken: StepTaken) -> bool:
+        """Check whether the reader entered a value on which a waiting step rests, and so cannot confirm it."""
+        return self.request.account.person_id in find_authors(self.state, taken).values()
 
     def may_read(self, taken: StepTaken) -> bool:
         """Check whether the reader sees the note and papers of a step: of a decision above only once it counts."""

@@ -1,9 +1,11 @@
 """Registers on their pages: from the workbook of an office to entries with steps, logs and totals."""
 
+import re
 from io import BytesIO
 
 import pytest
 from django.urls import reverse
+from lxml import html
 from openpyxl import Workbook, load_workbook
 
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -78,6 +80,30 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     assert officer.post(at("confirmation", waiting.pk)).status_code == 303
     assert at("waiting") not in said(officer.get("/reviews/"))
     assert Entry.objects.get().step == "started"
+
+
+def test_whoever_entered_the_values_is_not_offered_to_confirm_them(town, street, officer):
+    form = {"id": "0190a0a0-0000-7000-8000-000000000001", "organization": town.street.code, "opened_on": "2018-05-02"}
+    officer.post(at("new", register().code), form | {"name": "产业园", "tier": "provincial", "investment": "9000"})
+    made = Entry.objects.get()
+    for step in ("signed", "planned", "land"):
+        step_taken(made, step)
+    street.post(at("steps", made.pk), {"step": "started", "on": "2018-05-31"})
+    waiting = made.steps_taken.get(step="started")
+    page = said(officer.get(at("entry", made.pk)))
+    assert (at("confirmation", waiting.pk) in page, at("return", waiting.pk) in page) == (False, True)
+    assert "其他审核人员" in page
+
+
+def test_the_figures_above_a_list_and_their_links_follow_the_chosen_organisation(town, officer):
+    found = register()
+    for keeper in (town.street, town.district, town.district):
+        entry(found, keeper, name=f"产业园{Entry.objects.count()}", tier="provincial", investment=5)
+    for query, count in (({}, "3"), ({"organization": town.street.code}, "1")):
+        page = html.fromstring(officer.get(at("entries", found.code), query).text)
+        [card] = page.xpath("//a[contains(@href, 'measure=key_provincial')]")
+        assert re.findall(r"\d+", card.text_content()) == [count]
+        assert said(officer.get(card.get("href"))).count(">产业园") == int(count)
 
 
 def test_filters_find_by_field_step_light_and_measure(town, officer):

@@ -158,7 +158,7 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "admissions": summarize_admissions(selection),
         "matches": list_matches(request, register.code) if is_about_applicants(definition) else [],
         "probationers": offer_probationers(request, register),
-        "measures": list_figures(request, register),
+        "measures": list_figures(request, register, selection.path),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "quantities": {code: find_quantity(field, definition) for code, field in definition.fields.items()},
         "totals": totals,
