@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from lxml import html
+
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.registers.actions.entries import change_entry
@@ -25,6 +27,8 @@ def test_each_office_has_its_deadlines_only_the_district_accepts_and_a_relapse_i
     take_step(entry=weak, step="identified", on=date(2018, 3, 1), by=street)
     change_entry(entry=weak, values={"leader": "赵敏", "plan": "选派书记", "due_on": "2018-05-15"}, by=street)
     take_step(entry=weak, step="planned", on=date(2018, 3, 20), by=street)
+    listed = html.fromstring(browser_of(town.street_officer).get(at("entries", "weak-branches")).text)
+    assert listed.xpath(f"//tbody//a[@href='{at('entry', weak.pk)}']/text()")[0] == weak.name != "2018"
     assert "制定方案" in read_notices(town.secretary)[-1]
     assert "选派书记" in said(browser_of(town.secretary).get(at("entry", weak.pk)))
     take_step(entry=weak, step="rectified", on=date(2018, 5, 10), by=street)
