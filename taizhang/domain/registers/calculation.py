@@ -466,7 +466,6 @@ def iterate_states(entries: EntryQuerySet, on: date) -> Iterator[EntryState]:
 
 def load_working_days(definitions: Iterable[RegisterDefinition]) -> Calendar:
     """Load the holidays, if one of these registers counts working days."""
-    times = (
-        interval for definition in definitions for step in definition.steps.values() for interval in step.intervals
-    )
+    steps = (step for definition in definitions for step in definition.steps.values())
+    times = (interval for step in steps for interval in (*step.intervals, step.listed_from) if interval)
     return load_calendar(date.min, date.max) if any(interval.working_days for interval in times) else WEEK

@@ -161,6 +161,14 @@ def test_a_step_is_listed_from_a_week_before_its_earliest_day_until_the_register
         assert len(read_tasks(town.street_officer)) == count
 
 
+def test_a_holiday_postpones_the_day_from_which_a_step_is_listed(town, settings):
+    orgs.set_day(day=date(2018, 5, 8), is_workday=False, name="假日")
+    steps = STEPS.replace("within: {after: repaired, days: 15}", "listed_from: {after: repaired, working_days: 3}")
+    add_repaired(town.first, text=WELLS + steps)  # on Saturday, 5 May
+    for settings.TODAY, count in ((date(2018, 5, 9), 0), (date(2018, 5, 10), 1)):
+        assert len(read_tasks(town.street_officer)) == count
+
+
 def test_many_entries_are_one_line_that_opens_them_and_a_hand_over_comes_first(town):
     wells = [add_repaired(town.first, f"{number}号井") for number in range(4)]
     own = entry(wells[0].register, town.street, name="西井")

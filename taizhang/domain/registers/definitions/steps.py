@@ -161,5 +161,5 @@ class StepDefinition:
 
     @property
     def intervals(self) -> list[Interval]:
-        """All its times."""
+        """The intervals that limit its day."""
         return [interval for interval in (self.within, self.earliest, self.latest) if interval]
