@@ -12,6 +12,7 @@ from django.db.models import Exists, OuterRef, Q
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Placement, Post
+from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.records.false_records import is_false
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Ballot
 from taizhang.domain.registers.calculation import EntryState
@@ -166,8 +167,10 @@ def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting)
     if place is None:
         return
     below = places.under(place.path).values("organization")
-    members = Membership.objects.on(meeting.held_on).filter(organization__in=below).count()
-    if 0 < members < (meeting.expected or 0):
+    standings = Membership.objects.on(meeting.held_on).filter(organization__in=below).values_list("standing", flat=True)
+    members = len(standings)
+    # An admission that is entered afterwards puts its probationer on the roster of a day before the roster begins.
+    if Standing.FORMAL in standings and members < (meeting.expected or 0):
         text = N_("You entered {expected} voters, but the roster has {members} members on that day.")
         remedy = N_("Count only those who are entitled to vote.")
         yield Doubt(text, remedy, code="registers.meeting.voters", expected=meeting.expected, members=members)
