@@ -31,7 +31,7 @@ from taizhang.domain.registers.step_order import (
     find_step_before,
     list_steps_between,
 )
-from taizhang.domain.registers.transfers.letters import find_reception_day
+from taizhang.domain.registers.transfers.letters import find_reception_day, find_reception_field
 from taizhang.domain.registers.values import missing, missing_from
 from taizhang.kernel.errors import N_, Refused
 
@@ -106,6 +106,9 @@ def require_day(state: EntryState, step: StepDefinition, on: date) -> None:
     if step.latest and final and find_reception_day(state, step, on) > final:
         rule = N_("“{step}” was possible until {last}, counted from “{after}” on {day}.")
         values = _name_time(state, step, step.latest)
+        if field := find_reception_field(state, step):
+            rule = N_("“{field}” must not be later than {last}, counted from “{after}” on {day}.")
+            values["field"] = field.label
         raise Refused(rule, N_("“{after}” must be done again first."), code="registers.late", last=final, **values)
 
 

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Fulfilment
@@ -200,9 +201,12 @@ def test_the_day_of_reception_must_be_within_the_validity_and_ends_the_membershi
 
     def record(day):
         receipt = {"step": "received", "on": "2018-05-10", "received_on": day}
-        return browser.post(f"/registers/entries/{letter.pk}/steps/", receipt).status_code
+        return browser.post(f"/registers/entries/{letter.pk}/steps/", receipt)
 
-    assert [record(day) for day in ("", "2018-01-31", "2018-05-02", "2018-04-20")] == [422, 422, 422, 303]
+    late = html.fromstring(record("2018-05-02").text)
+    assert late.xpath("//input[@aria-invalid='true']/@name") == ["received_on"]
+    assert "“接收日期”不得晚于2018年5月1日" in late.text_content()
+    assert [record(day).status_code for day in ("", "2018-01-31", "2018-05-02", "2018-04-20")] == [422, 422, 422, 303]
     confirm_step(step=standing(letter, "received"), by=acting(town.street_officer))
     assert Membership.objects.get(person=town.member.person).ends_on == date(2018, 4, 19)
     assert Fulfilment.objects.get(source_id=standing(letter, "received").pk).held_on == date(2018, 4, 20)

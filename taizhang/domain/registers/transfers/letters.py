@@ -8,6 +8,7 @@ from datetime import date
 from django.db.models import Q
 
 from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Entry, StepTaken
@@ -88,9 +89,17 @@ def is_arrival(shape: TransferShape, entry: Entry) -> bool:
 
 def find_reception_day(state: EntryState, step: StepDefinition, otherwise: date) -> date:
     """Return the day on which the member of a receipt was received, which may lie before the receipt's arrival."""
-    shape = find_shape(state.definition)
-    day = state.value(shape.received_on) if shape and step.code == shape.receipt.code else None
+    field = find_reception_field(state, step)
+    day = state.value(field.code) if field else None
     return day if isinstance(day, date) else otherwise
+
+
+def find_reception_field(state: EntryState, step: StepDefinition) -> FieldDefinition | None:
+    """Return the field with that day, if the step is a receipt and the day has been entered."""
+    shape = find_shape(state.definition)
+    if shape and step.code == shape.receipt.code and isinstance(state.value(shape.received_on), date):
+        return state.definition.fields[shape.received_on]
+    return None
 
 
 def find_completion_day(state: EntryState, shape: TransferShape) -> date | None:
