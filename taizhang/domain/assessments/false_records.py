@@ -11,6 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment, Deviation, Mark, Override, Result
+from taizhang.domain.inspections.findings.models import Finding
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.kernel.errors import N_, Refused
@@ -70,12 +71,27 @@ def list_veto_questions(path: str, period: Period, scheme: Scheme) -> list[VetoQ
 
 
 def require_veto_decisions(office_id: UUID, period: Period, scheme: Scheme) -> None:
-    """Refuse to close or publish a period while such a question is open."""
-    questions = list_veto_questions(find_nearest_place(office_id, period.last).path, period, scheme)
+    """Refuse to close or publish a period while such a question is open, or cannot be asked yet."""
+    path = find_nearest_place(office_id, period.last).path
+    if has_veto(scheme):
+        _require_named_records(path, period)
+    questions = list_veto_questions(path, period, scheme)
     if names := [question.name for question in questions if question.is_open]:
         raise Refused(
             N_("The veto for false records has not been decided for {names}."),
             N_("Apply it or decline it with a reason, on the page of the assessment."),
+            code="assessments.veto-undecided",
+            names=names,
+        )
+
+
+def _require_named_records(path: str, period: Period) -> None:
+    """Refuse while a finding of false records does not say which they are: no deduction or veto could follow it."""
+    findings: Any = Finding.objects.awaiting_records_of(period, path)
+    if names := sorted(set(findings.exclude(org_path=path).values_list("org_name", flat=True))):
+        raise Refused(
+            N_("False records were found at {names}, but it has not been said which they are."),
+            N_("Name them on the page of the finding, or say there that it concerns no record of a gathering."),
             code="assessments.veto-undecided",
             names=names,
         )

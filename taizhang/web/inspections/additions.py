@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from uuid import UUID
 
-from django.db.models import F, Model
+from django.db.models import Model
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -59,8 +59,8 @@ def list_overdue_findings(request: PageRequest, assessed: AssessedPeriod) -> Ite
     if policy.may(request.account, Permission.FINDINGS_VIEW, assessed.place.organization_id, on=request.today):
         rows = Finding.objects.placed(request.today).under(assessed.place.path)
         yield Lookup(rows.due_in(assessed.period).overdue(request.today), Counted, partial(_describe_overdue, assessed))
-        unnamed = Finding.objects.awaiting_records().filter(seen_on__gte=assessed.period.first)
-        yield Lookup(unnamed.placed(F("seen_on")).under(assessed.place.path), UnnamedFinding, describe_unnamed)
+        unnamed = Finding.objects.awaiting_records_of(assessed.period, assessed.place.path)
+        yield Lookup(unnamed, UnnamedFinding, describe_unnamed)
 
 
 def _describe_overdue(assessed: AssessedPeriod, findings: list[Counted]) -> Iterator[ToDo]:

@@ -144,6 +144,10 @@ class FindingQuerySet(PlacedQuerySet[PlacedFinding]):
         """Filter those about false records whose office has not yet said which records they are."""
         return self.standing().filter(shortfall=Shortfall.NOT_TRUE, records_named_at=None)
 
+    def awaiting_records_of(self, period: Period, path: str) -> Self:
+        """Filter those of them, placed, that may concern a period's records at or below a path."""
+        return self.awaiting_records().filter(seen_on__gte=period.first).placed(F("seen_on")).under(path)
+
     def escalated(self) -> Self:
         """Filter those with a letter that was not recalled."""
         return self.filter(letters__rung=1, letters__recalled_at__isnull=True)  # the first letter is recalled last

@@ -188,6 +188,16 @@ def test_a_colleague_upholds_an_objection_in_part(town, office, record):
     assert Notice.objects.filter(kind="finding-reduced", person=town.secretary.person_id).exists()
 
 
+def test_a_year_is_not_closed_while_a_finding_does_not_say_which_records_are_false(town, record):
+    by = actor(town.district_officer, datetime(2019, 1, 2, 1, tzinfo=UTC))
+    published("default-year")
+    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND), names_it=False)
+    with refused("assessments.veto-undecided"):
+        close_period(office=town.district, period=YEAR, by=by)
+    name_false_records(finding=finding, record_ids=[], by=by)
+    assert close_period(office=town.district, period=YEAR, by=by).period == "2018"
+
+
 def test_the_veto_is_decided_before_closing_and_again_after_each_change(town, record, settings):
     def on(day):
         return actor(town.district_officer, datetime(2019, 1, day, 1, tzinfo=UTC))
