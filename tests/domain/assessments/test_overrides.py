@@ -198,6 +198,8 @@ def test_only_what_is_locked_is_unlocked(cast):
         ({"grade": "splendid"}, "assessments.worth"),
         ({"units": -1}, "assessments.worth"),
         ({"units": 101 * POINT}, "assessments.worth"),
+        ({"kind": Deviation.CORRECTION, "units": 100 * POINT}, "assessments.worth"),
+        ({"kind": Deviation.CORRECTION, "grade": "fair"}, "assessments.worth"),
         ({"grade": "fair", "organization": None}, "assessments.whose"),
     ],
 )

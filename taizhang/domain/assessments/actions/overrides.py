@@ -127,7 +127,13 @@ def _apply(override: Override, by: Actor) -> None:
 
 
 def _require_shape(assessment: Assessment, entry: OverrideEntry, by: Actor) -> None:
-    """Refuse a proposal without the organisation, mark or grade that its kind needs."""
+    """Refuse a proposal without the organisation, mark or grade that its kind needs, or with a mark it ignores."""
+    if entry.kind is Deviation.CORRECTION and (entry.units is not None or entry.grade):
+        raise Refused(
+            N_("A correction of facts calculates the result again, and sets no score or grade."),
+            N_("Leave both empty, or choose “Score or grade different from the calculated one”."),
+            code="assessments.worth",
+        )
     if entry.kind in (Deviation.UNLOCK, Deviation.DECISIONS):
         return
     if entry.organization is None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, Q
+from django.db.models import Count, OuterRef, Q, Subquery
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext_lazy
@@ -192,6 +192,7 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
     """List the decisions against the rule about all or about anyone in scope, each with its state."""
     reach = Result.objects.filter(readable_result(request), assessment=assessment).values("organization")
     rows = Override.objects.filter(Q(organization=None) | Q(organization__in=reach), assessment=assessment)
+    places = Placement.objects.filter(organization=OuterRef("organization")).order_by("-starts_on")
     person_id = request.account.person_id
     return [
         {
@@ -205,7 +206,7 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
             "open": not row.rejected_at and not row.confirmed_at,
             "mine": row.proposed_by_id == person_id,
         }
-        for row in rows.select_related("organization")
+        for row in rows.annotate(name=Subquery(places.values("name")[:1]))
     ]
 
 
