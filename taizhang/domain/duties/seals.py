@@ -2,6 +2,8 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, timedelta
+from functools import reduce
+from operator import or_
 from typing import Protocol, TypeVar
 from uuid import UUID
 
@@ -20,6 +22,7 @@ from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.recurrence.occurrence import BOOKS_CLOSE
 
 T = TypeVar("T")
 D = TypeVar("D", bound="Due")
@@ -152,11 +155,16 @@ def list_locked_labels(organization_ids: Iterable[UUID], since: date) -> list[st
 
 
 def in_locked_year(on: date) -> Q:
-    """Return the condition that a duty of a requirement was due in the year before a day, and that year is locked.
+    """Return the condition that a duty of a requirement was due before the end of a year that is locked on a day.
 
-    A decision is not included: somebody still has to carry it out. Duties of earlier years have closed.
+    A decision is not included: somebody still has to carry it out. A duty whose grace ends in January stays open until
+    March of the year after, so in the first quarter the year before last is looked at too.
     """
-    year = Period.of_year(on.year - 1)
+    years = [on.year - 1, on.year - 2] if on.month <= BOOKS_CLOSE[0] else [on.year - 1]
+    return reduce(or_, (_due_by_end_of_locked(Period.of_year(year), on) for year in years))
+
+
+def _due_by_end_of_locked(year: Period, on: date) -> Q:
     seals = Seal.objects.on(on).filter(first_on=year.first, last_on=year.last)
     places = Placement.objects.on(year.last)
     offices = places.filter(StartsWith(OuterRef("path"), F("path")), organization__in=seals.values("organization"))

@@ -11,7 +11,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span, add_months, add_years, days_in_month
 from taizhang.kernel.workdays import Calendar
 
-_BOOKS_CLOSE = (3, 31)
+BOOKS_CLOSE = (3, 31)
 
 
 class Every(StrEnum):
@@ -181,5 +181,5 @@ class Offsets:
 
     def _closes_on(self, due_on: date, grace_until: date) -> date:
         if self.close is None:
-            return date(grace_until.year + 1, *_BOOKS_CLOSE)
+            return date(grace_until.year + 1, *BOOKS_CLOSE)
         return due_on + timedelta(days=self.close)

@@ -58,6 +58,13 @@ def test_missed_duties_leave_on_the_day_of_the_lock_and_return_when_it_is_lifted
     assert calculate_lights(["/"], LOCKED)[place.id].light is Light.GREEN
 
 
+def test_duties_whose_grace_reached_into_january_do_not_return_a_year_later(place):
+    day = date(2020, 1, 4)
+    assert count_everywhere(place, day) != {0}
+    lock(place, place.street)
+    assert count_everywhere(place, day) == {0}
+
+
 def test_a_decision_of_a_locked_year_is_still_to_be_carried_out(place):
     decision = decision_duty(place.place)
     lock(place, place.street)
