@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
@@ -60,7 +60,7 @@ def explain_change(found: WhatIf, one: ScoreChange) -> ExplainedChange:
     )
     before, after = (evaluate(tree, facts, found.period) if tree else None for tree, facts in sides)
     parts = tuple(_part_changes(before, after))
-    reasons = [*_largest_moves(parts), *_grade_reasons(found, one)]
+    reasons = [*describe_parts(parts), *_grade_reasons(found, one)]
     return ExplainedChange(before, after, parts, gettext("; ").join(reasons))
 
 
@@ -110,10 +110,28 @@ def _part_changes(before: Score | None, after: Score | None) -> Iterator[PartCha
         yield PartChange(code, name, old[code][1] if code in old else None, new[code][1] if code in new else None)
 
 
-def _largest_moves(parts: tuple[PartChange, ...]) -> list[str]:
+def describe_parts(parts: Sequence[PartChange]) -> list[str]:
+    """Name the parts that cease or begin to count, and then the greatest moves and the sum of the others."""
+    return [*_list_reweighted(parts), *_list_moves(parts)]
+
+
+def _list_reweighted(parts: Sequence[PartChange]) -> Iterator[str]:
+    """Yield the parts without points that count on one side only: they move the mark through the others' weights."""
+    for part in parts:
+        if part.before == 0 and part.after is None:
+            yield gettext("“{name}” no longer counts, so the other parts weigh more").format(name=part.name)
+        elif part.before is None and part.after == 0:
+            yield gettext("“{name}” now counts, and earns no points").format(name=part.name)
+
+
+def _list_moves(parts: Sequence[PartChange]) -> list[str]:
     """List the parts that move the mark by a hundredth of a point or more, greatest first."""
     moved = sorted((part for part in parts if abs(part.change) >= POINT // 100), key=lambda part: -abs(part.change))
-    return [f"{part.name} {'+' if part.change > 0 else ''}{shown(part.change)}" for part in moved[:MOST_REASONS]]
+    moves = [(part.name, part.change) for part in moved[:MOST_REASONS]]
+    if others := moved[MOST_REASONS:]:
+        name = gettext("the other parts together") if others[1:] else others[0].name
+        moves.append((name, sum(part.change for part in others)))
+    return [f"{name} {'+' if change > 0 else ''}{shown(change)}" for name, change in moves]
 
 
 def _grade_reasons(what_if: WhatIf, change: ScoreChange) -> Iterator[str]:

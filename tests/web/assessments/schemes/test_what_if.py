@@ -3,15 +3,16 @@
 from datetime import date
 
 import pytest
+from django.utils import translation
 
 from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import evaluate
+from taizhang.kernel.scoring import POINT, evaluate
 from taizhang.kernel.scoring.grading import Judged, gradable, grade
 from taizhang.web.assessments.schemes.content import check_draft, load_all_facts
-from taizhang.web.assessments.schemes.reasons import explain_change
+from taizhang.web.assessments.schemes.reasons import PartChange, describe_parts, explain_change
 from taizhang.web.assessments.schemes.what_if import WhatIf
 from tests.factories.assessments import mark
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here
@@ -84,6 +85,16 @@ def test_a_weight_that_changes_names_its_parts(draft, visited):
     told = explain_change(found, one)
     assert told.sentence.startswith("实地督查 +38.00")
     assert sum(part.change for part in told.parts) == one.units[1] - one.units[0]
+
+
+def test_the_reasons_add_up_and_begin_with_a_part_that_no_longer_counts():
+    gains = {"甲": 6, "乙": 5, "丙": 4, "丁": 2, "戊": 1}
+    parts = [PartChange(name, name, 10 * POINT, (10 + gain) * POINT) for name, gain in gains.items()]
+    with translation.override("zh-hans"):
+        reasons = describe_parts([*parts, PartChange("L02", "支委会", 0, None)])
+        assert describe_parts(parts[:4])[-1] == "丁 +2.00"
+    assert reasons[0] == "“支委会”不再计分，其他各项权重相应提高"
+    assert reasons[1:] == ["甲 +6.00", "乙 +5.00", "丙 +4.00", "其余各项合计 +3.00"]
 
 
 def test_marks_spread_over_steps_that_hold_everybody_with_a_mark(draft):
