@@ -162,6 +162,7 @@ phrases:
   first_days: {zh: "原定期限最早为{day}", en: "the earliest last day was {day}"}
   one_concern: {zh: "{names}的问题较为突出", en: "one problem stands out: {names}"}
   concerns: {zh: "{names}{count}个问题较为突出", en: "{count} problems stand out: {names}"}
+  some_concerns: {zh: "{names}等问题较为突出", en: "the main problems include: {names}"}
   minor_concern: {zh: 仍有个别事项超期未办, en: a few matters are overdue}
   no_concern: {zh: 从登记情况看未发现突出问题, en: the records show no notable problem}
 

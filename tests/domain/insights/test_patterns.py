@@ -3,7 +3,11 @@
 import re
 from collections.abc import Iterator, Mapping
 
-from taizhang.domain.insights.insight import DUE, NAME
+import pytest
+from django.utils import translation
+
+from taizhang.domain.insights.finders.judgements import conclude
+from taizhang.domain.insights.insight import DUE, NAME, Insight
 from taizhang.domain.insights.patterns import load_pattern_files
 
 ONLY_IN_DOCUMENTS = {DUE}
@@ -44,3 +48,11 @@ def test_no_pattern_invents_a_cause_an_attitude_or_that_nothing_happened():
     assert "kinds.gap.request" in texts
     forbidden = re.compile(f"{CAUSES_AND_ATTITUDES}|{ABSENT_EVENTS}")
     assert [path for path, text in texts.items() if forbidden.search(re.sub(EITHER_CASE, "", text))] == []
+
+
+@pytest.mark.parametrize(("has_minor", "ending"), [(False, "两个问题较为突出"), (True, "等问题较为突出")])
+def test_a_judgement_gives_the_number_of_problems_only_if_it_names_them_all(has_minor, ending):
+    kept = [Insight("widespread"), Insight("gap", words={"name": "党课"})]
+    kept += [Insight("gap", words={"name": "支委会"}, is_minor=True)] if has_minor else []
+    with translation.override("zh-hans"):
+        assert conclude(Insight("lacking"), kept, kept).words["concerns"] == f"未登记任务较多、党课登记不全{ending}"

@@ -49,6 +49,8 @@ def conclude(judgement: Insight, problems: Sequence[Insight], kept: Sequence[Ins
     words = dict(judgement.words)
     if names:
         phrase = "concerns" if names[1:] else "one_concern"
+        if len(names) < len(kept):  # A number would not agree with the problems that the document goes on to list.
+            phrase = "some_concerns"
         words["concerns"] = say(phrase, names=join_names(names), count=spell_count(len(names)))
         if judgement.kind in FAVOURABLE:
             words["concerns"] = say("but", concerns=words["concerns"])
