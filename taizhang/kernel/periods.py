@@ -261,7 +261,7 @@ def _not_a_period(text: str) -> Refused:
 
 
 def join_periods(periods: Iterable[Period], lang: str, year: int) -> str:
-    """Periods in order, those that follow one another as one run; another year than the one spoken of is named."""
+    """Periods in order, those that follow one another as one run; the years are named unless all lie in `year`."""
     runs: list[tuple[Period, Period]] = []
     for period in sorted(set(periods)):
         follows = runs and runs[-1][1].kind is period.kind and runs[-1][1].next == period
@@ -269,15 +269,16 @@ def join_periods(periods: Iterable[Period], lang: str, year: int) -> str:
             runs[-1] = (runs[-1][0], period)
         else:
             runs.append((period, period))
-    return localize(lang, zh="、", en=", ").join(_join_run(first, last, lang, year) for first, last in runs)
+    names_years = any(first.year != year for first, _last in runs)
+    return localize(lang, zh="、", en=", ").join(_join_run(first, last, lang, names_years) for first, last in runs)
 
 
-def _join_run(first: Period, last: Period, lang: str, year: int) -> str:
+def _join_run(first: Period, last: Period, lang: str, names_year: bool) -> str:
     if first.kind not in (Kind.MONTH, Kind.QUARTER):
         return first.words(lang) if first == last else f"{first.words(lang)}–{last.words(lang)}"
     run = (first.number, last.number)
     text = _months(run, lang) if first.kind is Kind.MONTH else _quarters(run, lang)
-    return text if first.year == year else localize(lang, zh=f"{first.year}年{text}", en=f"{text} {first.year}")
+    return localize(lang, zh=f"{first.year}年{text}", en=f"{text} {first.year}") if names_year else text
 
 
 def _months(run: Numbers, lang: str) -> str:
