@@ -11,7 +11,15 @@ from django.utils.functional import cached_property
 from taizhang.core.doubts import Doubt
 from taizhang.domain.burden.copies import Copy, Field
 from taizhang.domain.burden.models import Answer, Question
-from taizhang.domain.burden.quantities import ACTUAL, EXPECTED, OF_MEMBERS, counts_people, is_change
+from taizhang.domain.burden.quantities import (
+    ACTUAL,
+    EXPECTED,
+    OF_MEMBERS,
+    counts_people,
+    is_change,
+    is_score,
+    may_be_count,
+)
 from taizhang.domain.burden.schedule import list_versions
 from taizhang.domain.burden.values import to_number
 from taizhang.domain.orgs.models import Membership
@@ -51,13 +59,7 @@ class UnlikelyNumbers:
 
     def _list_doubts(self, field: Field, number: Decimal) -> Iterator[Doubt]:
         asked = field.asked
-        if number < 0 and not is_change(asked):
-            yield doubt_figure(field, number, N_("“{label}” is {value}, which is negative."))
-        if asked.unit == PERCENT and number > 100:
-            yield doubt_figure(field, number, N_("“{label}” is {value}, which is more than the whole."))
-        if asked.unit == PERCENT and 0 < number < 1 and not is_change(asked):
-            rule = N_("“{label}” is {value}, which is less than one per cent. For 95%, enter 95.")
-            yield doubt_figure(field, number, rule)
+        yield from _doubt_range(field, number)
         other = EXPECTED.join(field.label.rsplit(ACTUAL, 1))
         if counts_people(asked) and number > self._by_label.get(other, number):
             rule = N_("“{label}” is {value}, which is more than “{other}” ({expected}).")
@@ -101,6 +103,22 @@ class UnlikelyNumbers:
             )
             for field in fields
         }
+
+
+def _doubt_range(field: Field, number: Decimal) -> Iterator[Doubt]:
+    """Doubt a number that is unlikely for its field, whatever the organisation."""
+    asked = field.asked
+    if number < 0 and not is_change(asked):
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is negative."))
+    if asked.unit == PERCENT and number > 100:
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is more than the whole."))
+    if asked.unit == PERCENT and 0 < number < 1 and not is_change(asked):
+        rule = N_("“{label}” is {value}, which is less than one per cent. For 95%, enter 95.")
+        yield doubt_figure(field, number, rule)
+    if is_score(asked) and number > 100:
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is more than 100 points."))
+    if number % 1 and may_be_count(asked):
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is not a whole number."))
 
 
 def _find_most_for_each_member(asked: Question) -> Decimal:

@@ -170,6 +170,16 @@ def test_a_matrix_is_summed_by_cell_and_a_typed_total_is_checked(town):
     assert [row[1:] for row in read_rows(download(town.district_officer))[:3]] == [(11, 12), (13, 14), (24, 27)]
 
 
+def test_a_fraction_without_a_unit_and_a_score_above_100_are_asked_about(town):
+    form = blank_form(["党支部", "宣传横幅", "慰问经费", "群众满意度（分）"], total="empty", title="宣传月报表")
+    types = {"source:宣传横幅": "number", "source:慰问经费": "number", "source:群众满意度分": "rate"}
+    publish(town, form, BRANCHES, audience="branches", types=types)
+    assert submit(town.secretary, town.first, "2", "80.5", "100") == ""
+    asked = submit(town.other_secretary, town.second, "1.5", "80.5", "101")
+    assert "“宣传横幅” is 1.5, which is not a whole number" in asked
+    assert "more than 100 points" in asked
+
+
 def test_a_unit_that_lacks_records_is_asked_and_the_summary_says_so_until_it_has_typed_the_figure(town):
     card = blank_form(["指标", "数量"], [["党员总数"], ["实收党费（万元）"]])
     sending = publish(town, card, {"period": "2018-M05", "source:cells/实收党费": "dues.paid"}).sendings.get()
