@@ -340,6 +340,8 @@ def _fill_cells(part: Part, filling: Filling) -> Overwriting:
 def _list_column_notes(dialogue: Dialogue) -> Iterator[str]:
     for (reason, count), names in dialogue.gaps.items():
         text = gettext("Empty cells under “{heading}”: {count}. {reason}")
+        if len(names) > 1:
+            text = gettext("Empty cells under each of “{heading}”: {count}. {reason}")
         yield text.format(heading=list_some(names, 10), count=count, reason=gettext(reason))
     for text, names in dialogue.coverage.items():
         yield gettext("About “{heading}”: {text}").format(heading=list_some(names, 10), text=text)

@@ -34,7 +34,7 @@ def test_who_handed_in_hears_who_has_it_and_what_is_left(signed_in, cast, settin
 def test_at_the_end_of_the_month_it_is_said_that_all_is_done(signed_in, cast):
     Duty.objects.filter(organization=cast.first).exclude(institution="L05", occurrence="2018-M05").delete()
     page = signed_in("secretary").post(NEW, typed(), follow=True).content.decode()
-    assert "待办事项已全部完成。" in page.split(WENT)[1]
+    assert "目前没有其他到期未办的任务。" in page.split(WENT)[1]
 
 
 def test_the_others_and_a_settled_record_have_no_next_step(signed_in, cast):

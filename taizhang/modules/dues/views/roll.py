@@ -7,13 +7,12 @@ from decimal import Decimal
 from itertools import accumulate
 from uuid import UUID
 
-from django.db.models import Count, Max, Q, Sum
+from django.db.models import Count, Max, Sum
 from django.http import HttpResponse, QueryDict
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
-from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.dues.amounts import ZERO, format_yuan, parse_amount
@@ -100,8 +99,7 @@ def _announce(request: PageRequest, collection: Collection) -> None:
     values = {"count": sums["count"], "amount": format_yuan(sums["total"])}
     sentence = gettext("Recorded: %(amount)s yuan. Members who paid: %(count)s.") % values
     booking = labels.describe_booking(sums["booked_on"])
-    sign_ins = describe_sign_ins(Q(organization=collection.organization_id), request.by.at)
-    message = join_sentences(sentence, booking, gettext("Members can sign in to check their payments."), sign_ins)
+    message = join_sentences(sentence, booking, gettext("Members can sign in to check their payments."))
     show_message(request, message, undo=reverse("dues:collection_withdrawal", args=[collection.pk]))
 
 
