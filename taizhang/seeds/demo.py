@@ -251,17 +251,6 @@ def _register_in_turn(
     return [by_key[entry.id] for entry in entries]
 
 
-def load_posts(
-    rosters: Sequence[BranchRoster],
-    organizations: dict[DemoOrganization, Organization],
-    root: DemoOrganization,
-    by: Actor,
-) -> None:
-    """Posts, offices, accounts and grants."""
-    _appoint_officers(rosters, organizations, root, by)
-    _open_accounts(rosters, root, by)
-
-
 def _appoint_officers(
     rosters: Sequence[BranchRoster],
     organizations: dict[DemoOrganization, Organization],

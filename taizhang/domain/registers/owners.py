@@ -136,13 +136,6 @@ class Owners:
         return {code: places[code].path for code in codes if code in places}
 
 
-def find_owners(states: Sequence[EntryState], on: date) -> dict[tuple[UUID, str], Owner]:
-    """Find the owners of all steps, by entry and step."""
-    owners = Owners(states, on)
-    steps = ((state, step) for state in states for step in state.definition.steps.values())
-    return {(state.entry.pk, step.code): owners.find(state, step) for state, step in steps}
-
-
 def describe_turns(states: Sequence[EntryState], on: date) -> dict[UUID, str]:
     """Say for whom and for what each entry waits; "" if for nobody, or only for a waiting time to pass."""
     owners = Owners(states, on)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import reduce
 from itertools import islice
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext
@@ -14,7 +14,6 @@ from taizhang.core.statements import Statement, as_statement, fetch_each
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.formats import format_number
 
-Rows = TypeVar("Rows", bound=QuerySet[Any])
 BATCH = 500
 ALWAYS = "always"
 FILE = "file"
