@@ -4,8 +4,6 @@ Practice is marked in the response and stored nowhere. It has the address of its
 publishes the sitting for phones publishes it too.
 """
 
-from typing import Any
-
 from django.http import HttpResponse
 from django.urls import reverse
 
@@ -16,18 +14,12 @@ from taizhang.modules.exams.models import Sitting
 from taizhang.modules.exams.results import Line, Result, calculate_pass_mark, calculate_result
 from taizhang.modules.exams.secrecy import find_key_moment
 from taizhang.modules.exams.sitting_lookups import is_own_sitting, is_signed_in_as
+from taizhang.web.ballots.views import render_unstored
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import UNPROCESSABLE, refusal_sentence, see_other
-from taizhang.web.ui.pages import PageRequest, render_page
+from taizhang.web.ui.pages import PageRequest
 
 PRACTICE = "practice"  # in the address: the position among the wrong answers
-
-
-def render_unstored(request: PageRequest, template: str, context: dict[str, Any], status: int = 200) -> HttpResponse:
-    """Render a page that no browser may store, although it needs no account."""
-    response = render_page(request, template, context, status=status)
-    response.headers["Cache-Control"] = "no-store"
-    return response
 
 
 def render_result(request: PageRequest, sitting: Sitting) -> HttpResponse:

@@ -25,7 +25,8 @@ from taizhang.modules.exams.sitting_lookups import (
     renew_device,
 )
 from taizhang.modules.exams.slips import find_slip
-from taizhang.modules.exams.views.results import PRACTICE, render_practice, render_result, render_unstored
+from taizhang.modules.exams.views.results import PRACTICE, render_practice, render_result
+from taizhang.web.ballots.views import render_unstored
 from taizhang.web.ui import clock
 from taizhang.web.ui.editing import is_autosave
 from taizhang.web.ui.http import UNPROCESSABLE, refusal_sentence, return_refusal, see_other
