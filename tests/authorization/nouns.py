@@ -162,10 +162,6 @@ def account(world: World, _at: Organization) -> Keys:
     return {"key": world.cast.member.pk}
 
 
-def grant(world: World, _at: Organization) -> Keys:
-    return {"key": world.cast.secretary.person.grants.get().pk}
-
-
 def _activity(world: World, at: Organization) -> Activity:
     def make() -> Activity:
         key = uuid7()

@@ -7,7 +7,6 @@ ABOVE = "above"
 BELOW = "below"
 BESIDE = "beside"
 ELSEWHERE = "elsewhere"
-RELATIONS = (OWN, ABOVE, BELOW, BESIDE, ELSEWHERE)
 ANONYMOUS = "anonymous"
 
 # The letters of the roles, as in the table below.

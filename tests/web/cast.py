@@ -13,7 +13,6 @@ from taizhang.domain.orgs.models import Organization, Person, Placement
 from tests.factories.access import second_factor
 from tests.web import signed
 
-DAY = date(2018, 5, 31)
 FOUNDED = date(2010, 1, 1)
 MOMENT = datetime(2018, 5, 31, 8, tzinfo=UTC)
 

@@ -30,7 +30,6 @@ from tests.factories.orgs import DAY, SEED, branch, person, street
 from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-LATER = SEED.later(SEED.at + timedelta(hours=1))
 AUGUST = SEED.later(SEED.at + timedelta(days=70))
 TWO = DrawRequest({"A": 2}, each=0)
 

@@ -1,6 +1,6 @@
 """Founding: what enters the tree, where it stands, and who reviews its records."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
@@ -13,7 +13,7 @@ from taizhang.domain.orgs.actions.organizations import (
 )
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Membership, Organization, Placement
+from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.orgs.names import ancestors, placement, reviewer_of, reviewers_of
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
@@ -21,17 +21,12 @@ from tests.factories import orgs
 from tests.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
-BEFORE = DAY - timedelta(days=1)
 FEBRUARY = date(2018, 2, 1)
 
 
 def refusal(code: str):
     """The expectation of a refusal with a code."""
     return pytest.raises(Refused, check=lambda error: error.code == code)
-
-
-def rows(organization: Organization) -> list[Placement]:
-    return list(Placement.objects.filter(organization=organization).order_by("starts_on"))
 
 
 def test_paths_are_made_of_labels_from_the_top_down(cast):

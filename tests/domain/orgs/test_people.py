@@ -1,7 +1,7 @@
 """People of the register: entered once, and protected."""
 
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
@@ -25,7 +25,6 @@ from tests.factories.access import actor
 from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 pytestmark = pytest.mark.slow
-BEFORE = DAY - timedelta(days=1)
 NUMBER = id_number(400)
 
 

@@ -1,6 +1,6 @@
 """Ends of organisations: closed, merged or split, their history stays."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -20,7 +20,6 @@ from tests.factories.orgs import DAY, SEED
 
 pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
-FEBRUARY = date(2018, 2, 1)
 
 
 def refusal(code: str):

@@ -29,7 +29,6 @@ EVERY = (
     *("figures", "figures?after=offices.staff_range", "figures?after=standards.categories"),
 )
 BUDGET = 15
-SECRET = ("id_number", "id_index", "address", "born_on", "phone_index")
 
 
 @pytest.fixture

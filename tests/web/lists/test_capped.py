@@ -1,7 +1,6 @@
 """A short list that does not show everything says how many more there are, and where."""
 
 from copy import copy
-from datetime import date
 
 import pytest
 from django.db import models
@@ -14,7 +13,6 @@ from taizhang.web.ui.lists.paging import cap_rows
 from tests.web.district import browser_of, gathering
 
 pytestmark = pytest.mark.django_db
-TODAY = date(2018, 5, 18)
 
 
 def again(row: models.Model, **changes):
