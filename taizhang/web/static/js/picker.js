@@ -1,6 +1,6 @@
 // Offers people, organisations or entries below an input, and writes the name that is picked into it.
 const BETWEEN = /[、,，;；\n]+(?![^（(]*[)）])/; // Brackets tell two people of one name apart.
-const DAYS = "[data-step-day], [name=on], [name$='-on']";
+const DAYS = "[name=on], [name$='-on']";
 const DELAY = 200;
 
 // The day of a step stands nearer to its fields than the days of other steps do.
