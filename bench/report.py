@@ -5,6 +5,7 @@ alone. `Figure` says which results are shown, besides those that are compared wi
 """
 
 import json
+import re
 import sys
 import textwrap
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -44,7 +45,6 @@ result. [Performance](../docs/operating/performance.md) summarises what one serv
 * A time is the median of several rounds, unless its row or section says otherwise. "p95" is the time within which 95%
   of the requests finish.
 * For a target of "at most", lower is better. For a target of "at least", higher is better.
-* A ratio over a commit divides today's value by that commit's value in the same run. The row gives both, today's first.
 * The "load" of a machine is its one-minute load average at the end of the run. Above 2, processes wait for a core.
 
 The [glossary](../docs/using/glossary.md) explains terms such as duty, record and scheme."""
@@ -69,7 +69,7 @@ SECTIONS = {
         "and locked. It gains duties, records, points, transfers and the dues of one street, but no further register "
         "entries, exams, visits, reports or photographs. Every page is opened once with empty caches on 31 December "
         "of that year. The ten slowest and the page for a new report are opened twice more, and their shortest time "
-        "counts. Beside an earlier commit, both read that commit's district, of which this one upgrades a copy.",
+        "counts.",
     ),
     "maintenance": Section(
         "Maintenance after five years",
@@ -80,8 +80,7 @@ SECTIONS = {
         "Starting the server",
         "`taizhang serve` is started on a copy of the demo district with its database stopped, and timed until the "
         "sign-in page opens. The workers then go on preparing the daily pages for a few seconds. The result is the "
-        "median of five starts, in turn with those of an earlier commit on its own demo. The first start also "
-        "collects static files and compiles templates, and is shown apart.",
+        "median of five starts. The first start also collects static files and compiles templates, and is shown apart.",
     ),
     "concurrent_users": Section(
         "Concurrent users",
@@ -100,7 +99,7 @@ SECTIONS = {
         "record with an empty cache, and the simulated secretaries repeat its static files, drafts, previews and "
         "upload. They do not retry a refused page. The response time is that of pages, forms and previews. The "
         "server, the database and the simulated users share the machine, and the benchmark fails if a write is lost. "
-        "An overloaded server refuses work, so the ratios are measured on 48 branches, one request at a time.",
+        "The same work is also played in less time, to find what two cores can carry at most.",
     ),
     "exams": Section(
         "Online exams",
@@ -165,16 +164,14 @@ SECTIONS = {
     ),
     "first_start": Section(
         "First start",
-        "`./dev run` is started once in a fresh clone, and then once at an earlier commit. The times include "
-        "installing the libraries and PostgreSQL from the machine's package sources. Visits, results, reports and "
-        "registers load after the sign-in page has opened. The demo is complete when its pages no longer say that "
-        "something is loading.",
+        "`./dev run` is started once in a fresh clone. The times include installing the libraries and PostgreSQL "
+        "from the machine's package sources. Visits, results, reports and registers load after the sign-in page has "
+        "opened. The demo is complete when its pages no longer say that something is loading.",
     ),
     "reports": Section(
         "Writing reports",
-        "The time to draft the district's bulletin of May is the median of three drafts. An earlier commit drafts it "
-        "in its own demo in the same run. The monthly reports of ten villages and communities are also written once "
-        "in both formats; a Word file counts as many pages as its PDF.",
+        "The time to draft the district's bulletin of May is the median of three drafts. The monthly reports of ten "
+        "villages and communities are also written once in both formats; a Word file counts as many pages as its PDF.",
     ),
 }
 COMPARISONS = {
@@ -199,8 +196,12 @@ SEPARATE_RUNS = "The two products were measured in separate runs, so a small dif
 NO_REASON = "The cause has not been examined yet."
 DEMO_WORK = "The demo is built through the product's actions, which keeps both cores busy. No single step dominates."
 IN_PYTHON = "Most of the time is spent in one process of Python, whose speed varies with the machine."
-LARGER_DEMO = f"{DEMO_WORK} It holds more than the demo of that commit."
+SATURATED = "Both cores were fully used. The machine then needed about half as long again for unchanged code."
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
+    "15 minutes scaled to 12: secretaries who recorded": SATURATED,
+    "15 minutes scaled to 12: errors and refused requests": SATURATED,
+    "15 minutes scaled to 12: response time, p95": SATURATED,
+    "15 minutes scaled to 14: response time, p95": SATURATED,
     "Slowest page with empty caches in the fifth year": "The slowest pages calculate the scores of the whole district.",
     "Slowest response with empty caches in the demo district": "The slowest pages count for every organisation.",
     "Time to import 5,000 applicants": IN_PYTHON,
@@ -210,17 +211,11 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Page response time with 30 concurrent users, p95": (
         "All users start at the same moment, and a secretary's home page reads from about twenty sources."
     ),
-    "Time to draft the district's monthly bulletin: ratio over commit a2fd0ab0": (
-        "The bulletin also reports long silence, doubted duties and open demands, which that commit did not. Its "
-        "queries alone take almost half of that commit's time."
-    ),
     "Time to preview and import 20,000 meetings": "The steps of an import run one after another.",
     "Time until the sign-in page opens": DEMO_WORK,
     "Time until the demo is complete": DEMO_WORK,
-    "Time until the sign-in page opens: ratio over commit a2fd0ab0": LARGER_DEMO,
-    "Time until the demo is complete: ratio over commit a2fd0ab0": LARGER_DEMO,
 }
-RATIO = "over commit "  # marks the label of a result that is compared with an earlier commit
+EARLIER_COMMIT = re.compile(r"[Cc]ommit [0-9a-f]{7}")  # in the label of a result of one, or of a ratio over one
 WIDTH = 120
 
 
@@ -241,7 +236,7 @@ def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
     for run in runs:
         for result in run["benchmarks"].get(name, ()):
             latest.pop(result["what"], None)  # keeps the results of one run together, and drops a withdrawn target
-            if _format_target(result) or result["is_published"] or RATIO in result["what"]:
+            if (_format_target(result) or result["is_published"]) and not EARLIER_COMMIT.search(result["what"]):
                 latest[result["what"]] = (run, result)
     if not latest:
         yield f"No result has been recorded yet. The command is `./dev bench {name}`."
@@ -293,9 +288,8 @@ def _describe_duration(name: str, run: Run) -> str:
 
 
 def _list_cells(result: Result) -> tuple[str, ...]:
-    """Return the row of a result. The note of a ratio holds its two values."""
-    label = f"{result['what']} ({result['note']})" if RATIO in result["what"] and result["note"] else result["what"]
-    return label, _format_target(result), _format_value(result), _format_verdict(result)
+    """Return the row of a result."""
+    return result["what"], _format_target(result), _format_value(result), _format_verdict(result)
 
 
 def _format_verdict(result: Result) -> str:

@@ -300,17 +300,15 @@ def test_the_report_has_the_latest_result_of_each_target_under_its_machine():
     ]
 
 
-def test_the_report_shows_published_figures_and_both_values_of_a_ratio_but_no_details():
+def test_the_report_shows_published_figures_but_no_details_and_no_earlier_commit():
     figures = [
         Figure("a large roster", 9, "s", note="rounds 9", is_published=True),
-        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", note="3 s and 6 s"),
+        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", at_most=0.7),
+        Figure("a roster of commit a2fd0ab0", 6, "s", is_published=True),
         Figure("a detail", 1, "s"),
     ]
     page = report.page([recorded_run("Monday", imports=figures)])
-    assert [line for line in page.splitlines() if line.startswith("| a ")] == [
-        "| a large roster |  | 9 s |  |",
-        "| a roster: ratio over commit a2fd0ab0 (3 s and 6 s) |  | 0.5 × |  |",
-    ]
+    assert [line for line in page.splitlines() if line.startswith("| a ")] == ["| a large roster |  | 9 s |  |"]
 
 
 def test_every_benchmark_has_a_section_in_the_report():
