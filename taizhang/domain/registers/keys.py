@@ -7,7 +7,7 @@ from typing import Any
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import REFERENCES, FieldDefinition
-from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.register import HEADING_TYPES, RegisterDefinition
 from taizhang.domain.registers.printing import print_value
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.written import find_content, find_misfit
@@ -28,6 +28,11 @@ def identify(definition: RegisterDefinition, values: Values) -> tuple[str, ...]:
 def is_named_by_text(definition: RegisterDefinition) -> bool:
     """Return whether the name of an entry is the one text that identifies it."""
     return len(definition.keys) == 1 and definition.fields[definition.key].type is FieldType.TEXT
+
+
+def is_named_by_key(definition: RegisterDefinition) -> bool:
+    """Return whether the field that heads an entry says which is meant, which a year beside a branch does not."""
+    return len(definition.named_by) == 1 or definition.fields[definition.key].type in HEADING_TYPES
 
 
 def name_entries(definition: RegisterDefinition, rows: Sequence[Values], on: date) -> list[str]:

@@ -21,7 +21,7 @@ def test_the_cells_of_the_district_and_of_a_confirmed_step_are_locked_for_the_st
     street.get(address)
     with CaptureQueriesContext(connection) as queries:
         page = said(street.get(address))
-    assert len(queries) <= 15
+    assert len(queries) <= 16
     assert {f"{centre.pk}-audited", "new-0-audited"}.isdisjoint(read_inputs(page))
     assert f'name="{centre.pk}-audited" value="1200000"' in page
     assert "new-0-audited" in read_inputs(said(browser_of(town.district_officer).get(address)))

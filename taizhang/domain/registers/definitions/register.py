@@ -204,11 +204,6 @@ class RegisterDefinition:
         return next((code for code in parts if self.fields[code].type in HEADING_TYPES), self.named_by[0])
 
     @property
-    def is_named_by_key(self) -> bool:
-        """Whether that field says by itself which entry is meant, which a year beside a branch does not."""
-        return len(self.named_by) == 1 or self.fields[self.key].type in HEADING_TYPES
-
-    @property
     def list_kind(self) -> ListKind:
         """What its rows are from one file to the next."""
         if self.journal:

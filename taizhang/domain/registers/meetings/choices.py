@@ -167,10 +167,10 @@ def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting)
     if place is None:
         return
     below = places.under(place.path).values("organization")
-    standings = Membership.objects.on(meeting.held_on).filter(organization__in=below).values_list("standing", flat=True)
-    members = len(standings)
+    roster = Membership.objects.on(meeting.held_on).filter(organization__in=below)
+    members = roster.count()
     # An admission that is entered afterwards puts its probationer on the roster of a day before the roster begins.
-    if Standing.FORMAL in standings and members < (meeting.expected or 0):
+    if members < (meeting.expected or 0) and roster.filter(standing=Standing.FORMAL).exists():
         text = N_("You entered {expected} voters, but the roster has {members} members on that day.")
         remedy = N_("Count only those who are entitled to vote.")
         yield Doubt(text, remedy, code="registers.meeting.voters", expected=meeting.expected, members=members)

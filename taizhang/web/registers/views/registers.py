@@ -11,6 +11,7 @@ from taizhang.domain.registers.actions.withdrawal import describe_withdrawal, wi
 from taizhang.domain.registers.adoption_plan import find_adoption
 from taizhang.domain.registers.applicants import is_about_applicants
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.keys import is_named_by_key
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
 from taizhang.domain.registers.outlook import is_watched
 from taizhang.domain.registers.quantities import find_quantity
@@ -160,6 +161,7 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "probationers": offer_probationers(request, register),
         "measures": list_figures(request, register, selection.path),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
+        "is_named_by_key": is_named_by_key(definition),
         "quantities": {code: find_quantity(field, definition) for code, field in definition.fields.items()},
         "totals": totals,
         "faults": [fault.sentence(gettext) for fault in faults],
