@@ -91,16 +91,19 @@ def run_rest(options: list[str]) -> list[str]:
 
 
 def run_release(options: list[str]) -> list[str]:
-    """Run all cases of the slow test files, and what only a release needs; return the names of what failed."""
+    """Run what only a release needs, and all cases of the slow test files; return the names of what failed.
+
+    The parts that continuous integration leaves out come first, because they are the most likely to fail.
+    """
     spark = {"PYTHONPATH": str(libraries.get_spark())}
     oldest = {"TAIZHANG_PG_BIN": str(postgres.get_oldest_server())}
     no_spark = f"--ignore={SPARK_TESTS}"
     return [
-        *run_pytest(N_("remaining tests"), "--part=rest", *options),
         *run_pytest(N_("tests of a release"), "--part=release", no_spark, *options),
         *run_pytest(N_("tests of Spark"), SPARK_TESTS, *options, env=spark),
         # The stored durations are those of the PostgreSQL that the bundle ships, so this part takes no options.
         *run_pytest(N_("tests of the oldest PostgreSQL"), no_spark, *STORAGE_TESTS, env=oldest),
+        *run_pytest(N_("remaining tests"), "--part=rest", *options),
     ]
 
 
