@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import NamedTuple
 
 from django.utils import translation
 from django.utils.translation import gettext
@@ -19,10 +20,17 @@ from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 MOST_NAMED = 10  # headings in one sentence
 
 
-def add_remarks(filling: Filling, remarks: Sequence[str], doubted: Sequence[str] = ()) -> Filling:
-    """Mark a copy or a summary with some remarks, with what its figures lack, and with who typed unlikely ones."""
+class Senders(NamedTuple):
+    """The organisations that a summary names in its notes."""
+
+    doubted: Sequence[str]  # They submitted unlikely numbers.
+    outdated: Sequence[str]  # The records give other figures than they submitted.
+
+
+def add_remarks(filling: Filling, remarks: Sequence[str], senders: Senders | None = None) -> Filling:
+    """Mark a copy or a summary with some remarks, with what its figures lack, and with the senders to check."""
     with translation.override(DOCUMENT_LANGUAGE):
-        notes = _list_notes(filling, doubted)
+        notes = [*_list_notes(filling), *(_describe_senders(senders) if senders else ())]
         remark = _join(*remarks, describe_lacks(list_lacks(filling)))
         lines = [gettext("Note: {note}.").format(note=note) for note in notes]
     footnotes = list(write_footnotes(filling.blank, filling.sheets, lines))
@@ -42,7 +50,7 @@ def list_lacks(filling: Filling) -> list[LackingColumn]:
     return list(list_lacking_columns([filling.copies.get(part.name, part) for part in filling.parts]))
 
 
-def _list_notes(filling: Filling, doubted: Sequence[str] = ()) -> list[str]:
+def _list_notes(filling: Filling) -> list[str]:
     """List what the reader of a copy or a summary must know about its figures."""
     notes = [column.remark for column in list_lacks(filling)]
     left_out = []
@@ -56,9 +64,15 @@ def _list_notes(filling: Filling, doubted: Sequence[str] = ()) -> list[str]:
     if left_out:
         text = gettext("the answers to {headings} are not totalled, and stand only in the copies")
         notes.append(text.format(headings=list_some(left_out, MOST_NAMED)))
-    if doubted:
-        notes.append(gettext("unusual numbers were submitted by {names}").format(names=list_some(doubted, 3)))
     return notes
+
+
+def _describe_senders(senders: Senders) -> Iterator[str]:
+    if senders.doubted:
+        yield gettext("unusual numbers were submitted by {names}").format(names=list_some(senders.doubted, 3))
+    if senders.outdated:
+        text = gettext("the figures of {names} differ from the records, and are counted as submitted")
+        yield text.format(names=list_some(senders.outdated, 3))
 
 
 def _describe_figures(part: Part, column: Column, *, has_total: bool, is_partial: bool) -> Iterator[str]:

@@ -67,11 +67,14 @@ def numbers(content):
 def test_a_summary_has_what_was_submitted_and_says_who_is_missing(town):
     publish(town)
     hand_in(town.street_officer, town.street, "37")
+    assert open_returns(town.district_officer).assemble().notes == []
     orgs.person(town.first)
-    summary = download(town.district_officer)
-    unit = next(row for row in numbers(summary) if row[1] is None)
-    assert sorted(numbers(summary), key=str) == sorted([(16, 37), unit, (16 + unit[0], 37)], key=str)
-    assert read_rows(summary)[-1][0] == "合计（2个单位中1个未报）"
+    *lines, total, note = read_rows(download(town.district_officer))
+    [unit] = [line[1:] for line in lines if line[1:] != (16, 37)]
+    assert (len(lines), unit[1]) == (2, None)
+    assert total == ("合计（2个单位中1个未报）", 16 + unit[0], 37)
+    assert note[0].endswith("的报送数与台账数据不一致，本表按报送数汇总。")
+    assert [line[1:] for line in lines if line[0] in note[0]] == [(16, 37)]
     own = numbers(download(town.street_officer, town.street))
     assert own == [(16, 37), (None, None), (16, 37)]
     with zipfile.ZipFile(BytesIO(download(town.district_officer, is_archive=True))) as archive:
@@ -142,9 +145,10 @@ def test_a_card_adds_up_numbers_but_no_typed_rate_and_calculates_a_rate_for_the_
     hand_in(town.other_secretary, town.second, "2", "80")
     gathering(town, "L04", held_on=date(2018, 5, 17))
     summary = download(town.district_officer)
-    *rows, note = read_rows(summary)
+    *rows, note, outdated = read_rows(summary)
     members, rate, visits, satisfaction = (row[1] for row in rows)
     assert note[0] == "注：满意率未汇总，详见各单位报表。"
+    assert outdated[0] == f"注：{town.first.placements.get().name}的报送数与台账数据不一致，本表按报送数汇总。"
     whole = Desk(town.district_officer, blank_form(["指标", "数量"], [["党员总数"]])).rows()[0][1]
     assert (members, rate, visits, satisfaction) == (whole, pytest.approx(12 / 13), 7, None)
     assert openpyxl.load_workbook(BytesIO(summary)).active["A1"].value == "情况统计表（4个单位中2个未报）"
