@@ -7,7 +7,7 @@ from taizhang.domain.registers.models import StepTaken
 
 def is_recorded_by_owner(step: StepDefinition, taken: StepTaken) -> bool:
     """Check whether a step counts because its office recorded it, without a second person."""
-    return bool(step.owner and taken.confirmed_for_id and not taken.confirmed_by_name)
+    return bool(step.owner and taken.confirmed and taken.confirmed_for_id and not taken.confirmed_by_name)
 
 
 def is_recorded_for_owner(step: StepDefinition, taken: StepTaken) -> bool:

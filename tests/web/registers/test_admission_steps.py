@@ -219,6 +219,19 @@ def test_the_office_is_told_of_a_step_recorded_on_its_behalf_and_returns_it_and_
     assert state(case).next_steps[0].code == "admitted"
 
 
+def test_a_program_confirms_the_revocation_of_an_approval_that_two_people_gave(town):
+    case = build_case(town, "interviewed")
+    colleague = access.account(orgs.person(town.unit_branch))
+    access.grant(colleague, Role.OFFICE, town.street)
+    office = program_of(town.reloaded("street_officer"))
+    taken = take_step(entry=case, step="approved", on=DAY, by=acting(town.secretary))
+    office.post(f"registers/steps/{taken.pk}/confirmation", {"id": new()})
+    proposal = undo_step(step=standing(case, "approved"), because="填错", by=acting(colleague))
+    assert Membership.objects.filter(person__name=NAME).exists()
+    assert office.post(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
+    assert not Membership.objects.filter(person__name=NAME).exists()
+
+
 def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town):
     case = build_case(town, "interviewed")
     below, colleague = (access.account(orgs.person(town.unit_branch)) for _each in range(2))
