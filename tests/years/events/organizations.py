@@ -54,7 +54,12 @@ def rename_branch(district):
 @event(0.5)
 def reclassify_branch(district):
     category = district.random.choice("ABCD")
-    _require_open(district, _change(district, district.choose_branch(), "kind", kind="branch", category=category))
+    branch = district.choose_branch()
+    places = Placement.objects.filter(organization=branch.pk).values_list("starts_on", "category")
+    before = set(places.all())
+    day = _change(district, branch, "kind", kind="branch", category=category)
+    if set(places.all()) != before:  # Naming the category that it has changes nothing, and is allowed on any day.
+        _require_open(district, day)
 
 
 @event(1.2)
