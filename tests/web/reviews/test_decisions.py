@@ -152,3 +152,9 @@ def test_a_verdict_on_an_earlier_approval_is_marked_as_superseded(signed_in, cas
     page = secretary.get(f"/records/{record.pk}/").text
     assert "针对此前的审核" in page
     assert "/objection/" not in page
+
+
+def test_only_the_office_that_approved_is_told_what_an_overturn_may_cost(signed_in, cast):
+    judge(signed_in("district_officer"), approve(cast, cast.street_officer), "overturned", "记录没有内容")
+    assert "复核撤销，本单位在考核中可能被扣分" in signed_in("street_officer").get("/inbox/").text
+    assert "复核结论：复核撤销。" in signed_in("secretary").get("/inbox/").text
