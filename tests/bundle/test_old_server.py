@@ -225,4 +225,6 @@ def test_an_earlier_stored_format_is_upgraded(server: OldServer) -> None:
     other = {"TAIZHANG_HOME": f"{HOME}/upgraded"}
     server.run(TAIZHANG, "restore", "/tmp/earlier", **other)
     rows = json.loads((RELEASE / "expected.json").read_text("utf-8"))["rows"]
-    assert query(server, "SELECT count(*) FROM orgs_person", **other) == [str(rows["orgs_person"])]
+    # The upgrade adds a person for each stored application.
+    stored = query(server, "SELECT count(*) FROM orgs_person WHERE applicant_of_id IS NULL", **other)
+    assert stored == [str(rows["orgs_person"])]
