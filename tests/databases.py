@@ -26,8 +26,8 @@ SETTINGS = (
     # Planning takes longer than running a query on a few rows, and these kinds of plans are of no use for so few.
     "max_parallel_workers_per_gather TO 0",
     "enable_mergejoin TO off",
-    "default_toast_compression TO lz4",  # Most tests store the rule pack again.
 )
+HAS_LZ4 = "SELECT 1 FROM pg_settings WHERE name = 'default_toast_compression' AND 'lz4' = ANY(enumvals)"
 # Restoring moves the cast of an array to its items; PostgreSQL 18 names NOT NULL after the column's first name.
 RESPELLED = re.compile(r"::text(\[\])?|[()]| CONSTRAINT \w+(?= NOT NULL)")
 USED_TABLES = """
@@ -47,6 +47,8 @@ def start() -> None:
         if not connection.execute("SELECT 1 FROM pg_database WHERE datname = %s", [TEMPLATE]).fetchone():
             for setting in SETTINGS:
                 connection.execute(f"ALTER SYSTEM SET {setting}")
+            if connection.execute(HAS_LZ4).fetchone():  # Most tests store the rule pack again.
+                connection.execute("ALTER SYSTEM SET default_toast_compression TO lz4")
             connection.execute("SELECT pg_reload_conf()")
             connection.execute(f"DROP DATABASE IF EXISTS {TEMPLATE}_new")  # of a process that could not fill it
             connection.execute(f"CREATE DATABASE {TEMPLATE}_new OWNER {OWNER_ROLE}")
