@@ -18,7 +18,7 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
 from tests.domain.filling.test_publishing import BY_UNIT, SUMMARY, TERMS, download, hand_in, publish
-from tests.factories import policies
+from tests.factories import orgs, policies
 from tests.factories.filling import blank_form, read_rows
 from tests.factories.orgs import DAY, SEED
 from tests.people import Cast
@@ -64,6 +64,9 @@ def test_the_former_branch_submits_details_that_only_the_offices_above_can_read(
     assert "相关内容不予显示" in page
     assert "<ins>执业律师</ins>" in browser_of(town.street_officer).get(f"/forms/answers/{key}/copy/").text
     assert ("王师傅", "执业律师") in read_rows(download(town.district_officer))
+    assert "不一致" not in page
+    orgs.person(town.first)
+    assert "台账中的明细有增减" in secretary.get(f"/forms/answers/{key}/").text
 
 
 def test_neither_a_filter_nor_a_narrow_count_tells_the_details(town):

@@ -1,6 +1,6 @@
 """The copies of one sending, and its files: a copy, all copies in an archive, and their summary."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 from uuid import UUID
@@ -15,13 +15,13 @@ from taizhang.domain.filling.added_totals import insert_totals, reserve_totals
 from taizhang.domain.filling.assembly import Assembler
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.copier import Copier, has_rows
+from taizhang.domain.filling.differences import find_differences
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.plain_forms import write_plain_form
 from taizhang.domain.filling.remarks import Senders, add_remarks, list_lacks
 from taizhang.domain.filling.rewrites import apply_rewrites
 from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.sources.source import Row
-from taizhang.domain.filling.stored_cells import have_same_figures
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
@@ -116,11 +116,7 @@ class Returns:
         issuer = self.screen.apply(_outline_issuer(filling))
         filling = reserve_totals(filling) if self.clerk.is_on_page else filling
         summary = Assembler(filling, self.questions, is_revealed=is_revealed).assemble(copies, issuer=issuer)
-        submitted = {one: self._places[one.organization_id].name for one in self.answers if one.submitted_at}
-        senders = Senders(
-            doubted=[name for one, name in submitted.items() if one.doubted],
-            outdated=[name for one, name in submitted.items() if self._is_outdated(one)],
-        )
+        senders = _name_senders(self.answers, self._places, self.copier)
         return insert_totals(add_remarks(summary, [self.remark or _describe_scope(summary, self.answers)], senders))
 
     def assemble_copy(self, answer: Answer, copy: Copy, *, is_revealed: bool = False) -> Filling:
@@ -160,14 +156,6 @@ class Returns:
             place.organization_id: place
             for place in places.filter(starts_on__lte=self.sending.last_day).order_by("starts_on")
         }
-
-    def _is_outdated(self, answer: Answer) -> bool:
-        """Check whether the records give other figures than those from which a copy was submitted."""
-        try:
-            current = self.copier.cut(answer.organization)
-        except Refused:  # A form that is filled singly cannot be filled again for an organisation that was closed.
-            return False
-        return not have_same_figures(Copy.of(answer).erase_inputs(self.questions), current)
 
     def _write_copies(self) -> Iterator[bytes]:
         if not self.form.file_name:
@@ -222,6 +210,15 @@ def _require_permissions(clerk: Clerk, organization_id: UUID, permissions: Seque
                 N_("Ask the office that is responsible for all of them."),
                 code="filling.protected",
             )
+
+
+def _name_senders(answers: Sequence[Answer], places: Mapping[UUID, Placement], copier: Copier) -> Senders:
+    """Name the organisations whose submitted copies the reader of a summary should check."""
+    names = {answer: places[answer.organization_id].name for answer in answers if answer.submitted_at}
+    return Senders(
+        doubted=[name for answer, name in names.items() if answer.doubted],
+        outdated=[name for answer, name in names.items() if find_differences(answer, copier)],
+    )
 
 
 def _outline_issuer(filling: Filling) -> Copy:

@@ -7,7 +7,6 @@ from typing import Any
 
 from django.utils import translation
 
-from taizhang.domain.burden.copies import Copy
 from taizhang.domain.burden.models import Question
 from taizhang.domain.filling.cells import fit_typed_number
 from taizhang.domain.filling.figures import find_size
@@ -74,14 +73,6 @@ def add_amounts(stored: Sequence[Any]) -> Decimal | None:
     amounts = [cell.get("count", cell.get("amount")) for cell in stored if isinstance(cell, dict)]
     known = [Decimal(amount) for amount in amounts if amount is not None]
     return sum(known, Decimal(0)) if known else None
-
-
-def have_same_figures(first: Copy, second: Copy) -> bool:
-    """Check whether two copies have the same rows and the same exact amounts."""
-    rows = [{(line.table, line.key) for line in copy.lines} for copy in (first, second)]
-    keys = first.values.keys() | second.values.keys()
-    amounts = [{key: add_amounts([copy.values.get(key)]) for key in keys} for copy in (first, second)]
-    return rows[0] == rows[1] and amounts[0] == amounts[1]
 
 
 def combine_cells(source: Source, rows: Sequence[Row], stored: Sequence[Any]) -> Any:

@@ -16,7 +16,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Answer, CollectionForm, Effort, Question, Sending
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.preferences.models import SavedFilter
-from tests.factories import burden, policies
+from tests.factories import burden, orgs, policies
 from tests.factories.filling import PUBLICATION, blank_form, read_rows
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import actor
@@ -59,10 +59,8 @@ def fields(sending: Sending, **words: str) -> dict[str, str]:
 GOOD = {"困难党员人数": "2", "需要协调的问题": "无"}
 
 
-def test_the_district_publishes_an_upload_and_a_streets_office_answers_its_copy(signed_in, cast, settings, tmp_path):
-    settings.MEDIA_ROOT = tmp_path
-    district = signed_in("district_officer")
-    street = signed_in("street_officer")
+def set_up_form(district) -> str:
+    """Upload a blank form, answer its questions, and return its address."""
     blank = blank_form(["单位名称", "党员总数", "走访户数"], total="empty")
     upload = district.post("/filling/", {"file": SimpleUploadedFile("月报.xlsx", blank)}).url
     for answer in ("rows=children", "source:单位名称=organization", "likely=yes"):
@@ -70,6 +68,14 @@ def test_the_district_publishes_an_upload_and_a_streets_office_answers_its_copy(
     district.post(
         upload, {"correction": re.findall('"correction" value="(.+?)"', read(district, f"{upload}publication/"))}
     )
+    return upload
+
+
+def test_the_district_publishes_an_upload_and_a_streets_office_answers_its_copy(signed_in, cast, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    district = signed_in("district_officer")
+    street = signed_in("street_officer")
+    upload = set_up_form(district)
     assert f"{upload}publication/" in read(district, upload)
     page = read(district, f"{upload}publication/")
     terms = {
@@ -90,8 +96,11 @@ def test_the_district_publishes_an_upload_and_a_streets_office_answers_its_copy(
     page = street.post(here, {name: "37"}, follow=True).text
     rows = unescape(re.search(r'href="(/indicators/rows/[^"]+)">16<', page)[1])
     assert "周建华" in read(street, rows)
+    assert "不一致" not in page
+    orgs.person(cast.first)
+    assert all("党员总数：报送数16，台账数17" in read(client, f"{here}copy/") for client in (street, district))
     assert "2个单位中1个未报" in read(district, sent)
-    assert read_rows(district.get(f"{sent}file/").getvalue())[-1][::2] == ("合计（2个单位中1个未报）", 37)
+    assert read_rows(district.get(f"{sent}file/").getvalue())[-2][::2] == ("合计（2个单位中1个未报）", 37)
     district.post(f"{sent}reopening/", {"organization": cast.street.code, "because": "请核实户数"})
     assert "请核实户数" in read(street, here)
     assert "请核实户数" in read(district, f"{here}copy/")

@@ -19,6 +19,7 @@ from taizhang.domain.burden.cost import FORM_SOURCE, add_effort
 from taizhang.domain.burden.models import Answer
 from taizhang.domain.burden.values import is_word_for_none
 from taizhang.domain.filling.actions import submit_copy
+from taizhang.domain.filling.differences import find_differences
 from taizhang.domain.filling.returns import Returns
 from taizhang.domain.indicators.query import format_days, name_days
 from taizhang.kernel.errors import Refused
@@ -159,6 +160,7 @@ def _render_stored(request: PageRequest, answer: Answer) -> HttpResponse:
     corrections = returns.screen.select_corrections(answer.corrections, copy) if form.file_name else answer.corrections
     context = _describe_copy(answer, returns, copy) | {
         "edit": None,
+        "differences": find_differences(answer, returns.copier, returns.screen) if form.file_name else None,
         "may_fill": answer.is_open(request.today) and may(FILL),
         "may_return": not answer.is_missing and form.stage(request.today) == "live" and may_issue(request, form),
         "may_reveal": returns.has_masked_values and may(Permission.PEOPLE_REVEAL),

@@ -1,0 +1,54 @@
+"""Compare a submitted copy with what the records give now, or gave on its last day."""
+
+from typing import NamedTuple
+
+from taizhang.domain.burden.copies import Copy, Field
+from taizhang.domain.burden.models import Answer
+from taizhang.domain.filling.copier import Copier
+from taizhang.domain.filling.screening import Screen
+from taizhang.domain.filling.stored_cells import add_amounts
+from taizhang.kernel.errors import Refused
+
+
+class ChangedFigure(NamedTuple):
+    """A calculated figure, in the words of a page."""
+
+    label: str
+    submitted: str
+    recorded: str
+
+
+class Differences(NamedTuple):
+    """How the records differ from a submitted copy."""
+
+    figures: list[ChangedFigure]
+    has_other_rows: bool
+
+
+def find_differences(answer: Answer, copier: Copier, screen: Screen | None = None) -> Differences | None:
+    """Find how the records differ from a copy that was submitted; with a screen, only what its user may see."""
+    if not answer.submitted_at:
+        return None
+    try:
+        recorded = copier.cut(answer.organization)
+    except Refused:  # The form can no longer be filled for this organisation, so there is nothing to compare.
+        return None
+    submitted = Copy.of(answer).erase_inputs(copier.questions)
+    if screen:
+        submitted, recorded = screen.apply(submitted), screen.apply(recorded)
+    rows = [{(line.table, line.key) for line in copy.lines} for copy in (submitted, recorded)]
+    shared_rows = rows[0] & rows[1]
+    withheld = {field.key for field in submitted.withheld | recorded.withheld}
+    fields = (field for field in submitted.list_fields(copier.questions) if field.key not in withheld)
+    shared = (field for field in fields if (field.line.table, field.line.key) in shared_rows)
+    figures = [figure for field in shared if (figure := _compare_figure(field, submitted, recorded))]
+    has_other_rows = rows[0] != rows[1]
+    return Differences(figures, has_other_rows) if figures or has_other_rows else None
+
+
+def _compare_figure(field: Field, submitted: Copy, recorded: Copy) -> ChangedFigure | None:
+    """Compare the exact amounts of a field. Names and days have none, and may differ."""
+    before, after = submitted.values.get(field.key), recorded.values.get(field.key)
+    if before == after or add_amounts([before]) == add_amounts([after]):
+        return None
+    return ChangedFigure(field.label, field.show(before), field.show(after))
