@@ -35,7 +35,8 @@ def find_differences(answer: Answer, copier: Copier, screen: Screen | None = Non
         return None
     submitted = Copy.of(answer).erase_inputs(copier.questions)
     if screen:
-        submitted, recorded = screen.apply(submitted), screen.apply(recorded)
+        submitted = screen.apply(submitted)
+        recorded = screen.apply(recorded)
     rows = [{(line.table, line.key) for line in copy.lines} for copy in (submitted, recorded)]
     shared_rows = rows[0] & rows[1]
     withheld = {field.key for field in submitted.withheld | recorded.withheld}
@@ -48,7 +49,8 @@ def find_differences(answer: Answer, copier: Copier, screen: Screen | None = Non
 
 def _compare_figure(field: Field, submitted: Copy, recorded: Copy) -> ChangedFigure | None:
     """Compare the exact amounts of a field. Names and days have none, and may differ."""
-    before, after = submitted.values.get(field.key), recorded.values.get(field.key)
+    before = submitted.values.get(field.key)
+    after = recorded.values.get(field.key)
     if before == after or add_amounts([before]) == add_amounts([after]):
         return None
     return ChangedFigure(field.label, field.show(before), field.show(after))
