@@ -15,7 +15,7 @@ from bench import theme_day
 from bench.http_load import HOST
 from bench.users import SIGN_IN
 from development.chromium import find_chromium
-from tests.chromium import FLAGS
+from tests.support.plugins.chromium import FLAGS
 
 LAST_LOOK = 5  # seconds from the last input to the submission
 READ_PHOTOGRAPH = """input => new Promise((done) => {

@@ -15,7 +15,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Person, Placement
-from tests.factories.county import County
+from tests.support.factories.county import County
 
 COUNTY = County(branches=955, people=23_000, deputies=620)
 

@@ -120,7 +120,7 @@ def _posts() -> Iterator[tuple[str, str]]:
 def _found() -> Iterator[tuple[str, str, str, str]]:
     from django.urls import reverse
 
-    from tests.site_routes import addresses, locate
+    from tests.support.site_routes import addresses, locate
 
     fixed = [locate(one.name) for one in addresses() if one.name in _routes() and one.fixed]
     # the newest entries of the trail are our own sign-ins here, and of no other district; its first stands in both
@@ -176,7 +176,7 @@ def _usernames() -> dict[str, str]:
 
 @cache
 def _routes() -> frozenset[str]:
-    from tests.site_routes import addresses
+    from tests.support.site_routes import addresses
 
     pages = (one for one in addresses() if one.gate and "GET" in one.gate.methods)
     return frozenset(one.name for one in pages if not one.pattern.startswith("api/"))

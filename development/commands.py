@@ -49,7 +49,8 @@ def simulate(words: list[str]) -> int:
     os.environ.setdefault("PYTHONHASHSEED", "0")  # A seed then takes the same course as in the tests.
     libraries.install("dev")
     libraries.cache_bytecode()
-    return processes.call(BIN / "taizhang", "catalogues") or processes.call(BIN / "python", "-m", "tests.years", *words)
+    failure = processes.call(BIN / "taizhang", "catalogues")
+    return failure or processes.call(BIN / "python", "-m", "tests.journeys.simulation", *words)
 
 
 def soak(words: list[str]) -> int:
@@ -57,7 +58,7 @@ def soak(words: list[str]) -> int:
     libraries.install("dev")
     libraries.cache_bytecode()
     failure = processes.call(BIN / "taizhang", "catalogues")
-    return failure or processes.become([BIN / "python", "-m", "tests.soak", *words])
+    return failure or processes.become([BIN / "python", "-m", "tests.operation.soak", *words])
 
 
 def bundle(words: list[str]) -> int:

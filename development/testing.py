@@ -45,7 +45,7 @@ def test(words: list[str]) -> int:
     mode, *options = words
     libraries.install("dev")
     if mode == "--quick":
-        return processes.call(BIN / "python", "-m", "tests.harness.quick", *list_parallel_options(), *options)
+        return processes.call(BIN / "python", "-m", "tests.support.plugins.quick", *list_parallel_options(), *options)
     runs = {
         "--rest": [run_rest],
         "--whole": [run_checks, run_default, run_rest],

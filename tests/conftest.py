@@ -36,7 +36,7 @@ for name in [name for name in os.environ if name.startswith("TAIZHANG_") and nam
 os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"
 os.environ["TAIZHANG_LANGUAGE"] = "zh-hans"  # whatever the terminal speaks
 if Path(FONT_PACKAGES["fonts-noto-cjk"]).exists():  # The slow tests measure text, and require this font.
-    os.environ["FONTCONFIG_FILE"] = str(Path(__file__).with_name("fonts.conf"))
+    os.environ["FONTCONFIG_FILE"] = str(Path(__file__).parent / "support" / "fonts.conf")
 # Playwright keeps an event loop in the test's thread, which Django would take for asynchronous code.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
 
@@ -54,18 +54,26 @@ from pytest_django.live_server_helper import LiveServer
 
 from taizhang.config import catalogues
 from taizhang.kernel.stack import call_with_room
-from tests import databases
+from tests.support import databases
 
 pytest_plugins = [
-    "tests.chromium",
-    "tests.harness.durations",
-    "tests.harness.file_readers",
-    "tests.harness.repeatable",
-    "tests.harness.selection",
-    "tests.harness.shortcuts",
-    "tests.harness.action_writes",  # after the plugin that it imports
+    "tests.support.plugins.chromium",
+    "tests.support.plugins.durations",
+    "tests.support.plugins.file_readers",
+    "tests.support.plugins.repeatable",
+    "tests.support.plugins.selection",
+    "tests.support.plugins.shortcuts",
+    "tests.support.plugins.action_writes",  # after the plugin that it imports
 ]
-PAGE_FOLDERS = ("authorization", "browser", "invariants", "modules", "refusals", "web")
+PAGE_FOLDERS = (
+    "tests/everywhere/authorization/",
+    "tests/everywhere/crawls/",
+    "tests/everywhere/invariants/",
+    "tests/everywhere/refusals/",
+    "tests/journeys/browser/",
+    "tests/modules/",
+    "tests/web/",
+)
 # These cache by a row's identifier, which is the same in all tests that share a scenario.
 CACHED_BY_IDENTIFIER = (
     "taizhang.domain.assessments.calculation:_frozen_facts",
@@ -86,7 +94,7 @@ def pytest_configure(config: pytest.Config) -> None:
     gc.disable()  # until the tests are gathered: nearly nothing that they import is ever thrown away
     if CONTROLLER:
         catalogues.compile_stale()
-    with import_module("tests.harness.repeatable").seeded_randomness("keys"):  # The settings create the keys.
+    with import_module("tests.support.plugins.repeatable").seeded_randomness("keys"):  # The settings create the keys.
         django.setup()
     resolve_name("taizhang.web.ui.discovery:load_extensions")()  # Some tests read or replace what is registered.
     # The same examples in every run, however busy the machine is.
@@ -213,17 +221,17 @@ def empty_caches() -> None:
 def cached_pages(request: pytest.FixtureRequest) -> Iterator[None]:
     """Page tests run with the real cache of counts, unless they are marked `uncached` or set up their own."""
     is_exempt = request.node.get_closest_marker("uncached") or "caching" in request.fixturenames
-    if is_exempt or request.node.nodeid.split("/")[1] not in PAGE_FOLDERS:
+    if is_exempt or not request.node.nodeid.startswith(PAGE_FOLDERS):
         yield
         return
-    with import_module("tests.harness.page_cache").real_cache(request.getfixturevalue("settings")):
+    with import_module("tests.support.plugins.page_cache").real_cache(request.getfixturevalue("settings")):
         yield
 
 
 @pytest.fixture(autouse=True, scope="session")
 def compared_statements() -> Iterator[None]:
     """Every prepared statement is compared with its ordinary queryset."""
-    with import_module("tests.harness.statements").compared_statements():
+    with import_module("tests.support.plugins.statements").compared_statements():
         yield
 
 

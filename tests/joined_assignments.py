@@ -3,7 +3,7 @@
 import ast
 import sys
 
-from tests.sources import ROOT, list_sources
+from tests.support.sources import ROOT, list_sources
 
 FOLDERS = ("taizhang", "bench", "bundle", "development", "tests")
 

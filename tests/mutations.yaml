@@ -201,7 +201,7 @@
   file: taizhang/web/records/lists.py
   old: narrow(request, Activity.objects.select_related("submission"), VIEW)
   new: Activity.objects.select_related("submission").placed(request.on)
-  test: tests/authorization/test_list_scopes.py::test_a_grant_for_a_street_alone_lists_nothing_of_its_branches
+  test: tests/everywhere/authorization/test_list_scopes.py::test_a_grant_for_a_street_alone_lists_nothing_of_its_branches
 
 - subject: permissions
   fault: A person can hold an administrator's role and a business role on the same day.
@@ -257,7 +257,7 @@
   file: taizhang/domain/orgs/search.py
   old: members.filter(numbered, is_reached=True)
   new: members.filter(numbered)
-  test: tests/authorization/test_present_details.py::test_a_present_detail_finds_a_member_only_for_those_who_reach_them_today
+  test: tests/everywhere/authorization/test_present_details.py::test_a_present_detail_finds_a_member_only_for_those_who_reach_them_today
 
 - subject: days
   fault: A lock that was lifted still holds.
@@ -285,21 +285,21 @@
   file: taizhang/domain/registers/actions/roster_entries.py
   old: "if register and plan.added:"
   new: "if False:"
-  test: tests/years/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
+  test: tests/journeys/simulation/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
 
 - subject: procedures
   fault: A letter stays open after its member has left.
   file: taizhang/domain/registers/transfers/agreement.py
   old: "elif departure:"
   new: "elif False:"
-  test: tests/years/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
+  test: tests/journeys/simulation/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
 
 - subject: procedures
   fault: An admission case stays with the branch that its person has left.
   file: taizhang/domain/registers/itineraries.py
   old: "if follows:"
   new: "if False:"
-  test: tests/years/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
+  test: tests/journeys/simulation/test_procedures.py::test_procedure_and_roster_agree_after_each_kind_of_their_events
 
 - subject: procedures
   fault: A letter is completed by a transfer to another destination.

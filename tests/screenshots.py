@@ -17,7 +17,7 @@ import yaml
 from PIL import Image
 from playwright.sync_api import Browser, Page, ViewportSize, expect, sync_playwright
 
-from tests.chromium import FLAGS
+from tests.support.plugins.chromium import FLAGS
 
 ROOT = Path(__file__).resolve().parents[1]
 README_FOLDER = ROOT / "docs" / "pictures"

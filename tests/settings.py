@@ -26,5 +26,5 @@ WORKER = os.environ.get("PYTEST_XDIST_WORKER", "alone")
 CACHES["default"]["LOCATION"] = HOME / "test-caches" / WORKER  # noqa: F405
 MEDIA_ROOT = HOME / "test-files" / WORKER  # noqa: F405
 REAL_CACHES = {name: CACHES[name] for name in ("counts", "shapes")}  # noqa: F405
-# Factories leave no audit entry, which is what expires a count. Page tests cache: see tests/harness/page_cache.py.
+# Factories leave no audit entry, which is what expires a count. Page tests cache with the plugin page_cache.
 CACHES["counts"] = CACHES["shapes"] = {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}  # noqa: F405

@@ -108,7 +108,7 @@ def _told(answer) -> str:
 def _programs() -> Iterator[tuple[str, str]]:
     """The interface, the addresses with their gates, the tables."""
     from taizhang.web.api.openapi import describe_api
-    from tests.site_routes import addresses
+    from tests.support.site_routes import addresses
 
     yield "openapi.json", json.dumps(describe_api(), ensure_ascii=False, indent=1, sort_keys=True, default=str)
     rows = sorted(f"{one.pattern} {one.name} {_gate(one.gate)}" for one in addresses())

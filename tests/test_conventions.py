@@ -19,8 +19,8 @@ from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PAGES
 from tests.joined_assignments import find_joined_assignments
-from tests.site_routes import addresses
-from tests.sources import list_sources
+from tests.support.site_routes import addresses
+from tests.support.sources import list_sources
 
 pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
@@ -228,11 +228,11 @@ def test_every_model_has_a_factory():
     for model in apps.get_models():
         if not model.__module__.startswith("taizhang."):
             continue
-        factory = ROOT / "tests" / "factories" / f"{model._meta.app_label}.py"
+        factory = ROOT / "tests" / "support" / "factories" / f"{model._meta.app_label}.py"
         name = re.sub(r"(?<!^)(?=[A-Z])", "_", model.__name__).lower()
         known = {one.name for one in functions(factory)} if factory.exists() else set()
         if name not in known:
-            missing.append(f"{model._meta.label}: tests/factories/{factory.name} has no {name}()")
+            missing.append(f"{model._meta.label}: tests/support/factories/{factory.name} has no {name}()")
     assert missing == []
 
 

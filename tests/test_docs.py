@@ -131,7 +131,12 @@ def test_every_file_that_is_named_exists(path):
 
 
 @pytest.mark.parametrize(
-    "name", ["tests/burden_rules.yaml", "tests/external_assumptions.yaml", "tests/refusals/bad_input.yaml"]
+    "name",
+    [
+        "tests/everywhere/burden_rules.yaml",
+        "tests/external_assumptions.yaml",
+        "tests/everywhere/refusals/bad_input.yaml",
+    ],
 )
 def test_every_test_that_is_named_as_a_proof_exists(name):
     rows = yaml.safe_load(read(ROOT / name))
@@ -149,7 +154,9 @@ def test_every_test_that_is_named_as_a_proof_exists(name):
 
 def test_every_rule_against_burdening_has_its_tests():
     rules = re.findall(r"^(\d+)\. ", read(ROOT / "docs" / "burden.md"), re.MULTILINE)
-    assert [int(number) for number in rules] == list(yaml.safe_load(read(ROOT / "tests" / "burden_rules.yaml")))
+    assert [int(number) for number in rules] == list(
+        yaml.safe_load(read(ROOT / "tests" / "everywhere" / "burden_rules.yaml"))
+    )
 
 
 def commands(text: str) -> set[str]:

@@ -10,7 +10,7 @@ from django.core.cache.backends.filebased import FileBasedCache
 from django.db.models import Model, QuerySet
 from django.db.models.sql import Query
 
-from tests.sources import list_sources
+from tests.support.sources import list_sources
 
 pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[1] / "taizhang"

@@ -14,7 +14,7 @@ from tests.message_calls import (
     find_template_fillings,
     list_placeholders,
 )
-from tests.sources import PACKAGE, list_sources
+from tests.support.sources import PACKAGE, list_sources
 from tests.update_messages import CATALOGUE, list_reused
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from django.utils import translation
 from django.utils.translation import gettext
 
-from tests.sources import list_sources
+from tests.support.sources import list_sources
 
 pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"

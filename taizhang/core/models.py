@@ -50,8 +50,8 @@ class AppendOnlyQuerySet(models.QuerySet[M]):
     def _raw_delete(self, using: str | None) -> int:
         """Refuse: append-only.
 
-        Django 5.2 deletes by this private method, and names no public one; tests/refusals/test_append_only.py calls
-        Django's own too, and fails when it is gone.
+        Django 5.2 deletes by this private method, and names no public one. The test in
+        tests/everywhere/refusals/test_append_only.py calls Django's own too, and fails when it is gone.
         """
         refuse_change()
 

@@ -23,7 +23,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.domain.cases.queries import build_anonymous_actor
 from taizhang.kernel.ids import uuid7
-from tests.factories.orgs import NOW
+from tests.support.factories.orgs import NOW
 
 BY = Actor("王芳", NOW, uuid7())
 

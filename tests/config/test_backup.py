@@ -30,8 +30,8 @@ from taizhang.config.messages import InstallationError
 from taizhang.config.processes import exclusive_lock
 from taizhang.core.witness import witness_path
 from taizhang.domain.records.evidence import store
-from tests.factories import orgs
-from tests.releases.servers import name_database, read_contents
+from tests.operation.releases.servers import name_database, read_contents
+from tests.support.factories import orgs
 
 pytestmark = pytest.mark.slow
 OTHER_KEYS = {name: bytes(length) for name, length in KEY_LENGTHS.items()}

@@ -14,7 +14,7 @@ from taizhang.config.backups import reaching
 from taizhang.config.backups.drafts import PREFIX, find_working_folder, remove_abandoned_drafts, write_atomically
 from taizhang.config.backups.spool import Spool
 from taizhang.config.postgres_server import OWNER_ROLE, PostgresServer
-from tests.servers import empty_folder
+from tests.support.servers import empty_folder
 
 pytestmark = pytest.mark.slow
 HOUR = 3600

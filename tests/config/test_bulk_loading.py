@@ -6,7 +6,7 @@ import pytest
 from taizhang.config.bulk_loading import SchemaOwner
 from taizhang.config.postgres_server import OWNER_ROLE
 from taizhang.seeds.demo import LARGE_TABLES
-from tests import databases
+from tests.support import databases
 
 pytestmark = pytest.mark.slow
 CONSTRAINTS = "SELECT conrelid::regclass::text, conname, pg_get_constraintdef(oid) FROM pg_constraint"

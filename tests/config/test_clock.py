@@ -27,7 +27,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Post
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
-from tests.factories import access, audit, records
+from tests.support.factories import access, audit, records
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

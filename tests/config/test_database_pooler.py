@@ -18,7 +18,7 @@ from taizhang.config.messages import InstallationError
 from taizhang.config.postgres_binaries import find_binaries
 from taizhang.config.postgres_server import PORT as embedded_PORT
 from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, choose_account, socket_folder
-from tests import databases
+from tests.support import databases
 
 pytestmark = pytest.mark.release
 PROGRAM = shutil.which("pgbouncer") or "/usr/sbin/pgbouncer"

@@ -16,7 +16,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.kernel.errors import Refused
 from taizhang.seeds import TODAY
-from tests import databases
+from tests.support import databases
 
 pytestmark = pytest.mark.slow
 

@@ -29,8 +29,8 @@ from taizhang.config.doctor.machine import (
 from taizhang.config.doctor.remark import Remark, State
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
 from taizhang.config.schema import append_only_tables
-from tests import databases
-from tests.factories import duties, orgs
+from tests.support import databases
+from tests.support.factories import duties, orgs
 
 pytestmark = pytest.mark.slow
 NOW = datetime(2018, 5, 31, 8, tzinfo=UTC)

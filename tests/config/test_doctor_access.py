@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.config.doctor.access import check_access
 from taizhang.domain.access.roles import Role
-from tests.factories.access import second_factor
+from tests.support.factories.access import second_factor
 from tests.web.cast import hold, plant, someone
 
 pytestmark = pytest.mark.django_db

@@ -17,7 +17,7 @@ from taizhang.config.doctor import checks
 from taizhang.config.failures import NOTHING_CHANGED, Interrupted, explain_interruption
 from taizhang.config.locks import open_lock
 from taizhang.config.postgres_server import CannotStart
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 LOST = "The connection to the database was lost."
 

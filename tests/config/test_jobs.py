@@ -10,7 +10,7 @@ import pytest
 from taizhang.config import jobs
 from taizhang.domain.access.models import Grant, Key
 from taizhang.domain.access.roles import Role
-from tests.factories import access
+from tests.support.factories import access
 
 pytestmark = pytest.mark.slow
 SHANGHAI = timezone(timedelta(hours=8))

@@ -56,11 +56,11 @@ from taizhang.modules.exams.slips import find_slip
 from tests.config.replacing import Installation, killed_at, list_retired_files
 from tests.domain.orgs.imports.offering import BORN, member, offer, workbook
 from tests.domain.refusals import refused
-from tests.factories import access, ballots, cases, exams, notices, orgs, registers
-from tests.factories.entry_values import REST
-from tests.factories.orgs import SEED
-from tests.people import assemble
-from tests.releases.servers import name_database
+from tests.operation.releases.servers import name_database
+from tests.support.factories import access, ballots, cases, exams, notices, orgs, registers
+from tests.support.factories.entry_values import REST
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import assemble
 
 pytestmark = pytest.mark.slow
 PHONE = "12900000077"

@@ -8,7 +8,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from taizhang.config import environment
 from taizhang.config.messages import InstallationError
-from tests.web.district import browser_of, district
+from tests.support.scenarios.district import browser_of, district
 
 pytestmark = pytest.mark.django_db
 TOKEN = "a-token-for-this-test"

@@ -11,8 +11,8 @@ from psycopg_pool import ConnectionPool, PoolTimeout
 from taizhang.config import outages
 from taizhang.config.postgres_server import SERVING_ROLE
 from taizhang.web.api.problems import failure_problem
-from tests import databases
-from tests.factories import access
+from tests.support import databases
+from tests.support.factories import access
 
 pytestmark = pytest.mark.slow
 AWAY = [

@@ -13,8 +13,8 @@ from playwright.sync_api import expect
 
 from taizhang.config import overload, waiting
 from taizhang.domain.records.models import Activity
-from tests.servers import wait_until
-from tests.web.district import browser_of, district, enter
+from tests.support.scenarios.district import browser_of, district, enter
+from tests.support.servers import wait_until
 
 pytestmark = pytest.mark.slow
 TYPED = '第一行 "<script>"\r\n  第二行 &amp;'

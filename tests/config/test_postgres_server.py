@@ -26,7 +26,7 @@ from taizhang.config.postgres_server import (
     PostgresServer,
     socket_folder,
 )
-from tests.servers import empty_folder, wait_until
+from tests.support.servers import empty_folder, wait_until
 
 pytestmark = pytest.mark.slow
 ROOT_ONLY = pytest.mark.skipif(os.geteuid() != 0, reason="only root changes who it is")

@@ -13,7 +13,7 @@ from taizhang.config import demo, server
 from taizhang.config.progress_page import choose_language
 from taizhang.kernel.errors import Refused
 from taizhang.web.api.problems import problem_response
-from tests.servers import reserve_port
+from tests.support.servers import reserve_port
 
 HOST = "127.0.0.1"
 MIGRATING = "Updating the database schema …"

@@ -12,7 +12,7 @@ from openpyxl import Workbook
 from taizhang.config import cli
 from taizhang.config.question_files import run_import
 from taizhang.modules.exams.models import Bank
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = pytest.mark.slow
 PAPER = (

@@ -7,7 +7,7 @@ from django.db import connection
 
 from taizhang.config import rehearsal
 from taizhang.core.statements.writing import find_writer
-from tests.web.district import district
+from tests.support.scenarios.district import district
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ from docx import Document
 from taizhang.config import cli
 from taizhang.domain.records.actions.reviews import undo_approvals
 from taizhang.domain.reports.files import report_file
-from tests.factories import records
-from tests.factories import reports as make
+from tests.support.factories import records
+from tests.support.factories import reports as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -31,7 +31,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.web.ui import clock
-from tests.factories import access, audit, duties, records
+from tests.support.factories import access, audit, duties, records
 
 pytestmark = pytest.mark.slow
 SHANGHAI = ZoneInfo("Asia/Shanghai")

@@ -13,8 +13,8 @@ from django.db import ProgrammingError, connection
 from taizhang.config import schema
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.config.schema import TABLE, expected_state
-from tests import databases
-from tests.servers import wait_until
+from tests.support import databases
+from tests.support.servers import wait_until
 
 pytestmark = pytest.mark.slow
 LEDGERS = sorted(schema.append_only_tables())

@@ -9,7 +9,7 @@ import pytest
 
 from taizhang.config.postgres_server import OWNER_ROLE
 from taizhang.config.schema_file import SCHEMA_FILE, read_listed_migrations
-from tests import databases
+from tests.support import databases
 
 pytestmark = pytest.mark.slow
 REGENERATE = "Write the schema file again: .venv/bin/python -m tests.update_schema --force"

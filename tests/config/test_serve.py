@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from taizhang.config.postgres_server import PostgresServer
 from taizhang.config.setup_code import derive_setup_code
-from tests.servers import ENOUGH, Served, empty_folder, reserve_port, start_taizhang, wait_until
+from tests.support.servers import ENOUGH, Served, empty_folder, reserve_port, start_taizhang, wait_until
 
 pytestmark = pytest.mark.slow
 BY_TLS = {"X-Forwarded-Proto": "https"}

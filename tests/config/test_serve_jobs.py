@@ -20,10 +20,10 @@ from procrastinate.contrib.django.models import ProcrastinateJob
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
-from tests import databases
 from tests.config.test_static_files import pretend_collected
-from tests.factories import audit, records
-from tests.servers import ENOUGH, reserve_port, wait_until
+from tests.support import databases
+from tests.support.factories import audit, records
+from tests.support.servers import ENOUGH, reserve_port, wait_until
 
 pytestmark = pytest.mark.slow
 WORKERS = 2

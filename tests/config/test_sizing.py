@@ -10,8 +10,8 @@ import pytest
 from taizhang.config import cli, machine, postgres_server, sizing
 from taizhang.config.machine import Machine
 from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, PostgresServer
-from tests import databases
-from tests.servers import empty_folder
+from tests.support import databases
+from tests.support.servers import empty_folder
 
 pytestmark = pytest.mark.slow
 GIGABYTE = 1024**3

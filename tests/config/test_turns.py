@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.config.sizing import THREADS
 from taizhang.config.turns import Turns
-from tests.servers import wait_until
+from tests.support.servers import wait_until
 
 PATIENCE = 30  # seconds
 NEVER = 3600

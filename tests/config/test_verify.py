@@ -6,7 +6,7 @@ from argparse import Namespace
 import psycopg
 
 from taizhang.config.postgres_server import OWNER_ROLE
-from tests import databases
+from tests.support import databases
 
 
 def verify(capsys, *, as_json: bool = False) -> tuple[int, str]:
@@ -17,7 +17,7 @@ def verify(capsys, *, as_json: bool = False) -> tuple[int, str]:
 
 
 def test_a_whole_trail_answers_its_count(own_database, capsys):
-    from tests.factories.audit import act
+    from tests.support.factories.audit import act
 
     act()
     code, words = verify(capsys)
@@ -27,7 +27,7 @@ def test_a_whole_trail_answers_its_count(own_database, capsys):
 
 
 def test_a_broken_trail_names_its_first_broken_row_and_fails(own_database, capsys):
-    from tests.factories.audit import act
+    from tests.support.factories.audit import act
 
     for _number in range(4):
         act()

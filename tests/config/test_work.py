@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from taizhang.config.postgres_server import SERVING_ROLE
-from tests import databases
+from tests.support import databases
 
 pytestmark = pytest.mark.slow
 SESSIONS = "FROM pg_stat_activity WHERE datname = %s AND usename = %s"

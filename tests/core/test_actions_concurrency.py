@@ -6,7 +6,7 @@ from django.db import connection
 
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
-from tests.factories.audit import act
+from tests.support.factories.audit import act
 
 THREADS = 4
 ACTS = 15

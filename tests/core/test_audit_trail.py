@@ -16,10 +16,10 @@ from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.kernel.errors import Refused
-from tests import databases
-from tests.factories import orgs
-from tests.factories.audit import act, act_on, audit_entry
-from tests.factories.orgs import SEED
+from tests.support import databases
+from tests.support.factories import orgs
+from tests.support.factories.audit import act, act_on, audit_entry
+from tests.support.factories.orgs import SEED
 
 
 def refused() -> None:

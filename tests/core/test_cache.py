@@ -11,9 +11,9 @@ from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.actions.looks import LOOK
-from tests import databases
-from tests.factories import orgs
-from tests.factories.audit import act
+from tests.support import databases
+from tests.support.factories import orgs
+from tests.support.factories.audit import act
 
 VERB = "tests.act"
 made: list[str] = []

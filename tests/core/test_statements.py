@@ -24,9 +24,9 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
-from tests.harness.statements import write_prepared_call
-from tests.web.district import actor, district, gathering
+from tests.support.factories import orgs
+from tests.support.plugins.statements import write_prepared_call
+from tests.support.scenarios.district import actor, district, gathering
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 31)

@@ -22,11 +22,11 @@ from taizhang.core.digests import track_migration
 from taizhang.core.models import AuditDigest, AuditEntry
 from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.orgs.models import CalendarDay, Person
-from tests import databases
 from tests.domain.refusals import refused
-from tests.factories.audit import act
-from tests.factories.orgs import SEED, branch, person
-from tests.servers import wait_until
+from tests.support import databases
+from tests.support.factories.audit import act
+from tests.support.factories.orgs import SEED, branch, person
+from tests.support.servers import wait_until
 
 pytestmark = pytest.mark.slow
 FIRST = date(2031, 1, 1)

@@ -11,7 +11,7 @@ from taizhang.core.actor import Actor, system_actor
 from taizhang.core.models import AuditEntry, TrustedDay
 from taizhang.core.trusted_day import ClockJump, confirm_day, find_clock_jump, follow_clock
 from taizhang.kernel.errors import Refused
-from tests.factories import audit
+from tests.support.factories import audit
 
 DAY = date(2027, 2, 1)
 

@@ -22,14 +22,14 @@ from taizhang.domain.records.entry import DecisionEntry, RecordEntry
 from taizhang.domain.records.evidence import keep, served, store
 from taizhang.domain.reviews.actions.transitions import apply_move
 from taizhang.kernel.workflow import Move
-from tests import databases
 from tests.domain.assessments import quarter
 from tests.domain.refusals import refused
-from tests.factories import inspections, reports
-from tests.factories.audit import accept_factory_rows
-from tests.factories.records import Upload
-from tests.people import Cast, assemble
-from tests.snapshots import built_once
+from tests.support import databases
+from tests.support.factories import inspections, reports
+from tests.support.factories.audit import accept_factory_rows
+from tests.support.factories.records import Upload
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 # Which row, which column, what it becomes; and what is said of it: of what, and which part.

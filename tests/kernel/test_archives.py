@@ -24,7 +24,7 @@ from taizhang.kernel.origins import read_origin
 from taizhang.kernel.tables import workbooks
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
-from tests.harness.file_readers import run_directly
+from tests.support.plugins.file_readers import run_directly
 
 pytestmark = [pytest.mark.child_process, pytest.mark.slow]
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"

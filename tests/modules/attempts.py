@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from taizhang.domain.access.models import Account
 from taizhang.kernel.errors import Refused
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 ACCEPTED = "accepted"
 

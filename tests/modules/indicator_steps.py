@@ -13,10 +13,10 @@ from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import orgs
-from tests.indicators.agreement import compare_with_naive
+from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.modules.dues.steps import acting_on
-from tests.web.district import browser_of
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of
 
 TODAY = date(2018, 5, 31)
 NO_DATA = "暂无数据"

@@ -17,12 +17,12 @@ from taizhang.kernel.ballots import Choice
 from taizhang.modules.appraisal.actions import voting as appraisal_voting
 from taizhang.modules.elections.actions import voting as election_voting
 from tests.domain.assessments import reviewed
-from tests.factories import surveys
 from tests.modules.appraisal.appraised_branches import with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt
 from tests.modules.elections import stages
-from tests.people import Cast
-from tests.web.district import actor, district
+from tests.support.factories import surveys
+from tests.support.scenarios.district import actor, district
+from tests.support.scenarios.people import Cast
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

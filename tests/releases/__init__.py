@@ -1,1 +1,1 @@
-"""Districts that released versions of the program made, opened by today's."""
+"""Stored data of every format version. The tests are in tests/operation/releases."""

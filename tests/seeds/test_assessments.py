@@ -10,8 +10,8 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.seeds import assessments
 from taizhang.seeds.steps import run_steps
 from tests.domain.assessments.quarter import owed
-from tests.factories import access, orgs
-from tests.people import assemble
+from tests.support.factories import access, orgs
+from tests.support.scenarios.people import assemble
 
 pytestmark = pytest.mark.slow
 

@@ -8,8 +8,8 @@ from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review
 from taizhang.domain.ballots.models import Entitlement
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.seeds.assessments import furnish_review_meetings
-from tests.factories import access, orgs
-from tests.people import assemble
+from tests.support.factories import access, orgs
+from tests.support.scenarios.people import assemble
 
 pytestmark = pytest.mark.slow
 

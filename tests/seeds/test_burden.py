@@ -10,7 +10,7 @@ from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.queries import find_bases
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.seeds import burden
-from tests.web.district import district, gathering
+from tests.support.scenarios.district import district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)

@@ -10,8 +10,8 @@ import pytest
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.kernel.ids import uuid7
 from taizhang.seeds.demo import HalfMissing, _register_in_halves, run_in_parallel, split_in_halves
-from tests.factories.orgs import SEED
-from tests.people import assemble
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import assemble
 
 
 def test_halves_are_even_keep_their_order_and_split_no_office():

@@ -4,7 +4,7 @@ from taizhang.domain.access.models import Key
 from taizhang.domain.notices.models import Connector
 from taizhang.seeds import TODAY, integrations
 from taizhang.seeds.steps import run_steps
-from tests.web.district import district
+from tests.support.scenarios.district import district
 
 
 def test_the_channel_is_off_and_has_no_address_and_the_key_is_revoked(db):

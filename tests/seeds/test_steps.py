@@ -16,7 +16,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.seeds import burden
 from taizhang.seeds.steps import Step, run_steps, share_stages
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.web.district import district
+from tests.support.scenarios.district import district
 
 
 def step(code: str, *errors: BaseException) -> Step:

@@ -10,7 +10,7 @@ from taizhang.domain.access.rights import ADMINISTRATORS
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Person, Placement
-from tests.factories.access import second_factor
+from tests.support.factories.access import second_factor
 from tests.web import signed
 
 FOUNDED = date(2010, 1, 1)

@@ -36,7 +36,7 @@ def sign_in(tree) -> Callable:
 @pytest.fixture
 def cast(db: None, settings):
     """The cast in the middle of May 2018, everything of April and May owed."""
-    from tests.web.district import district
+    from tests.support.scenarios.district import district
 
     settings.TODAY = date(2018, 5, 18)
     return district()
@@ -45,7 +45,7 @@ def cast(db: None, settings):
 @pytest.fixture
 def town(db: None, demo_day: date):
     """The same cast on the last day of that May."""
-    from tests.web.district import district
+    from tests.support.scenarios.district import district
 
     return district()
 
@@ -53,6 +53,6 @@ def town(db: None, demo_day: date):
 @pytest.fixture
 def signed_in(cast) -> Callable:
     """A browser in which a part of the cast is signed in."""
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     return lambda part: browser_of(getattr(cast, part))

@@ -21,13 +21,13 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
-from tests.factories import orgs
-from tests.factories.orgs import SEED
-from tests.factories.schemes import publish_first_versions
-from tests.people import Cast
-from tests.snapshots import once_built
+from tests.support.factories import orgs
+from tests.support.factories.orgs import SEED
+from tests.support.factories.schemes import publish_first_versions
+from tests.support.scenarios.district import actor, district, gathering
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 from tests.web.cast import hold, someone
-from tests.web.district import actor, district, gathering
 
 APRIL = Period.parse("2018-M04")
 CHANGED_ON = date(2018, 5, 25)

@@ -31,8 +31,8 @@ from taizhang.modules.dues.models import Remittance
 from taizhang.modules.elections.actions.confirmation import return_election
 from taizhang.web.duties.labels import describe_state
 from taizhang.web.registers.filters import keep_light
-from tests.factories import assignments, burden, cases, dues, duties, elections, inspections, registers
-from tests.web.district import actor, gathering
+from tests.support.factories import assignments, burden, cases, dues, duties, elections, inspections, registers
+from tests.support.scenarios.district import actor, gathering
 
 TYPED = "已走访十二户"
 DUE = date(2018, 6, 4)

@@ -3,7 +3,7 @@
 from django.core.cache import cache
 from playwright.sync_api import Page
 
-from tests.factories.access import app_code
+from tests.support.factories.access import app_code
 
 PHONES: dict[str, str] = {}  # the secret that each user scanned last
 

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, Route
 from taizhang.config.middleware import POLICY
 from taizhang.web.ui.gallery import context
 from taizhang.web.ui.navigation import MenuLine
-from tests.browser.loading import wait_until_loaded
+from tests.journeys.browser.loading import wait_until_loaded
 
 SITE = "http://gallery.test"
 WHO = {"name": "周文静", "post": "示例社区第一支部 书记", "url": "/me/"}

@@ -9,7 +9,7 @@ from django.db.models import Count
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.web import additions
 from taizhang.web.additions import Lookup, ToDo, read_lines
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 

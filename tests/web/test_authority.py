@@ -19,9 +19,9 @@ from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories import access, assignments
-from tests.factories.orgs import FOUNDED, SEED
-from tests.web.district import MOMENT, actor, gathering
+from tests.support.factories import access, assignments
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import MOMENT, actor, gathering
 from tests.web.signed import browser_of
 
 pytestmark = pytest.mark.slow

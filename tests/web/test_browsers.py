@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from taizhang.web.ui.browsers import identify_browser
 from taizhang.web.ui.errors import server_error
-from tests.web.district import browser_of, enter
+from tests.support.scenarios.district import browser_of, enter
 from tests.web.test_templates import TEMPLATES
 
 pytestmark = pytest.mark.slow
@@ -84,7 +84,7 @@ def test_a_link_to_a_file_is_marked_as_a_download():
 
 @pytest.mark.browser
 def test_only_wechat_gets_the_hint_and_once_for_a_row_of_downloads(live, phone):
-    from tests.people import assemble
+    from tests.support.scenarios.people import assemble
 
     enter(phone, live, assemble().street_officer)
     phone.goto(f"{live}/settings/?view=imports")

@@ -21,10 +21,10 @@ from taizhang.domain.registers.actions.steps import return_step
 from taizhang.web.ui import clock
 from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_membership import send
-from tests.factories.audit import act
-from tests.harness.statements import write_prepared_call
-from tests.response_texts import BADGE
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.audit import act
+from tests.support.plugins.statements import write_prepared_call
+from tests.support.response_texts import BADGE
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.test_cached_counts import ANEW
 
 pytestmark = pytest.mark.slow

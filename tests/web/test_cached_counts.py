@@ -19,13 +19,13 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ui import clock
-from tests.factories import exams
-from tests.factories.access import grant
-from tests.factories.orgs import FOUNDED, SEED
-from tests.factories.registers import entry, register
 from tests.modules.exams.test_holding import sit
-from tests.response_texts import BADGE
-from tests.web.district import actor, browser_of, district, gathering, seen_lately
+from tests.support.factories import exams
+from tests.support.factories.access import grant
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.factories.registers import entry, register
+from tests.support.response_texts import BADGE
+from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
 from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.test_query_counts import grow
 

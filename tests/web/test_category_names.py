@@ -8,8 +8,8 @@ from taizhang.domain.orgs.imports.naming import parse_category
 from taizhang.domain.orgs.indicators.return_form import load_return_form
 from taizhang.domain.orgs.kinds import Category
 from taizhang.packs import NATIONAL
-from tests.people import assemble
-from tests.releases.reading import exported
+from tests.operation.releases.reading import exported
+from tests.support.scenarios.people import assemble
 from tests.web.signed import browser_of
 
 

@@ -8,7 +8,7 @@ from django.template import engines
 from playwright.sync_api import Page, Route, expect
 
 from taizhang.web.ui.gallery import PARTS
-from tests.browser.page_checks import DESK, SETTLED
+from tests.journeys.browser.page_checks import DESK, SETTLED
 from tests.web import shown
 from tests.web.axe import too_small, violations
 

@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.founded import set_up_district
-from tests.browser.loading import omit_badge
+from tests.journeys.browser.founded import set_up_district
+from tests.journeys.browser.loading import omit_badge
+from tests.support.scenarios.district import enter
 from tests.web.axe import too_small, violations
-from tests.web.district import enter
 from tests.web.first_day import fill_set_up, finish_set_up, sign_in
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]

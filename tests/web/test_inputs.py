@@ -47,9 +47,9 @@ from taizhang.web.records.calendar.plan_form import PlanForm
 from taizhang.web.records.forms import BallotForm, DecisionForm, FactsForm
 from taizhang.web.tours.forms import StopForm, TourForm
 from tests.domain.registers.offices import Offices, acting
-from tests.factories.records import gathering_plan
+from tests.support.factories.records import gathering_plan
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import new, problem, program_of
-from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)

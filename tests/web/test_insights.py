@@ -16,10 +16,10 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
 from taizhang.web.notices import problems
-from tests.factories import duties
-from tests.people import assemble
-from tests.snapshots import built_once
-from tests.web.district import MOMENT, actor, browser_of, district, gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once
 from tests.web.test_cached_counts import caching  # noqa: F401
 
 pytestmark = pytest.mark.slow

@@ -14,8 +14,8 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.errors import server_error
 from taizhang.web.ui.http import list_typed_texts
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
-from tests.factories import burden
-from tests.web.district import browser_of
+from tests.support.factories import burden
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 OWN = {"Origin": "http://testserver"}

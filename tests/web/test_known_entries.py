@@ -29,8 +29,8 @@ from taizhang.modules.dues.entries import VoluntaryEntry
 from taizhang.web.orgs.people.forms import RegistrationForm
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
-from tests.factories import orgs
-from tests.web.district import actor, browser_of
+from tests.support.factories import orgs
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.doubts import is_question, read_confirmation
 
 pytestmark = pytest.mark.slow

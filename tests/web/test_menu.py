@@ -20,11 +20,11 @@ from taizhang.web.ui import clock, navigation
 from taizhang.web.ui.concerns import CONCERNS, find_concerns
 from taizhang.web.ui.pages import Gate, PageRequest, prepare_request
 from taizhang.web.ui.subjects import BRANCH_MENU, OFFICE_MENU, SETTINGS
-from tests.browser.loading import wait_until_loaded
-from tests.factories import dues, elections, inspections, registers, surveys
-from tests.people import assemble
+from tests.journeys.browser.loading import wait_until_loaded
+from tests.support.factories import dues, elections, inspections, registers, surveys
+from tests.support.scenarios.district import browser_of, district, enter
+from tests.support.scenarios.people import assemble
 from tests.web.cast import hold
-from tests.web.district import browser_of, district, enter
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

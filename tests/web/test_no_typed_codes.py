@@ -7,8 +7,8 @@ import pytest
 
 from taizhang.domain.orgs.names import placement
 from taizhang.web.ui.formats import PERIOD_CODE
-from tests.factories import orgs
-from tests.web.district import browser_of
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of
 
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 UNTRANSLATED = re.compile(r"\b(str\(refus\w+\)|refus\w+\.sentence\(\))")

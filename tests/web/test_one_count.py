@@ -15,7 +15,7 @@ from taizhang.domain.reports.fields.offices import duties_by_month
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.typesetting.charts import COLOURS, chart_to_svg
 from taizhang.kernel.periods import Period
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 MID_MAY = date(2018, 5, 18)

@@ -7,9 +7,9 @@ from django.urls import resolve
 from lxml import html
 
 from taizhang.web.ui.page_names import NAMES, get_page_name
-from tests.factories import registers
-from tests.sources import PACKAGE, list_sources
-from tests.web.district import browser_of
+from tests.support.factories import registers
+from tests.support.scenarios.district import browser_of
+from tests.support.sources import PACKAGE, list_sources
 
 pytestmark = pytest.mark.slow
 USERS = (

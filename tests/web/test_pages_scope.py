@@ -15,10 +15,10 @@ from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.kernel.errors import Refused
 from taizhang.web.ui import pages
 from taizhang.web.ui.pages import Gate, PageRequest, prepare_request, within, within_or_past
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
-from tests.snapshots import once_built
-from tests.web.district import district
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import district
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 VIEW = Permission.DUTIES_VIEW

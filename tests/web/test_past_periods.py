@@ -36,9 +36,9 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores.views.mark_batches import FIELD_PREFIX
 from taizhang.web.orgs.people.locked_days import CONSENT
-from tests.factories import duties, inspections, orgs, registers
-from tests.factories.orgs import DAY, SEED
-from tests.web.district import browser_of, gathering
+from tests.support.factories import duties, inspections, orgs, registers
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.indicators.reading import read_table
 from tests.web.reorganized import APRIL, CHANGED_ON, DATED, locked_april, reorganize, reorganized
 

@@ -10,8 +10,8 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.web.ballots.slips import render_slips
 from tests.config.test_doctor import told
 from tests.domain.assessments.reviewed import prepared
-from tests.factories import exams, policies, registers, surveys
-from tests.web.district import actor, browser_of
+from tests.support.factories import exams, policies, registers, surveys
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.records.test_checkin import begun
 
 pytestmark = pytest.mark.slow

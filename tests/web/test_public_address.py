@@ -10,8 +10,8 @@ from taizhang.config.doctor.remark import State
 from taizhang.domain.policies.switches import Switch
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
 from tests.config.test_doctor import told
-from tests.factories import policies
-from tests.web.district import actor
+from tests.support.factories import policies
+from tests.support.scenarios.district import actor
 from tests.web.records.test_checkin import begun
 
 PUBLIC = "https://taizhang.example.cn"

@@ -22,11 +22,11 @@ from taizhang.kernel.periods import Period
 from taizhang.web.ui import navigation
 from taizhang.web.ui.concerns import find_concerns
 from taizhang.web.ui.page_request import PageRequest
-from tests.factories import duties
-from tests.factories.orgs import FOUNDED, SEED
-from tests.people import Cast
-from tests.site_routes import addresses
-from tests.web.district import browser_of, district, gathering, seen_lately
+from tests.support.factories import duties
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import browser_of, district, gathering, seen_lately
+from tests.support.scenarios.people import Cast
+from tests.support.site_routes import addresses
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ENDS = frozenset({200, 301, 302, 303, 422})

@@ -13,7 +13,7 @@ from taizhang.domain.access.sessions import SessionStore
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.pages import PAGES, page
 from taizhang.web.ui.repeated_forms import handle_once
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.django_db
 PAGE_TOKEN = "a" * 64

@@ -18,9 +18,9 @@ from taizhang.domain.registers.actions.log_reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
 from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.models import Entry, LogRow
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web import returned_kinds as kinds
-from tests.web.district import actor, browser_of, read_to_do
 from tests.web.registers.test_periods import read_inputs
 from tests.web.returned import read_return
 

@@ -1,7 +1,7 @@
 """The demo's ribbon says what is still loading."""
 
 from taizhang.web.busy import busy_response
-from tests.web.district import district
+from tests.support.scenarios.district import district
 
 
 def test_the_ribbon_says_what_is_still_loading_until_it_is_there(db, client, settings, tmp_path):

@@ -22,14 +22,14 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.origins import Origin, read_origin
-from tests.authorization import cheap_requests
-from tests.authorization.matrix import ROWS
-from tests.authorization.rights import BELOW, OWN, ROLES
-from tests.authorization.routes import LIBRARY, enter
-from tests.authorization.world import World, world
-from tests.factories.orgs import SEED
-from tests.site_routes import Address, addresses, locate
-from tests.web.district import browser_of, seen_lately
+from tests.everywhere.authorization import cheap_requests
+from tests.everywhere.authorization.matrix import ROWS
+from tests.everywhere.authorization.rights import BELOW, OWN, ROLES
+from tests.everywhere.authorization.routes import LIBRARY, enter
+from tests.everywhere.authorization.world import World, world
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, seen_lately
+from tests.support.site_routes import Address, addresses, locate
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 enter()

@@ -9,10 +9,10 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.web.ui.page_views import _views
-from tests.factories import duties
-from tests.site_routes import addresses
+from tests.support.factories import duties
+from tests.support.scenarios.district import browser_of
+from tests.support.site_routes import addresses
 from tests.web.cast import hold
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 SIDE_ENTRY = "//ul[@class='tz-nav']/li/a[@href='/settings/']"

@@ -16,7 +16,7 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.web.ui import clock
-from tests.site_routes import addresses
+from tests.support.site_routes import addresses
 from tests.web.cast import someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -11,7 +11,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.api.idempotency import act_once
 from taizhang.web.api.schemas import Sent
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
-from tests.factories import access
+from tests.support.factories import access
 
 IDENTIFIER = "0163b4a0-0000-7000-8000-000000000001"
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.sources import list_sources
+from tests.support.sources import list_sources
 
 pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[2] / "taizhang"

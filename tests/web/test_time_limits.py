@@ -17,7 +17,7 @@ from taizhang.core import time_limits
 from taizhang.core.time_limits import TimeLimitExceeded, time_limit
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.orgs.models import Person
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = [pytest.mark.urls(__name__), pytest.mark.slow]
 ENOUGH = 120  # seconds after which a test gives up

@@ -30,9 +30,9 @@ from taizhang.modules.learning.entries import HomeLessonEntry, SessionEntry
 from taizhang.web.ui.doubts import CORRECTS
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
-from tests.factories import learning, orgs
 from tests.modules.dues import steps
-from tests.web.district import browser_of
+from tests.support.factories import learning, orgs
+from tests.support.scenarios.district import browser_of
 from tests.web.doubts import is_question, read_confirmation
 
 pytestmark = pytest.mark.slow

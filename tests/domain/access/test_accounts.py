@@ -15,9 +15,9 @@ from taizhang.domain.access.actions.accounts import (
 )
 from taizhang.domain.access.models import Account
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.access import actor
-from tests.people import PASSWORD
+from tests.support.factories import orgs
+from tests.support.factories.access import actor
+from tests.support.scenarios.people import PASSWORD
 
 pytestmark = pytest.mark.slow
 

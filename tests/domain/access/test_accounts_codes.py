@@ -18,8 +18,8 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.posts import PostEntry, appoint_people
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.access import actor
+from tests.support.factories import orgs
+from tests.support.factories.access import actor
 
 
 def listed(cast, *people):

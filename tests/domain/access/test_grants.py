@@ -10,10 +10,10 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES, excluded
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.access import actor
-from tests.factories.orgs import DAY, NOW, SEED
-from tests.people import Cast
+from tests.support.factories import orgs
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.support.scenarios.people import Cast
 
 pytestmark = pytest.mark.slow
 ADMINS = [Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN]

@@ -11,10 +11,10 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Organization, Post
 from taizhang.kernel.errors import Refused
-from tests.factories import access
-from tests.factories.access import actor
-from tests.factories.orgs import NOW, SEED
-from tests.people import Cast
+from tests.support.factories import access
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import NOW, SEED
+from tests.support.scenarios.people import Cast
 
 YESTERDAY = date(2018, 5, 30)
 TODAY = date(2018, 5, 31)

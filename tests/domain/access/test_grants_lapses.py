@@ -22,7 +22,7 @@ from taizhang.domain.orgs.actions.posts import appoint_person, end_post, replace
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Post
 from taizhang.kernel.errors import Refused
-from tests.factories import access, orgs
+from tests.support.factories import access, orgs
 from tests.web.signed import browser_of
 
 pytestmark = pytest.mark.slow

@@ -11,8 +11,8 @@ from taizhang.config import settings as product
 from taizhang.domain.access.actions.recoveries import issue_code
 from taizhang.domain.access.hashers import MOST_AT_ONCE, EarlierHasher, PasswordHasher
 from taizhang.domain.access.models import Account
-from tests.factories.orgs import SEED
-from tests.web.district import district
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import district
 
 PASSWORD = "Taizhang-2018"
 

@@ -13,7 +13,7 @@ from taizhang.domain.access.actions.keys import KeyEntry, create_key, find_key, 
 from taizhang.domain.access.models import Account, Instruction, Key
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.kernel.errors import Refused
-from tests.factories import access, orgs
+from tests.support.factories import access, orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 VIEW = Permission.ORGS_VIEW

@@ -11,9 +11,9 @@ from taizhang.domain.access.models import Account, Key
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.kernel.errors import Refused
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
-from tests.people import PASSWORD
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.people import PASSWORD
 
 VIEW = Permission.ORGS_VIEW
 

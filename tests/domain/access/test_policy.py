@@ -11,8 +11,8 @@ from taizhang.domain.access.policy import Reachable, is_self, may, reachable, ro
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.orgs.actions.placements import close_organization, move_organization
 from taizhang.domain.orgs.models import Membership, Placement
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = pytest.mark.slow
 P = Permission

@@ -7,7 +7,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import holders, holders_below, may
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.names import placement
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -12,8 +12,8 @@ from taizhang.domain.orgs.actions.placements import close_organization, move_org
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = pytest.mark.slow
 VIEW = Permission.RECORDS_VIEW

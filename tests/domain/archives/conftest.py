@@ -5,7 +5,7 @@ import pytest
 
 @pytest.fixture
 def cast(db: None, settings, tmp_path):
-    from tests.web.district import district
+    from tests.support.scenarios.district import district
 
     settings.MEDIA_ROOT = tmp_path / "files"
     return district()

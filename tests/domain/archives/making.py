@@ -13,7 +13,7 @@ from taizhang.domain.archives.building import Build, prepare_build
 from taizhang.domain.archives.models import Archive
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.reports.typesetting.book import Book, Grid, Sheet
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 JANUARY = datetime(2019, 1, 8, 2, tzinfo=UTC)
 

@@ -33,8 +33,8 @@ from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from tests.domain.archives.making import JANUARY, list_book_texts, unpack
 from tests.domain.refusals import refused
 from tests.domain.reports.texts import list_texts
-from tests.factories import applicants, appraisal, archives, dues, orgs, records, registers
-from tests.web.district import actor, gathering
+from tests.support.factories import applicants, appraisal, archives, dues, orgs, records, registers
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.usefixtures("as_text"), pytest.mark.slow]
 YEAR = Period.of_year(2018)

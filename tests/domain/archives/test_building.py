@@ -22,10 +22,10 @@ from taizhang.domain.orgs.actions.placements import merge_organizations, move_or
 from taizhang.domain.orgs.kinds import Kind
 from tests.domain.archives.making import JANUARY, make, prepare, unpack
 from tests.domain.refusals import refused
-from tests.factories import access
-from tests.factories.orgs import SEED, organization
-from tests.pdfa import find_violations
-from tests.web.district import actor, district, gathering
+from tests.support.factories import access
+from tests.support.factories.orgs import SEED, organization
+from tests.support.pdfa import find_violations
+from tests.support.scenarios.district import actor, district, gathering
 
 pytestmark = pytest.mark.slow
 LATER = SEED.later(JANUARY)

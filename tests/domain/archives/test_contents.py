@@ -30,9 +30,9 @@ from taizhang.kernel.periods import Period
 from taizhang.web.archives.additions import read_registers
 from tests.domain.archives.making import JANUARY, make, read_rows, unpack
 from tests.domain.refusals import refused
-from tests.factories import access, assessments, duties, orgs, registers, reports, schemes
-from tests.factories.records import Upload
-from tests.web.district import actor, gathering
+from tests.support.factories import access, assessments, duties, orgs, registers, reports, schemes
+from tests.support.factories.records import Upload
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.usefixtures("as_text"), pytest.mark.slow]
 LATER = orgs.SEED.later(JANUARY)

@@ -7,7 +7,7 @@ from openpyxl import load_workbook
 
 from taizhang.domain.assessments.models import Stage
 from tests.domain.archives.making import make, unpack
-from tests.factories import assessments, schemes
+from tests.support.factories import assessments, schemes
 
 PROMISED = {
     "收录文件": ("组织", "内容类别", "档案内路径", "字节数", "SHA-256", "备注"),

@@ -22,10 +22,10 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
-from tests.factories import duties
-from tests.factories.assessments import scheme_version
-from tests.factories.orgs import NOW, SEED
-from tests.snapshots import built_once
+from tests.support.factories import duties
+from tests.support.factories.assessments import scheme_version
+from tests.support.factories.orgs import NOW, SEED
+from tests.support.snapshots import built_once
 
 Q1 = Period.parse("2018-Q1")
 CLOSING = date(2018, 4, 2)

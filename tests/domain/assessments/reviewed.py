@@ -22,8 +22,8 @@ from taizhang.domain.assessments.review_meetings import VOTE_GRADES
 from taizhang.domain.ballots.models import Count
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.ids import uuid7
-from tests.factories.orgs import DAY, SEED
-from tests.snapshots import built_once
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.snapshots import built_once
 
 OFFICER = replace(SEED, name="赵敏", person_id=uuid7())
 PRINTER = replace(SEED, name="孙洁", person_id=uuid7())

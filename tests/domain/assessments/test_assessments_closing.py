@@ -23,7 +23,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import CLOSING, Q1, WINDOW, by, closed, joined, result, scheme, set_up
-from tests.factories.orgs import branch
+from tests.support.factories.orgs import branch
 
 pytestmark = pytest.mark.slow
 

@@ -18,8 +18,8 @@ from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, Q1, answered, by, objected, second, set_up
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.people import Cast, assemble
-from tests.snapshots import built_once
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 WAITING = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted"

@@ -45,8 +45,8 @@ from tests.domain.assessments.quarter import (
     second,
     set_up,
 )
-from tests.factories import audit, schemes
-from tests.factories.orgs import NOW
+from tests.support.factories import audit, schemes
+from tests.support.factories.orgs import NOW
 
 pytestmark = pytest.mark.slow
 

@@ -20,9 +20,9 @@ from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories.duties import actor, claimed, duty, fulfil, pack, pack_file, people, stand
-from tests.factories.schemes import FIRST_VERSIONS
-from tests.snapshots import built_once
+from tests.support.factories.duties import actor, claimed, duty, fulfil, pack, pack_file, people, stand
+from tests.support.factories.schemes import FIRST_VERSIONS
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MONTH = FIRST_VERSIONS / "default-month.yaml"

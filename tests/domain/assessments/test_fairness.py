@@ -12,7 +12,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import shown
 from taizhang.packs import FOLDER, SCHEMES
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.support.factories.schemes import FIRST_VERSIONS
 
 pytestmark = pytest.mark.slow
 NATIONAL = FOLDER / "national.yaml"

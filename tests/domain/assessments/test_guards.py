@@ -40,9 +40,9 @@ from taizhang.domain.orgs.models import Organization, Person, Placement, Post
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import Q1, SMALL
 from tests.domain.refusals import refused
-from tests.factories import assessments, schemes
-from tests.factories.duties import FOUNDED, people, stand
-from tests.factories.orgs import NOW, set_day
+from tests.support.factories import assessments, schemes
+from tests.support.factories.duties import FOUNDED, people, stand
+from tests.support.factories.orgs import NOW, set_day
 
 # Of the objection period.
 LAST_DAY = date(2018, 6, 7)

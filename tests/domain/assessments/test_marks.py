@@ -16,7 +16,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import AFTER, CLOSING, Q1, SMALL, by, closed, scheme
 from tests.domain.refusals import refused
-from tests.factories import assessments, orgs
+from tests.support.factories import assessments, orgs
 
 pytestmark = pytest.mark.slow
 

@@ -16,8 +16,8 @@ from taizhang.domain.ballots.models import Ballot, Count, Entitlement, Question
 from taizhang.domain.orgs.secrets import blind_index
 from tests.domain.assessments.reviewed import OFFICER, G, voting
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY
-from tests.people import assemble
+from tests.support.factories.orgs import DAY
+from tests.support.scenarios.people import assemble
 
 pytestmark = pytest.mark.slow
 MOVING = ("assessments", "0005_move_votes_to_ballots")

@@ -18,8 +18,8 @@ from taizhang.domain.inspections.models import Visit
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, CLOSING, WINDOW, answered, by, closed, objected, second
-from tests.factories import access, assessments, inspections
-from tests.factories.orgs import SEED, branch
+from tests.support.factories import access, assessments, inspections
+from tests.support.factories.orgs import SEED, branch
 
 pytestmark = pytest.mark.slow
 

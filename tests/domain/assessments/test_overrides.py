@@ -31,8 +31,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import AFTER, Q1, SMALL, by, closed, joined, locked, met, published, result
-from tests.factories import assessments, schemes
-from tests.factories.orgs import NOW
+from tests.support.factories import assessments, schemes
+from tests.support.factories.orgs import NOW
 
 pytestmark = pytest.mark.slow
 WHY = "上级纪检机关通报后集体研究决定"

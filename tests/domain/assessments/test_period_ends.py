@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.assessments.period_ends import PeriodEnd
-from tests.factories import assessments
+from tests.support.factories import assessments
 
 
 @pytest.mark.django_db

@@ -16,9 +16,9 @@ from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack, load_pack_file
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from tests.factories.duties import ERQI, actor
-from tests.factories.records import branch
-from tests.snapshots import built_once
+from tests.support.factories.duties import ERQI, actor
+from tests.support.factories.records import branch
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)

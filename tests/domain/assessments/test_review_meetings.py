@@ -25,7 +25,7 @@ from taizhang.domain.assessments.actions.review_reports import (
 from taizhang.domain.ballots.models import Count
 from tests.domain.assessments.reviewed import OFFICER, PRINTER, called, prepared, voting
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

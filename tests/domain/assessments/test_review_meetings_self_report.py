@@ -13,7 +13,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.assessments.review_meetings.views.reports import source_url
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.scenarios.district import actor, browser_of, district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 31)

@@ -23,9 +23,9 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization
 from tests.domain.assessments.reviewed import OFFICER, PRINTER, called
 from tests.domain.refusals import refused
-from tests.factories.duties import stand
-from tests.factories.orgs import NOW
-from tests.snapshots import once_built
+from tests.support.factories.duties import stand
+from tests.support.factories.orgs import NOW
+from tests.support.snapshots import once_built
 
 
 def call_meeting() -> tuple[ReviewMeeting, ReviewReport, list[str]]:

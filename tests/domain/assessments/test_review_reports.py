@@ -25,7 +25,7 @@ from taizhang.domain.ballots.models import Count, Entitlement
 from taizhang.domain.orgs.models import Placement
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY
+from tests.support.factories.orgs import DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -13,9 +13,9 @@ from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content
 from taizhang.domain.assessments.schemes import find_main_version, find_member_version, find_overlays, load_scheme_file
 from taizhang.kernel.period_kind import Kind
 from tests.domain.refusals import refused
-from tests.factories.assessments import assessment
-from tests.factories.duties import actor, pack
-from tests.factories.schemes import find_file
+from tests.support.factories.assessments import assessment
+from tests.support.factories.duties import actor, pack
+from tests.support.factories.schemes import find_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -9,8 +9,8 @@ import pytest
 
 from taizhang.domain.assessments.models import SchemeVersion
 from tests.domain.refusals import refused
-from tests.factories.duties import ERQI, pack
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.support.factories.duties import ERQI, pack
+from tests.support.factories.schemes import FIRST_VERSIONS
 
 QUARTER = FIRST_VERSIONS / "default-quarter.yaml"
 

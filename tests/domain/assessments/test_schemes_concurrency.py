@@ -5,8 +5,8 @@ from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content, load_scheme
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.factories.duties import actor, pack
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.support.factories.duties import actor, pack
+from tests.support.factories.schemes import FIRST_VERSIONS
 
 
 def quarter(**changes: object) -> SchemeFile:

@@ -14,8 +14,8 @@ from taizhang.domain.assessments.actions.schemes import (
 )
 from taizhang.domain.assessments.models import SchemeDraft
 from taizhang.kernel.errors import Refused
-from tests.factories.assessments import scheme_draft
-from tests.factories.orgs import NOW, person
+from tests.support.factories.assessments import scheme_draft
+from tests.support.factories.orgs import NOW, person
 
 pytestmark = pytest.mark.django_db
 LATER = NOW + timedelta(minutes=1)

@@ -18,7 +18,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, Mean, Score
 from tests.domain.assessments.quarter import CLOSING, Q1, set_up
-from tests.factories import duties, schemes
+from tests.support.factories import duties, schemes
 
 pytestmark = pytest.mark.slow
 

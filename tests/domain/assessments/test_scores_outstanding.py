@@ -10,7 +10,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import FULL, POINT, ByCount, ByRate, Label, Weighted, evaluate
 from taizhang.kernel.scoring.changing import Gained, on_top
 from taizhang.web.assessments.scores.views.improvements import find_open_items, find_settled_leaves
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.support.factories.schemes import FIRST_VERSIONS
 
 YEAR = Period.of_year(2018)
 MAY = date(2018, 5, 31)

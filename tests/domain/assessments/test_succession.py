@@ -19,7 +19,7 @@ from taizhang.kernel.scoring import FULL
 from tests.domain.assessments.quarter import met, result
 from tests.domain.assessments.test_schemes import published
 from tests.domain.refusals import refused
-from tests.factories.duties import claimed, pack, pack_file
+from tests.support.factories.duties import claimed, pack, pack_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW_YEAR = date(2019, 1, 1)

@@ -10,7 +10,7 @@ from taizhang.domain.assessments.actions.uses import UseEntry, record_use, revok
 from taizhang.domain.assessments.models import Deviation, Purpose, Use
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, by, closed, locked, published, result, second
-from tests.factories.orgs import NOW
+from tests.support.factories.orgs import NOW
 
 pytestmark = pytest.mark.slow
 

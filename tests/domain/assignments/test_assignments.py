@@ -16,11 +16,11 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.kernel.periods import Period
 from taizhang.modules.committees.actions import withdraw_resolution
-from tests.factories import burden, committees, duties
-from tests.factories.assignments import DUE, assignment, duty_of, migrate_again, read_assignments
-from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import ACCEPTED, attempt
-from tests.web.district import district
+from tests.support.factories import burden, committees, duties
+from tests.support.factories.assignments import DUE, assignment, duty_of, migrate_again, read_assignments
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import district
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

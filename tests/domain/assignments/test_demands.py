@@ -23,11 +23,11 @@ from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.kernel.ids import uuid7
-from tests.factories import inspections, orgs
-from tests.factories.assignments import demand
-from tests.factories.orgs import DAY, FOUNDED, NOW, SEED
 from tests.modules.attempts import ACCEPTED, attempt
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.factories import inspections, orgs
+from tests.support.factories.assignments import demand
+from tests.support.factories.orgs import DAY, FOUNDED, NOW, SEED
+from tests.support.scenarios.district import actor, browser_of, district, gathering
 
 pytestmark = pytest.mark.slow
 

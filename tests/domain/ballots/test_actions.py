@@ -21,8 +21,8 @@ from taizhang.domain.ballots.models import Ballot, Count, Entitlement
 from taizhang.domain.ballots.queries import Turnout, count_turnout, read_paper_count, read_results
 from taizhang.kernel.ballots import Choice, Marks, PaperCount
 from taizhang.kernel.errors import Refused
-from tests.factories import ballots as make
-from tests.factories.orgs import SEED
+from tests.support.factories import ballots as make
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHOICES = {"work": Choice(("good",)), "seats": Choice(("a",), ("丁一",))}

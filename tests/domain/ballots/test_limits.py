@@ -30,9 +30,9 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.kernel.ballots import Choice, Marks, PaperCount
 from tests.domain.refusals import refused
-from tests.factories import ballots
-from tests.factories.duties import stand
-from tests.factories.orgs import SEED
+from tests.support.factories import ballots
+from tests.support.factories.duties import stand
+from tests.support.factories.orgs import SEED
 
 GOOD = {"work": Choice(("good",))}
 

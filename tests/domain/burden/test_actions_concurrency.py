@@ -6,8 +6,8 @@ from taizhang.domain.burden.actions import register_form, send_form
 from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.burden.rules import QuestionEntry
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.factories import burden, orgs
-from tests.factories.burden import BY, DAY
+from tests.support.factories import burden, orgs
+from tests.support.factories.burden import BY, DAY
 
 
 def test_of_two_forms_that_ask_the_same_registered_at_once_one_is_on_the_register(own_database):

@@ -13,8 +13,8 @@ from taizhang.domain.burden.rules import QuestionEntry
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.policies.switches import Switch
 from tests.domain.refusals import refused
-from tests.factories import burden, orgs, policies
-from tests.factories.burden import BY, DAY
+from tests.support.factories import burden, orgs, policies
+from tests.support.factories.burden import BY, DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -19,8 +19,8 @@ from taizhang.domain.burden.cost import (
 from taizhang.domain.burden.models import Cap, Effort
 from taizhang.domain.orgs.kinds import Level
 from tests.domain.refusals import refused
-from tests.factories import burden, orgs
-from tests.factories.burden import DAY
+from tests.support.factories import burden, orgs
+from tests.support.factories.burden import DAY
 
 pytestmark = pytest.mark.slow
 

@@ -17,9 +17,9 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Group, Membership
 from taizhang.kernel.periods import Period
-from tests.factories import burden
-from tests.factories.orgs import FOUNDED, SEED
-from tests.web.district import MOMENT, actor, browser_of, district, gathering
+from tests.support.factories import burden
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
 from tests.web.test_query_counts import grow
 
 pytestmark = pytest.mark.slow

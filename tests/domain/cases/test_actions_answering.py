@@ -19,7 +19,7 @@ from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.queries import build_anonymous_actor, summarize_cases
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
-from tests.factories import cases, orgs
+from tests.support.factories import cases, orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = cases.AT + timedelta(days=2)

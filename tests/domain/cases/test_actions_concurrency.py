@@ -10,7 +10,7 @@ from taizhang.domain.cases.actions.cases import answer_case, file_case
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.queries import build_anonymous_actor, hash_receipt
 from taizhang.kernel.errors import Refused
-from tests.factories import cases, orgs
+from tests.support.factories import cases, orgs
 
 
 def together(work) -> list[str]:

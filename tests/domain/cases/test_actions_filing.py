@@ -15,7 +15,7 @@ from taizhang.domain.cases.models import TERMS, Case, find_due_date
 from taizhang.domain.cases.queries import build_anonymous_actor, find_case_by_receipt, format_receipt, hash_receipt
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.kernel.errors import Refused
-from tests.factories import cases, orgs
+from tests.support.factories import cases, orgs
 
 pytestmark = pytest.mark.slow
 DB = pytest.mark.django_db

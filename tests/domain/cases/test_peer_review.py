@@ -19,11 +19,11 @@ from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.drawing import ticket
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories import orgs
-from tests.factories.imported_records import source
-from tests.factories.orgs import FOUNDED, SEED
-from tests.snapshots import built_once
-from tests.web.district import actor, district, gathering
+from tests.support.factories import orgs
+from tests.support.factories.imported_records import source
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import actor, district, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL = Period.parse("2018-M04")

@@ -22,7 +22,7 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.actions.drafts import discard_draft
 from taizhang.domain.records.models import Draft, Evidence
 from taizhang.kernel.errors import Refused
-from tests.factories import access, assessments, cases, feeds, orgs, preferences, records
+from tests.support.factories import access, assessments, cases, feeds, orgs, preferences, records
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = timedelta(days=1)

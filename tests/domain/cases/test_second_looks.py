@@ -24,7 +24,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories import access, cases, duties, orgs, records
+from tests.support.factories import access, cases, duties, orgs, records
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

@@ -18,9 +18,9 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Light
-from tests.factories.duties import claimed, fulfil, pack, pack_file
-from tests.snapshots import built_once
-from tests.web.district import actor, district
+from tests.support.factories.duties import claimed, fulfil, pack, pack_file
+from tests.support.scenarios.district import actor, district
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 29)
@@ -126,7 +126,7 @@ def test_a_branch_may_say_that_no_help_is_needed_and_is_not_asked_again_that_mon
 
 
 def test_only_what_was_offered_is_asked_for(cast):
-    from tests.factories import cases
+    from tests.support.factories import cases
 
     with pytest.raises(Refused, match="offered"):
         request_help(case=cases.case(cast.member.person), words="", by=by(cast.secretary, 29))

@@ -9,7 +9,7 @@ from taizhang.domain.cases.models import Case
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.merges import undo_merge
 from tests.domain.orgs.merges.merging import merge
-from tests.factories import cases, orgs
+from tests.support.factories import cases, orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BY = orgs.SEED.later(cases.LATER)

@@ -13,7 +13,7 @@ from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Pack, Waiver
 from taizhang.kernel.errors import Refused
-from tests.factories.duties import MAY, actor, duty, pack, pack_file, stand
+from tests.support.factories.duties import MAY, actor, duty, pack, pack_file, stand
 
 pytestmark = pytest.mark.slow
 

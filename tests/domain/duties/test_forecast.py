@@ -10,7 +10,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Exemption, Group, Organization, Placement, Post
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
-from tests.factories import duties
+from tests.support.factories import duties
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

@@ -11,7 +11,7 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
-from tests.factories.duties import DAY, actor, claimed, decision_duty, duty, fulfilment, people, stand
+from tests.support.factories.duties import DAY, actor, claimed, decision_duty, duty, fulfilment, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

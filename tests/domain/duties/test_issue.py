@@ -13,7 +13,7 @@ from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Group
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories.duties import FOUNDED, MAY, actor, pack, people, stand
+from tests.support.factories.duties import FOUNDED, MAY, actor, pack, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 COMMITTEE = (PostKind.SECRETARY, PostKind.ORGANIZATION, PostKind.PUBLICITY)

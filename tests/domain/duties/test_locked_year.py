@@ -10,8 +10,8 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Light
 from taizhang.kernel.periods import Period
-from tests.factories.duties import decision_duty, stand
-from tests.factories.records import branch
+from tests.support.factories.duties import decision_duty, stand
+from tests.support.factories.records import branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BEFORE = date(2019, 1, 17)

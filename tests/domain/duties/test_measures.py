@@ -16,8 +16,8 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion, completions
-from tests.factories.duties import MAY, actor, claimed, decision_duty, fulfil, pack, people, stand
-from tests.snapshots import built_once
+from tests.support.factories.duties import MAY, actor, claimed, decision_duty, fulfil, pack, people, stand
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 END_OF_MAY = date(2018, 5, 31)

@@ -11,7 +11,7 @@ from taizhang.domain.duties.packfile.pack import load_pack_file
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workdays import Calendar
-from tests.factories.duties import ERQI
+from tests.support.factories.duties import ERQI
 
 FACTS = {
     "category": "A",

@@ -7,7 +7,7 @@ from django.utils.translation import override
 
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.obligations import find_not_applicable
-from tests.factories.duties import MAY, actor, pack, pack_file, people, stand
+from tests.support.factories.duties import MAY, actor, pack, pack_file, people, stand
 
 pytestmark = pytest.mark.django_db
 ON = date(2018, 5, 31)

@@ -27,7 +27,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workdays import Calendar
 from tests.domain.refusals import refused
-from tests.factories.duties import actor, pack, pack_file, stand, waiver
+from tests.support.factories.duties import actor, pack, pack_file, stand, waiver
 
 pytestmark = pytest.mark.slow
 BRANCH = ObligedOrganization(UUID(int=1), date(2010, 1, 1), None, OrganizationFacts("A", "S", "branch").values())

@@ -12,7 +12,7 @@ from taizhang.domain.duties.models import Duty, Pack, ProgrammeItem, Standard
 from taizhang.domain.duties.packs import find_pack, find_validities, pack_in_force
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories.duties import actor, duty, pack, pack_file, stand
+from tests.support.factories.duties import actor, duty, pack, pack_file, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -9,7 +9,7 @@ import pytest
 
 from taizhang.domain.duties.models import Duty, Pack
 from tests.domain.refusals import refused
-from tests.factories.duties import ERQI, people, stand
+from tests.support.factories.duties import ERQI, people, stand
 
 
 def call(name: str, *words: str) -> int:

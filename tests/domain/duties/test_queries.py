@@ -19,8 +19,8 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.measures import Light
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
-from tests.factories.duties import actor, claimed, decision_duty, duty, fulfil, fulfilment, pack, people, stand
-from tests.snapshots import built_once
+from tests.support.factories.duties import actor, claimed, decision_duty, duty, fulfil, fulfilment, pack, people, stand
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 END_OF_MAY = date(2018, 5, 31)

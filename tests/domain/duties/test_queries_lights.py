@@ -9,8 +9,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights, find_current_duties
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.kernel.measures import Light
-from tests.factories.duties import decision_duty
-from tests.factories.records import DAY, branch
+from tests.support.factories.duties import decision_duty
+from tests.support.factories.records import DAY, branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = date(2018, 7, 20)  # all that was owed in May is over

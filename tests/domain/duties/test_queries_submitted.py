@@ -11,8 +11,8 @@ from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
-from tests.factories.duties import people, stand
-from tests.factories.records import DAY, branch
+from tests.support.factories.duties import people, stand
+from tests.support.factories.records import DAY, branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")

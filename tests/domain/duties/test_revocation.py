@@ -12,7 +12,7 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.kernel.measures import Measure
 from tests.domain.duties.counting import completions
-from tests.factories.duties import MAY, actor, claimed, duty, fulfil, fulfilment, people, stand
+from tests.support.factories.duties import MAY, actor, claimed, duty, fulfil, fulfilment, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BEFORE, THEN, LAST, UNDONE = (date(2018, 5, day) for day in (16, 17, 20, 21))

@@ -12,7 +12,7 @@ from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.timeliness import find_recording_deadline, recorded_in_time, select_recording_deadline
 from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
-from tests.factories import records
+from tests.support.factories import records
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DEADLINE = date(2018, 7, 5)  # 35 days after 31 May

@@ -10,7 +10,7 @@ from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories.duties import actor, duty, fulfilment, seal, stand, waiver
+from tests.support.factories.duties import actor, duty, fulfilment, seal, stand, waiver
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -13,7 +13,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import build_pack, load_pack_file
 from taizhang.domain.orgs.calendar import DayEntry
 from taizhang.packs import DEFAULT
-from tests.factories import duties
+from tests.support.factories import duties
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIXED = date(2018, 5, 16)

@@ -5,6 +5,6 @@ import pytest
 
 @pytest.fixture
 def town(db: None):
-    from tests.web.district import district
+    from tests.support.scenarios.district import district
 
     return district()

@@ -17,11 +17,11 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.kernel.errors import Refused
 from tests.domain.duties.test_workdays import BEFORE, free, publish_moving
 from tests.domain.feeds.reading import DAY, events, read, titles
-from tests.factories import duties
-from tests.factories.feeds import feed
-from tests.factories.inspections import visit
-from tests.factories.orgs import SEED
-from tests.web.district import MOMENT, actor, gathering
+from tests.support.factories import duties
+from tests.support.factories.feeds import feed
+from tests.support.factories.inspections import visit
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EAST = timezone(timedelta(hours=8))

@@ -19,8 +19,8 @@ from taizhang.domain.feeds.actions import (
 )
 from taizhang.domain.feeds.models import Feed
 from taizhang.kernel.errors import Refused
-from tests.factories.feeds import feed, feed_and_secret
-from tests.factories.orgs import DAY, SEED, person
+from tests.support.factories.feeds import feed, feed_and_secret
+from tests.support.factories.orgs import DAY, SEED, person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = timedelta(days=366)

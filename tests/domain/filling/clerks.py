@@ -3,9 +3,9 @@
 from taizhang.domain.filling.actions import answer_form, write_form
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.indicators.query import format_days
-from tests.factories.filling import blank_form, read_rows, upload
-from tests.factories.orgs import NOW
-from tests.web.district import actor
+from tests.support.factories.filling import blank_form, read_rows, upload
+from tests.support.factories.orgs import NOW
+from tests.support.scenarios.district import actor
 
 
 class Desk:

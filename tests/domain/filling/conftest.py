@@ -6,8 +6,8 @@ from django.utils import translation
 
 @pytest.fixture
 def town(db, settings, tmp_path):
-    from tests.factories.orgs import DAY
-    from tests.web.district import district
+    from tests.support.factories.orgs import DAY
+    from tests.support.scenarios.district import district
 
     settings.TODAY = DAY
     settings.MEDIA_ROOT = tmp_path

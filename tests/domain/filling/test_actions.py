@@ -14,9 +14,9 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form, read_rows
-from tests.factories.orgs import SEED, id_number
-from tests.factories.registers import entry, register
+from tests.support.factories.filling import blank_form, read_rows
+from tests.support.factories.orgs import SEED, id_number
+from tests.support.factories.registers import entry, register
 
 pytestmark = pytest.mark.slow
 NUMBERS = blank_form(["姓名", "身份证号"], [["王师傅"]])

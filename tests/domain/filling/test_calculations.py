@@ -10,7 +10,7 @@ from taizhang.domain.filling.arithmetic import read_formula
 from taizhang.domain.filling.formula_search import offer_formulas
 from taizhang.domain.filling.search import SourceSearch
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
+from tests.support.factories.filling import blank_form
 
 pytestmark = pytest.mark.slow
 

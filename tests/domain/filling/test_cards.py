@@ -12,10 +12,10 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.filling import cards, rules
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.factories import orgs
-from tests.factories.orgs import id_number
-from tests.factories.word_forms import blank_document, read_paragraphs, read_tables
-from tests.web.district import browser_of
+from tests.support.factories import orgs
+from tests.support.factories.orgs import id_number
+from tests.support.factories.word_forms import blank_document, read_paragraphs, read_tables
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 MEMBER = """

@@ -10,10 +10,10 @@ from taizhang.domain.orgs.actions.endings import end_membership
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models.person import Ending, Sex
 from tests.domain.filling.clerks import Desk
-from tests.factories import orgs
-from tests.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read_rows
-from tests.factories.registers import entry, register
-from tests.libreoffice import recalculate
+from tests.support.factories import orgs
+from tests.support.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read_rows
+from tests.support.factories.registers import entry, register
+from tests.support.libreoffice import recalculate
 
 pytestmark = pytest.mark.slow
 DAYS = [date(2018, 2, 28), date(2018, 3, 1), date(2018, 4, 15), date(2018, 5, 31)]

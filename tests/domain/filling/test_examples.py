@@ -11,7 +11,7 @@ from taizhang.domain.filling import formulas
 from taizhang.domain.filling.summary import summarize
 from taizhang.domain.orgs.models import Person
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form, read_rows
+from tests.support.factories.filling import blank_form, read_rows
 
 pytestmark = pytest.mark.slow
 MEMBERS = {"rows": "members"}

@@ -17,9 +17,9 @@ from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
 from tests.domain.filling.test_publishing import download, hand_in, on, open_returns, publish
 from tests.domain.refusals import refused
-from tests.factories.filling import blank_form, read_rows
-from tests.factories.registers import register
-from tests.web.district import browser_of
+from tests.support.factories.filling import blank_form, read_rows
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 BRANCHES = {"rows": "branches", "others": "typed"}

@@ -10,10 +10,10 @@ from taizhang.domain.burden.rules import QuestionEntry
 from taizhang.domain.filling import filling
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.factories import burden, orgs
-from tests.factories.filling import PROJECTS, blank_form
-from tests.factories.registers import entry, log_row, register
-from tests.web.district import gathering
+from tests.support.factories import burden, orgs
+from tests.support.factories.filling import PROJECTS, blank_form
+from tests.support.factories.registers import entry, log_row, register
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 COUNTS = ("党支部", "党员总数")

@@ -10,10 +10,10 @@ from django.urls import reverse
 from taizhang.domain.filling.context import Clerk
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk, fill_terms
-from tests.factories import orgs
-from tests.factories.filling import blank_form
 from tests.modules.dues.steps import assess, pay
-from tests.web.district import browser_of, gathering
+from tests.support.factories import orgs
+from tests.support.factories.filling import blank_form
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = pytest.mark.slow
 YEAR = "2018年统计表"

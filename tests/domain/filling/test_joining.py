@@ -12,9 +12,9 @@ from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_e
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.supplied import find_supplied
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.slow
 CODE = "joining-the-party"

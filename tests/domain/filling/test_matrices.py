@@ -4,8 +4,8 @@ import pytest
 
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.web.district import browser_of
+from tests.support.factories.filling import blank_form
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

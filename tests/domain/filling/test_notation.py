@@ -5,9 +5,9 @@ from datetime import time
 import pytest
 
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.word_forms import blank_document, read_paragraphs
-from tests.web.district import gathering
+from tests.support.factories.filling import blank_form
+from tests.support.factories.word_forms import blank_document, read_paragraphs
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 MAY = {"rows": "gatherings", "period": "2018-M05", "likely": "yes"}

@@ -10,9 +10,9 @@ from taizhang.domain.filling.cells import AS_RECORDED
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.isolation import ReaderFailed
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.word_forms import blank_document, read_paragraphs, read_tables
-from tests.web.district import browser_of
+from tests.support.factories.filling import blank_form
+from tests.support.factories.word_forms import blank_document, read_paragraphs, read_tables
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

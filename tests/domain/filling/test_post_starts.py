@@ -9,8 +9,8 @@ from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.kinds import PostKind
 from tests.domain.filling.clerks import Desk
 from tests.domain.orgs.imports.test_district_county import GIVEN, offered
-from tests.factories.filling import blank_form
-from tests.factories.orgs import SEED
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 

@@ -5,8 +5,8 @@ import pytest
 from taizhang.domain.filling.proposals import Proposer
 from taizhang.domain.indicators.reading.reader import Reader
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.registers import register
+from tests.support.factories.filling import blank_form
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 CERTAIN = {

@@ -22,9 +22,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
 from tests.domain.refusals import refused
-from tests.factories import burden, orgs
-from tests.factories.filling import blank_form, read_rows
-from tests.web.district import actor, gathering
+from tests.support.factories import burden, orgs
+from tests.support.factories.filling import blank_form, read_rows
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 TERMS = {"title": "月报表", "document": "二七组〔2018〕10号", "clause": "第二条", "due_on": date(2018, 6, 5)}

@@ -6,8 +6,8 @@ import openpyxl
 import pytest
 
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.word_forms import blank_document
+from tests.support.factories.filling import blank_form
+from tests.support.factories.word_forms import blank_document
 
 pytestmark = pytest.mark.slow
 LIST = "|姓名|性别|\n|||"

@@ -11,10 +11,10 @@ from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
 from tests.domain.filling.clerks import Desk
-from tests.factories import orgs
-from tests.factories.filling import blank_form
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories import orgs
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.slow
 PEOPLE = ("姓名", "性别")

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.kernel.filling.fitting import show_value
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
+from tests.support.factories.filling import blank_form
 
 pytestmark = pytest.mark.slow
 

@@ -19,11 +19,11 @@ from taizhang.modules.dues.actions.payments import collect_dues
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from taizhang.modules.exams.models import Sitting
 from tests.domain.filling.clerks import Desk
-from tests.factories import dues, exams
-from tests.factories.filling import blank_form
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import dues, exams
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 ACCEPT = {"likely": "yes"}

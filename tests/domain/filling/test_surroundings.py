@@ -4,8 +4,8 @@ import pytest
 
 from taizhang.kernel.filling.choices import match_choice, suggest_choice
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.registers import register
+from tests.support.factories.filling import blank_form
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 

@@ -10,9 +10,9 @@ from taizhang.domain.filling.dialogue import Dialogue
 from taizhang.kernel.filling.files import read_form_file
 from taizhang.kernel.filling.layout import outline_form
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.orgs import NOW
-from tests.web.district import actor, gathering
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import NOW
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 31)

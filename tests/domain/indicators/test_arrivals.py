@@ -10,8 +10,8 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ending, Standing
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.statistics.returns import load_annual_return
-from tests.factories import orgs
 from tests.modules.indicator_steps import count
+from tests.support.factories import orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY = date(2018, 1, 10)

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
-from tests.web.district import actor, district, gathering
+from tests.support.scenarios.district import actor, district, gathering
 
 TODAY = date(2018, 5, 31)
 

@@ -16,11 +16,11 @@ from taizhang.domain.indicators.reading.grammar import GRAMMAR, normalize_words
 from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.domain.indicators.reading.word_files import load_tables
 from taizhang.domain.orgs.models import Placement
-from tests.factories.registers import REGISTERS as SUPPLIED_REGISTERS
-from tests.factories.registers import register
-from tests.indicators.rounds import PLACES, ROUNDS, describe_reading, list_misses, load_lines
-from tests.snapshots import built_once
-from tests.web.district import district
+from tests.everywhere.indicators.rounds import PLACES, ROUNDS, describe_reading, list_misses, load_lines
+from tests.support.factories.registers import REGISTERS as SUPPLIED_REGISTERS
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import district
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 REGISTERS = (

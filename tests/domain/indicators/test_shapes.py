@@ -32,9 +32,9 @@ from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
 from taizhang.packs import REGISTERS
-from tests.factories import access, duties, orgs, registers
-from tests.harness.page_cache import real_cache
-from tests.web.district import actor, district, gathering
+from tests.support.factories import access, duties, orgs, registers
+from tests.support.plugins.page_cache import real_cache
+from tests.support.scenarios.district import actor, district, gathering
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

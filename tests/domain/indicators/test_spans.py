@@ -11,8 +11,8 @@ from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
-from tests.factories import duties
-from tests.web.district import actor, district, gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import actor, district, gathering
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

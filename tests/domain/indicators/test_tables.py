@@ -18,8 +18,8 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
 from tests.domain.indicators.test_calculation import TODAY, list_texts
 from tests.domain.indicators.test_calculation import town as town
-from tests.factories import orgs
-from tests.web.district import actor, gathering
+from tests.support.factories import orgs
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 

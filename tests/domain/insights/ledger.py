@@ -19,7 +19,7 @@ from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories.duties import FOUNDED
+from tests.support.factories.duties import FOUNDED
 
 MEMBERS = 20  # of each branch
 

@@ -19,7 +19,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.domain.insights.ledger import Record, add_duties, add_places, add_records, at_noon
-from tests.factories.duties import FOUNDED, pack
+from tests.support.factories.duties import FOUNDED, pack
 
 JANUARY, FEBRUARY, MARCH, APRIL, MAY, JUNE, JULY = Period.of_year(2018).split(PeriodKind.MONTH)[:7]
 COMMITTEE = "L02"  # 支委会

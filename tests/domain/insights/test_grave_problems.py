@@ -13,7 +13,7 @@ from taizhang.domain.insights.selection import list_insights
 from taizhang.domain.inspections.models import Finding, Shortfall
 from tests.domain.insights.ledger import add_finding
 from tests.domain.insights.offices import APRIL, COMMITTEE, FEBRUARY, JANUARY, MARCH, MAY
-from tests.factories.duties import judgement
+from tests.support.factories.duties import judgement
 
 pytestmark = pytest.mark.slow
 

@@ -19,7 +19,7 @@ from taizhang.domain.orgs.kinds import Kind
 from tests.domain.insights import simulation
 from tests.domain.insights.ledger import Record, add_records, find
 from tests.domain.insights.simulation import District, Size
-from tests.factories.duties import pack
+from tests.support.factories.duties import pack
 
 pytestmark = pytest.mark.slow
 

@@ -15,7 +15,7 @@ from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.domain.insights.ledger import add_finding, add_places, at_noon
 from tests.domain.insights.offices import APRIL, COMMITTEE, FEBRUARY, JULY, JUNE, LECTURE, MARCH, MAY, THEME_DAY
-from tests.factories.duties import actor, people
+from tests.support.factories.duties import actor, people
 
 pytestmark = pytest.mark.slow
 

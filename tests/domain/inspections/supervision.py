@@ -12,8 +12,8 @@ from taizhang.domain.inspections.findings.actions.rectification import (
     submit_rectification,
 )
 from taizhang.domain.inspections.models import Finding, Observation, Visit
-from tests.factories.inspections import observation, visited
-from tests.people import Cast
+from tests.support.factories.inspections import observation, visited
+from tests.support.scenarios.people import Cast
 
 MAY = date(2018, 5, 31)
 LAST = date(2018, 6, 20)

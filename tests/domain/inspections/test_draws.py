@@ -24,10 +24,10 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.drawing import digest, verified
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
-from tests.factories.duties import pack
-from tests.factories.inspections import draw, draw_result, inspector, plan, round, visit
-from tests.factories.orgs import DAY, SEED, branch, person, street
-from tests.snapshots import built_once
+from tests.support.factories.duties import pack
+from tests.support.factories.inspections import draw, draw_result, inspector, plan, round, visit
+from tests.support.factories.orgs import DAY, SEED, branch, person, street
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AUGUST = SEED.later(SEED.at + timedelta(days=70))

@@ -25,7 +25,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.periods import Period
 from tests.domain.inspections.supervision import AFTER, LAST, by, handed_in, raised, undertaken
 from tests.domain.refusals import refused
-from tests.factories import duties, inspections
+from tests.support.factories import duties, inspections
 
 pytestmark = pytest.mark.slow
 

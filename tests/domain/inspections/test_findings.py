@@ -19,8 +19,8 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.reviews.models import Submission
 from tests.domain.inspections.supervision import AFTER, LAST, by, handed_in, raised, seen, undertaken
 from tests.domain.refusals import refused
-from tests.factories import duties
-from tests.factories.inspections import cancellation, observation, visited
+from tests.support.factories import duties
+from tests.support.factories.inspections import cancellation, observation, visited
 
 pytestmark = pytest.mark.slow
 

@@ -13,8 +13,8 @@ from taizhang.domain.inspections.visits.observations import find_current_observa
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
-from tests.factories import duties, inspections
-from tests.factories.orgs import person
+from tests.support.factories import duties, inspections
+from tests.support.factories.orgs import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 THERE = datetime(2018, 6, 12, 2, tzinfo=UTC)  # ten in the morning, local time

@@ -10,9 +10,9 @@ from taizhang.domain.inspections.visits.observations import load_concluded_obser
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import duties
-from tests.factories.inspections import JUNE, assignment, cancellation, observation, visit
-from tests.factories.orgs import SEED, person
+from tests.support.factories import duties
+from tests.support.factories.inspections import JUNE, assignment, cancellation, observation, visit
+from tests.support.factories.orgs import SEED, person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AFTERWARDS = Actor("检查组", SEED.at.replace(year=2018, month=6, day=13), None, Channel.SEED)

@@ -13,8 +13,8 @@ from taizhang.domain.inspections.visits.actions.observations import ObservationE
 from taizhang.domain.inspections.visits.observations import find_current_observations
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.ids import uuid7
-from tests.factories import duties, inspections
-from tests.factories.orgs import branch, person, street
+from tests.support.factories import duties, inspections
+from tests.support.factories.orgs import branch, person, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.release]
 PHONES = 100

@@ -15,8 +15,8 @@ from taizhang.kernel.ids import uuid7
 from tests.domain.inspections.test_observations import THERE, goes, saw, sent
 from tests.domain.records.test_evidence import lying, picture
 from tests.domain.refusals import refused
-from tests.factories import duties, inspections
-from tests.factories.records import Upload, discard
+from tests.support.factories import duties, inspections
+from tests.support.factories.records import Upload, discard
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

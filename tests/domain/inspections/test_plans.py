@@ -12,8 +12,8 @@ from taizhang.domain.inspections.visits.actions.plans import (
 )
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.errors import Refused
-from tests.factories.inspections import plan, visit, widening
-from tests.factories.orgs import SEED, branch, district, organization, street
+from tests.support.factories.inspections import plan, visit, widening
+from tests.support.factories.orgs import SEED, branch, district, organization, street
 
 pytestmark = pytest.mark.django_db
 WORDS = {"subject": "“三会一课”落实情况", "basis": "年度督查检查考核计划"}

@@ -15,8 +15,8 @@ from taizhang.domain.inspections.visits.actions.plans import (
 )
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.kernel.errors import Refused
-from tests.factories.inspections import JUNE, draw, plan, round, visit
-from tests.factories.orgs import SEED, branch
+from tests.support.factories.inspections import JUNE, draw, plan, round, visit
+from tests.support.factories.orgs import SEED, branch
 
 pytestmark = pytest.mark.django_db
 FIRST = date(2018, 6, 1)

@@ -15,9 +15,9 @@ from taizhang.kernel.drawing import smallest
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from tests.factories import records
-from tests.factories.inspections import recount, recounter, visit
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import records
+from tests.support.factories.inspections import recount, recounter, visit
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WHY = "两人晚到，未在签到表上"

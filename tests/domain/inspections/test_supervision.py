@@ -31,10 +31,10 @@ from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from tests.factories import duties
-from tests.factories.inspections import charge, coverage, supervision_group
-from tests.factories.orgs import DAY, SEED, branch, district, organization, street
 from tests.modules.indicator_steps import count, read_figure
+from tests.support.factories import duties
+from tests.support.factories.inspections import charge, coverage, supervision_group
+from tests.support.factories.orgs import DAY, SEED, branch, district, organization, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)

@@ -16,9 +16,9 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Span
-from tests.factories import duties
-from tests.factories.inspections import JUNE, cancellation, conclusion, plan, round, visit
-from tests.factories.orgs import DAY, SEED, branch, district, organization, street
+from tests.support.factories import duties
+from tests.support.factories.inspections import JUNE, cancellation, conclusion, plan, round, visit
+from tests.support.factories.orgs import DAY, SEED, branch, district, organization, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -4,9 +4,9 @@ from taizhang.domain.inspections.models import Plan, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.factories import duties
-from tests.factories.inspections import JUNE, plan
-from tests.factories.orgs import SEED, branch, district, street
+from tests.support.factories import duties
+from tests.support.factories.inspections import JUNE, plan
+from tests.support.factories.orgs import SEED, branch, district, street
 
 
 def test_two_offices_that_plan_the_same_branch_at_once_come_once(own_database):

@@ -11,8 +11,8 @@ from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.errors import Refused
-from tests.factories.inspections import conclusion, inspector, observation, plan, visit
-from tests.factories.orgs import FOUNDED, SEED, branch, district, person, street
+from tests.support.factories.inspections import conclusion, inspector, observation, plan, visit
+from tests.support.factories.orgs import FOUNDED, SEED, branch, district, person, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -13,8 +13,8 @@ from taizhang.domain.notices.models import Addressee, Circular, Notice
 from taizhang.domain.notices.models.notice import Weight
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.kernel.errors import Refused
-from tests.factories import access
-from tests.factories.orgs import NOW, SEED
+from tests.support.factories import access
+from tests.support.factories.orgs import NOW, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EVERYONE = Audience(posts=(PostKind.SECRETARY,))

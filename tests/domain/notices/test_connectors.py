@@ -16,8 +16,8 @@ from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import notices
-from tests.factories.orgs import SEED
+from tests.support.factories import notices
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

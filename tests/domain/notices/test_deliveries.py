@@ -15,8 +15,8 @@ from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.ids import uuid7
-from tests.factories import access, notices, orgs
-from tests.factories.orgs import SEED, set_day
+from tests.support.factories import access, notices, orgs
+from tests.support.factories.orgs import SEED, set_day
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MORNING = datetime(2018, 5, 31, 10, tzinfo=ZoneInfo("Asia/Shanghai"))

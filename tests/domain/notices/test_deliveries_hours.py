@@ -9,7 +9,7 @@ from taizhang.domain.notices.deliveries import find_digest_day, find_next_digest
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workdays import Calendar
-from tests.factories.orgs import SEED, set_day
+from tests.support.factories.orgs import SEED, set_day
 
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 

@@ -17,8 +17,8 @@ from taizhang.domain.notices.models import Contact, Delivery, Digest, Notice, Ro
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.preferences.actions import choose_language
 from taizhang.kernel.errors import N_
-from tests.factories import access, notices, orgs
-from tests.factories.orgs import set_day
+from tests.support.factories import access, notices, orgs
+from tests.support.factories.orgs import set_day
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SHANGHAI = ZoneInfo("Asia/Shanghai")

@@ -8,7 +8,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.wording import RULES
 from taizhang.kernel.errors import Word
 from taizhang.kernel.ids import uuid7
-from tests.factories import access, orgs
+from tests.support.factories import access, orgs
 
 pytestmark = pytest.mark.django_db
 

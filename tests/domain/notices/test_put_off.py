@@ -15,8 +15,8 @@ from taizhang.domain.notices.models import Delivery
 from taizhang.domain.notices.models.delivery import Door
 from tests.domain.notices.test_connectors import message
 from tests.domain.notices.test_deliveries import MORNING, waiting
-from tests.factories import notices
-from tests.factories.orgs import SEED
+from tests.support.factories import notices
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 STAGES = ("greeting", "AUTH", "MAIL", "RCPT", "DATA", "text")

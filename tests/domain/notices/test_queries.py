@@ -10,7 +10,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import count_unread, mark_all_read, mark_unread, open_notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.kernel.errors import Refused
-from tests.factories import notices, orgs
+from tests.support.factories import notices, orgs
 
 pytestmark = pytest.mark.django_db
 NOW = orgs.NOW

@@ -14,7 +14,7 @@ from taizhang.domain.notices.models.delivery import Door
 from taizhang.kernel.errors import Refused
 from tests.domain.notices.sinks import RobotSink, running
 from tests.domain.notices.test_deliveries import MORNING, waiting
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SECRET = "SEC0123456789"

@@ -14,9 +14,9 @@ from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.registers.actions.events import topic_of
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
 from taizhang.kernel.errors import Refused
-from tests.factories import notices
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, step_taken
+from tests.support.factories import notices
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, step_taken
 
 pytestmark = pytest.mark.django_db
 

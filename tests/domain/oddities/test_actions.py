@@ -5,9 +5,9 @@ import pytest
 from taizhang.domain.oddities.actions import explain_anomaly, judge_anomaly
 from taizhang.domain.oddities.models import Anomaly, Clarification, Says
 from tests.domain.refusals import refused
-from tests.factories import records
-from tests.factories.inspections import recounter
-from tests.factories.oddities import anomaly
+from tests.support.factories import records
+from tests.support.factories.inspections import recounter
+from tests.support.factories.oddities import anomaly
 
 pytestmark = pytest.mark.django_db
 WHY = "两个支部一起开会，共用一份记录"

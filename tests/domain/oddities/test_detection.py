@@ -12,9 +12,9 @@ from taizhang.domain.oddities.models import Anomaly, AnomalyKind
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import submit_record, withdraw_record
 from taizhang.kernel.periods import Period
-from tests.factories import records
-from tests.factories.oddities import APRIL, MAY, MINUTES, look, photo, pictured, sheet
-from tests.factories.orgs import SEED
+from tests.support.factories import records
+from tests.support.factories.oddities import APRIL, MAY, MINUTES, look, photo, pictured, sheet
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HALL = "二楼会议室"

@@ -10,8 +10,8 @@ from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Membership, PastAbsence, Person
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.records.attendance import load_full_roll
-from tests.factories import orgs
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SINCE = date(2018, 2, 1)

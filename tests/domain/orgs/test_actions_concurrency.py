@@ -12,8 +12,8 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 pytestmark = pytest.mark.slow
 

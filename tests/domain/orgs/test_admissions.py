@@ -11,7 +11,7 @@ from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.imports.row_checks import check_row
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY, SEED, branch, person
+from tests.support.factories.orgs import DAY, SEED, branch, person
 
 pytestmark = pytest.mark.django_db
 APRIL = date(2018, 4, 2)

@@ -16,9 +16,9 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import Exemption, Group, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.access import actor
-from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
+from tests.support.factories import orgs
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 BEFORE = DAY - timedelta(days=1)
 NUMBER = id_number(400)

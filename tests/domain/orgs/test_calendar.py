@@ -8,7 +8,7 @@ from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.calendar import find_missing_year, load_calendar
 from taizhang.domain.orgs.models import CalendarDay
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import SEED, set_day
+from tests.support.factories.orgs import SEED, set_day
 
 YEAR = date(2018, 1, 1), date(2018, 12, 31)
 

@@ -12,7 +12,7 @@ from taizhang.domain.orgs.imports.holidays import parse_holidays, read_holiday_s
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import Refused
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 DAY = date(2018, 6, 18)
 NOTICE = "国办发明电〔2017〕12号"

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.actions.placements import merge_organizations, reclassify_organization, rename_organization
 from taizhang.domain.orgs.comparisons import organizations
 from taizhang.domain.orgs.kinds import Category, Kind
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from taizhang.domain.orgs.actions.people import reveal_protected_field, reveal_v
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = pytest.mark.django_db
 OFFICER = replace(orgs.SEED, name="赵敏", person_id=uuid7())

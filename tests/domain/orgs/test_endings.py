@@ -24,8 +24,8 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ending
 from tests.domain.refusals import refused
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 1)

@@ -14,8 +14,8 @@ from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.names import placement
 from tests.domain.refusals import refused
-from tests.factories.access import actor
-from tests.factories.orgs import DAY
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import DAY
 
 pytestmark = pytest.mark.slow
 

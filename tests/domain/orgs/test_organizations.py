@@ -17,8 +17,8 @@ from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.orgs.names import ancestors, placement, reviewer_of, reviewers_of
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 FEBRUARY = date(2018, 2, 1)

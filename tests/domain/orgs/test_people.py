@@ -20,9 +20,9 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Sex
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
-from tests.factories.access import actor
-from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
+from tests.support.factories import orgs
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 pytestmark = pytest.mark.slow
 NUMBER = id_number(400)

@@ -15,8 +15,8 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)

@@ -9,8 +9,8 @@ from taizhang.domain.orgs.actions.placements import correct_founding_day, correc
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 YESTERDAY = DAY - timedelta(days=1)
 LONG_AGO = date(1998, 7, 1)

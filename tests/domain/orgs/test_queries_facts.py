@@ -15,9 +15,9 @@ from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Group, Membership, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs
-from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.modules.indicator_steps import count, read_figure
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)

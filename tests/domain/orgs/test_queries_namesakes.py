@@ -9,8 +9,8 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.queries import distinct_member_names, distinct_name
 from taizhang.domain.orgs.search import search_people
 from tests.domain.orgs.test_queries_search import find_members
-from tests.factories import orgs
-from tests.factories.orgs import DAY
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY
 
 BORN = date(1976, 6, 6)
 

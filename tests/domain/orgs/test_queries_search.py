@@ -16,8 +16,8 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.orgs.search import is_private_query, search_organizations, search_people
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.orgs.spelling import search_text, sort_key
-from tests.factories import orgs
-from tests.factories.orgs import DAY
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY
 
 pytestmark = pytest.mark.slow
 

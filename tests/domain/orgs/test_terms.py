@@ -17,8 +17,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.terms import with_terms
 from tests.domain.registers.test_entries import at
-from tests.factories.duties import pack, pack_file
-from tests.factories.orgs import DAY, SEED, branch, organization, street
+from tests.support.factories.duties import pack, pack_file
+from tests.support.factories.orgs import DAY, SEED, branch, organization, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ELECTED = {"elected_on": date(2015, 6, 15)}

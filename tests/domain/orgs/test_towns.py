@@ -4,7 +4,7 @@ import pytest
 from django.utils import translation
 
 from taizhang.domain.orgs.kinds import Kind
-from tests.factories.orgs import organization
+from tests.support.factories.orgs import organization
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from taizhang.domain.points.models import PointEntry, Reversal
 from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
-from tests.factories import duties, points, records
+from tests.support.factories import duties, points, records
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

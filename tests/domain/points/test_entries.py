@@ -13,8 +13,8 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, find_manual_rules
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import duties, records
-from tests.factories.reviews import person
+from tests.support.factories import duties, records
+from tests.support.factories.reviews import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 10)

@@ -10,8 +10,8 @@ from taizhang.domain.points.actions.entries import post_missed_duties, reverse_e
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import send_back_record, undo_approvals
-from tests.factories import duties, records
-from tests.factories.reviews import person
+from tests.support.factories import duties, records
+from tests.support.factories.reviews import person
 
 pytestmark = pytest.mark.django_db
 CLOSED = date(2019, 12, 31)

@@ -29,8 +29,8 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.kernel.points import Book, Entry, Kind, Rule, calculate_balance
 from tests.domain.refusals import refused
-from tests.factories import duties
-from tests.factories.orgs import NOW
+from tests.support.factories import duties
+from tests.support.factories.orgs import NOW
 
 DAY = date(2018, 5, 10)
 OFFICER = Actor("孙丽", NOW, UUID(int=1))

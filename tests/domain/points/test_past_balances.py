@@ -7,9 +7,9 @@ import pytest
 
 from taizhang.domain.points.balances import find_entries, organization_balance, person_balance
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
-from tests.factories import duties
-from tests.factories.orgs import DAY, NOW
-from tests.web.district import actor, district, gathering
+from tests.support.factories import duties
+from tests.support.factories.orgs import DAY, NOW
+from tests.support.scenarios.district import actor, district, gathering
 
 EARLIER = date(2018, 5, 20)
 

@@ -12,7 +12,7 @@ from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.queries import find_bases, is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs, policies
+from tests.support.factories import orgs, policies
 
 pytestmark = pytest.mark.django_db
 BY = orgs.SEED

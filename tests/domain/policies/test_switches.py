@@ -16,8 +16,8 @@ from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.ids import uuid7
 from tests.domain.records.test_evidence import picture
 from tests.domain.refusals import refused
-from tests.factories import duties, policies, records
-from tests.factories.records import EVENING, Upload
+from tests.support.factories import duties, policies, records
+from tests.support.factories.records import EVENING, Upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)

@@ -17,10 +17,10 @@ from taizhang.domain.preferences.actions import (
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories.access import account, actor
-from tests.factories.audit import trusted_day
-from tests.factories.orgs import district
-from tests.factories.preferences import saved_filter
+from tests.support.factories.access import account, actor
+from tests.support.factories.audit import trusted_day
+from tests.support.factories.orgs import district
+from tests.support.factories.preferences import saved_filter
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -5,8 +5,8 @@ from importlib import import_module
 from django.apps import apps
 
 from taizhang.domain.preferences.models import SavedFilter
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of, district
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, district
 
 migration = import_module("taizhang.domain.preferences.migrations.0003_filters_of_merged_pages")
 

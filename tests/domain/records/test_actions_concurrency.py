@@ -18,8 +18,8 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
-from tests.factories import records
-from tests.factories.records import NEXT_DAY
+from tests.support.factories import records
+from tests.support.factories.records import NEXT_DAY
 
 pytestmark = pytest.mark.slow
 

@@ -15,8 +15,8 @@ from taizhang.domain.records.attendance import RecordRequirements, Rosters
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.errors import Refused
-from tests.factories import orgs, records
-from tests.factories.duties import pack_file
+from tests.support.factories import orgs, records
+from tests.support.factories.duties import pack_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

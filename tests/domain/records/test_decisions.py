@@ -8,8 +8,8 @@ from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.queries import calculate_lights
 from taizhang.domain.records.actions.decisions import close_decision, reopen_decision
 from taizhang.kernel.errors import Refused
-from tests.factories.duties import decision_duty, duty
-from tests.factories.records import DAY, Upload, branch
+from tests.support.factories.duties import decision_duty, duty
+from tests.support.factories.records import DAY, Upload, branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

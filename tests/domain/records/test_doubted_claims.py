@@ -25,8 +25,8 @@ from taizhang.domain.records.entry import Dues
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories import records
-from tests.factories.records import NEXT_DAY
+from tests.support.factories import records
+from tests.support.factories.records import NEXT_DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TOPIC = {"topics": ("学习党章",)}

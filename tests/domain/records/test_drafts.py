@@ -9,8 +9,8 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.models import Draft
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
-from tests.factories import records
-from tests.factories.records import EVENING
+from tests.support.factories import records
+from tests.support.factories.records import EVENING
 
 pytestmark = pytest.mark.django_db
 

@@ -20,8 +20,8 @@ from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
-from tests.factories import records
-from tests.factories.records import Upload
+from tests.support.factories import records
+from tests.support.factories.records import Upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GPS = 0x8825

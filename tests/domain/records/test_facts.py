@@ -18,7 +18,7 @@ from taizhang.domain.records.actions.reviews import undo_approvals
 from taizhang.domain.records.dues import Dues
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import records
+from tests.support.factories import records
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAID_ON = date(2018, 5, 10)

@@ -13,9 +13,9 @@ from taizhang.domain.reports.activity_days import count_months_without_theme
 from taizhang.domain.reports.figure_terms import build_term_source
 from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.errors import Refused
-from tests.factories import duties, orgs, records
-from tests.factories.orgs import SEED
-from tests.factories.records import DAY, EVENING
+from tests.support.factories import duties, orgs, records
+from tests.support.factories.orgs import SEED
+from tests.support.factories.records import DAY, EVENING
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LAST = date(2018, 5, 31)

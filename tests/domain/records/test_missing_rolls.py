@@ -22,9 +22,9 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByRate, Label, evaluate
 from taizhang.kernel.scoring.telling import summarize
 from taizhang.modules.appraisal.actions.scores import close_scores
-from tests.factories import appraisal, inspections, oddities, records, reports, schemes
-from tests.factories.imported_records import imported
-from tests.snapshots import once_built
+from tests.support.factories import appraisal, inspections, oddities, records, reports, schemes
+from tests.support.factories.imported_records import imported
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

@@ -20,8 +20,8 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.queries import find_pending_awards
 from taizhang.domain.reviews.models import Submission
-from tests.factories import records, schemes
-from tests.factories.records import NEXT_DAY
+from tests.support.factories import records, schemes
+from tests.support.factories.records import NEXT_DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TOPICS = ("学习党章",)

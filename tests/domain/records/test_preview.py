@@ -9,8 +9,8 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.plan import preview_entry
-from tests.factories import records
-from tests.factories.records import EVENING
+from tests.support.factories import records
+from tests.support.factories.records import EVENING
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EMPTY_TEXTS = (

@@ -15,8 +15,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
-from tests.factories import duties, records
-from tests.factories.records import DAY, EVENING
+from tests.support.factories import duties, records
+from tests.support.factories.records import DAY, EVENING
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -12,8 +12,8 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import submit_record, submit_records
 from taizhang.domain.records.models import Activity, Attendance
 from tests.domain.refusals import refused
-from tests.factories import records
-from tests.factories.records import DAY, EVENING
+from tests.support.factories import records
+from tests.support.factories.records import DAY, EVENING
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -11,8 +11,8 @@ from taizhang.domain.records.models import Ballot
 from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.quorum import FOUR_FIFTHS, MORE_THAN_HALF
-from tests.factories import duties, records
-from tests.factories.records import EVENING
+from tests.support.factories import duties, records
+from tests.support.factories.records import EVENING
 
 pytestmark = pytest.mark.django_db
 

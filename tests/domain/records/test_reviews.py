@@ -22,9 +22,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
-from tests.factories import duties, records
-from tests.factories.records import EVENING, NEXT_DAY
-from tests.factories.reviews import submission
+from tests.support.factories import duties, records
+from tests.support.factories.records import EVENING, NEXT_DAY
+from tests.support.factories.reviews import submission
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BECAUSE = "到会人数有误"

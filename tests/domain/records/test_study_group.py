@@ -15,10 +15,10 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.periods import Period
-from tests.factories import duties
-from tests.factories.orgs import SEED
-from tests.people import assemble
-from tests.web.district import actor, gathering
+from tests.support.factories import duties
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.people import assemble
 
 CODE = "L20"
 FIRST = date(2018, 4, 1)

@@ -7,7 +7,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.written import print_cell
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 DISTRICT = "410103"
 RIGHTS = {"where": WholeTree(), "by": SEED, "fictional": True}

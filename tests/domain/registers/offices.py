@@ -15,9 +15,9 @@ from taizhang.domain.registers.actions.log_reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import confirm_step, take_step
 from taizhang.domain.registers.models import Entry, StepTaken
-from tests.factories.orgs import DAY, FOUNDED, SEED, person
-from tests.factories.registers import register
-from tests.people import PASSWORD, Cast, assemble
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, person
+from tests.support.factories.registers import register
+from tests.support.scenarios.people import PASSWORD, Cast, assemble
 
 
 def acting(account: Account, on: date = DAY, hour: int = 10) -> Actor:

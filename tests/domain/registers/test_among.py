@@ -13,9 +13,9 @@ from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import offer, workbook
-from tests.factories.definitions import define
-from tests.factories.orgs import SEED, branch, person, street
-from tests.factories.registers import entry, step_taken
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import SEED, branch, person, street
+from tests.support.factories.registers import entry, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ANY = "branch: {type: organization, required: true, label: {zh: 整顿对象}}"

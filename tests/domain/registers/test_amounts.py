@@ -11,8 +11,8 @@ from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.settlement import find_payment_logs
 from taizhang.domain.registers.units import counts_percent, find_factor, holds_percent, list_units
 from taizhang.domain.registers.values import Place, ValuesRefused, read_values
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY
 
 LOGS = """\
 logs:

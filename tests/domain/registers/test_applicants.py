@@ -24,9 +24,9 @@ from taizhang.kernel.errors import Refused
 from tests.domain.orgs.imports.offering import member, offer, workbook
 from tests.domain.orgs.imports.test_namesakes import answer_and_apply
 from tests.domain.registers.offices import acting
-from tests.factories.applicants import BORN, DEFINITION, NAME, NUMBER, PHONE
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import entry, register
+from tests.support.factories.applicants import BORN, DEFINITION, NAME, NUMBER, PHONE
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PROBATIONER = {"name": NAME, "standing": "预备党员", "joined_on": DAY, "confirmed_on": None}

@@ -11,9 +11,9 @@ from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.test_entries import state
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import entry, register, step_taken
-from tests.indicators.naive.registers import calculate_measure
+from tests.everywhere.indicators.naive.registers import calculate_measure
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.django_db
 YARDS = """\

@@ -13,8 +13,8 @@ from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.django_db
 REQUESTS = """\

@@ -31,10 +31,10 @@ from taizhang.domain.registers.models import (
 )
 from tests.domain.duties.test_workdays import BEFORE, free, publish_moving
 from tests.domain.registers.imports.offering import WELLS, take_in, workbook
-from tests.factories import duties, registers
-from tests.factories.access import account, actor, grant
-from tests.factories.audit import accept_factory_rows
-from tests.factories.orgs import DAY, SEED, branch, district, person, post, street
+from tests.support.factories import duties, registers
+from tests.support.factories.access import account, actor, grant
+from tests.support.factories.audit import accept_factory_rows
+from tests.support.factories.orgs import DAY, SEED, branch, district, person, post, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -23,9 +23,9 @@ from taizhang.domain.registers.returns import find_returned_rows
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.offices import Offices, acting, standing
 from tests.domain.registers.test_entries import state
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
-from tests.snapshots import once_built
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 5)

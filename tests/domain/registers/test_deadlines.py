@@ -13,8 +13,8 @@ from taizhang.domain.registers.remarks import list_remarks
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.test_entries import at, state
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 2)

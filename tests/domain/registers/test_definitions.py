@@ -11,8 +11,8 @@ from taizhang.domain.registers.reader.files import RegisterFileRefused, check_de
 from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.slow
 UMBRELLAS = """\

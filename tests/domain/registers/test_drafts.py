@@ -25,8 +25,8 @@ from taizhang.kernel.tables.corrections import correct_sheets
 from taizhang.kernel.tables.vocabulary import plain_heading
 from tests.domain.registers.converting import RIGHTS, apply_draft, convert, list_values, preview_draft, print_rows
 from tests.domain.registers.imports.offering import workbook
-from tests.factories.office_files import OfficeList
-from tests.factories.office_lists import PETITIONS
+from tests.support.factories.office_files import OfficeList
+from tests.support.factories.office_lists import PETITIONS
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

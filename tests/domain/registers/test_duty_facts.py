@@ -14,9 +14,9 @@ from taizhang.domain.registers.duty_facts import RULES, load_table
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
 from tests.domain.registers.imports.offering import take_in, workbook
-from tests.factories import duties, records
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories import duties, records
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL = date(2018, 4, 3)

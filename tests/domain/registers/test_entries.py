@@ -17,8 +17,8 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
-from tests.factories.orgs import DAY, SEED, branch, street
-from tests.factories.registers import entry, log_row, register, step_taken
+from tests.support.factories.orgs import DAY, SEED, branch, street
+from tests.support.factories.registers import entry, log_row, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -17,9 +17,9 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
 from taizhang.packs import REGISTERS
 from tests.domain.registers.test_definitions import UMBRELLAS
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import entry, register
-from tests.indicators.naive.registers import calculate_measure
+from tests.everywhere.indicators.naive.registers import calculate_measure
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAYS = (DAY, date(2018, 3, 31))

@@ -19,9 +19,9 @@ from taizhang.domain.registers.actions.steps import confirm_step, return_step, t
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_entries import state
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TASKS = """

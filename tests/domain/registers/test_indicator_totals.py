@@ -15,11 +15,11 @@ from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.kernel.periods import Period
-from tests.factories import orgs
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, step_taken
-from tests.indicators.agreement import compare_with_naive
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.factories import orgs
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)

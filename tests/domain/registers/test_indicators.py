@@ -15,12 +15,12 @@ from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.periods import Period
-from tests.factories import orgs
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import as_imported, entry, log_row, register, step_taken
-from tests.indicators.agreement import compare_with_naive
-from tests.web.district import district
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.factories import orgs
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import as_imported, entry, log_row, register, step_taken
+from tests.support.scenarios.district import district
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")

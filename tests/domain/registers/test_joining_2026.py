@@ -14,8 +14,8 @@ from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.test_entries import at, state
 from tests.domain.registers.test_membership import take
-from tests.factories.orgs import organization, person, street
-from tests.factories.registers import register
+from tests.support.factories.orgs import organization, person, street
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"

@@ -11,9 +11,9 @@ from taizhang.domain.registers.keys import name_entry
 from taizhang.domain.registers.past import recall_entries
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from tests.domain.refusals import refused
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import as_imported, entry
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import as_imported, entry
 
 FIELDS = (
     "month: {type: month, label: {zh: 月份}}",

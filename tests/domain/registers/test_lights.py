@@ -10,8 +10,8 @@ from taizhang.domain.registers.lights import list_alerts
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
-from tests.factories import registers
-from tests.factories.orgs import SEED
+from tests.support.factories import registers
+from tests.support.factories.orgs import SEED
 
 TEXT = """
 register: visits

@@ -5,8 +5,8 @@ import pytest
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from taizhang.domain.registers.values import Place, ValuesRefused, describe_values, read_values
 from taizhang.web.registers.forms import GridForm
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, branch, person
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, branch, person
 
 AREA = "area: {type: decimal, least: 0.5, most: 1000, label: {zh: 面积}}"
 SPONSORS = "sponsors: {type: people, least: 2, most: 2, label: {zh: 介绍人}}"

@@ -18,10 +18,10 @@ from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
-from tests.factories.access import account, actor, grant
-from tests.factories.orgs import DAY, SEED, district, street
-from tests.factories.registers import entry, register
-from tests.snapshots import built_once
+from tests.support.factories.access import account, actor, grant
+from tests.support.factories.orgs import DAY, SEED, district, street
+from tests.support.factories.registers import entry, register
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

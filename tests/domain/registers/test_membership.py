@@ -21,9 +21,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_entries import at, state
-from tests.factories.orgs import DAY, SEED, branch, person
-from tests.factories.registers import entry, register, step_taken
-from tests.snapshots import built_once
+from tests.support.factories.orgs import DAY, SEED, branch, person
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADMITTED = date(2019, 6, 20)

@@ -13,9 +13,9 @@ from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import misfits, offer, take_in, workbook
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, branch, id_number, person, street
-from tests.factories.registers import entry
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, branch, id_number, person, street
+from tests.support.factories.registers import entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PEOPLE = "people: {type: people, label: {zh: 联系人}}"

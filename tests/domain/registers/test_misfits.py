@@ -15,9 +15,9 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.searching import match_text
 from taizhang.domain.registers.written import list_misfits
 from tests.domain.refusals import refused
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import as_imported, entry, register
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import as_imported, entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIELDS = (

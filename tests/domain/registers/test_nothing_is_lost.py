@@ -15,7 +15,7 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.drafting.revisions import Revision
 from tests.domain.registers.converting import RIGHTS, apply_draft, list_values, preview_draft, print_rows
 from tests.domain.registers.imports.offering import workbook
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

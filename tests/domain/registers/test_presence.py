@@ -12,8 +12,8 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, corre
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY, SEED, branch, person
-from tests.factories.registers import entry, keeper_above, register
+from tests.support.factories.orgs import DAY, SEED, branch, person
+from tests.support.factories.registers import entry, keeper_above, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -14,8 +14,8 @@ from taizhang.domain.reviews.models import Submission
 from tests.domain.registers.imports.offering import WELLS, workbook
 from tests.domain.registers.offices import acting
 from tests.domain.registers.test_entries import state
-from tests.factories.orgs import SEED, person
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import SEED, person
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 REVIEWED = WELLS.replace("{zh: 开工}}", "{zh: 开工}, review: district, rests_on: [cost, code, keeper]}").replace(

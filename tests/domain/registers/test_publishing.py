@@ -12,8 +12,8 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.test_repetition import listing
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GOODS = """\

@@ -6,8 +6,8 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.queries import find_known_names, name_organizations, write_names
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import DAY, branch, id_number, person
-from tests.factories.registers import entry, register
+from tests.support.factories.orgs import DAY, branch, id_number, person
+from tests.support.factories.registers import entry, register
 
 pytestmark = pytest.mark.django_db
 

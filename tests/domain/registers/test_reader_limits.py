@@ -12,8 +12,8 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
 
 pytestmark = pytest.mark.slow
 HEAD = """\

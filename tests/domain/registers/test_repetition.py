@@ -6,9 +6,9 @@ from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.repetition import find_hints, find_repeated_fields
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.test_definitions import UMBRELLAS
-from tests.factories import burden
-from tests.factories.orgs import DAY
-from tests.factories.registers import register
+from tests.support.factories import burden
+from tests.support.factories.orgs import DAY
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.django_db
 

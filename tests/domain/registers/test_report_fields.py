@@ -13,8 +13,8 @@ from taizhang.domain.reports.typesetting.document import Paragraph, plain_text
 from taizhang.domain.reports.wording import Wording, fill_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories.orgs import DAY, street
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY, street
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -34,10 +34,10 @@ from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.lookups import get_entry
 from taizhang.web.ui.pages import Gate, prepare_request
-from tests.factories.entry_values import choose, fill_in
-from tests.factories.orgs import DAY, FOUNDED, SEED
-from tests.factories.registers import register
-from tests.people import PASSWORD, assemble
+from tests.support.factories.entry_values import choose, fill_in
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories.registers import register
+from tests.support.scenarios.people import PASSWORD, assemble
 
 pytestmark = pytest.mark.slow
 LINES = {  # of the cast, by the kind of the keeper

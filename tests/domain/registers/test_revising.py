@@ -23,9 +23,9 @@ from taizhang.domain.registers.models import Correction, Entry, Layout, Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.written import find_misfit, find_sealed, print_cell
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.register_lists import column, own_list, rows, write_list
-from tests.factories.registers import register
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.register_lists import column, own_list, rows, write_list
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NAME = column("村名", required=True)

@@ -19,8 +19,8 @@ from taizhang.domain.registers.definitions.fillers import Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.rights import Rights
 from taizhang.kernel.errors import Refused
-from tests.factories import access
-from tests.factories.orgs import DAY, NOW, SEED
+from tests.support.factories import access
+from tests.support.factories.orgs import DAY, NOW, SEED
 
 DISTRICT, STREET, BRANCH, OTHER_BRANCH, AUTHOR, COLLEAGUE = (UUID(int=number) for number in range(1, 7))
 PLACES = {

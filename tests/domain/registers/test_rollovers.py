@@ -37,9 +37,9 @@ from taizhang.domain.registers.year_end import find_ending_registers, select_uns
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.imports.offering import workbook
-from tests.factories import registers
-from tests.factories.orgs import SEED, street
-from tests.factories.register_lists import column, own_list
+from tests.support.factories import registers
+from tests.support.factories.orgs import SEED, street
+from tests.support.factories.register_lists import column, own_list
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "income"

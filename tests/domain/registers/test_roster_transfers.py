@@ -19,8 +19,8 @@ from taizhang.packs import REGISTERS
 from tests.domain.orgs.imports import offering
 from tests.domain.orgs.imports.test_endings import apply
 from tests.domain.registers.offices import acting, standing
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import entry, register, step_taken
 from tests.web.signed import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -10,8 +10,8 @@ from taizhang.domain.registers.actions.steps import undo_step
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.kernel.errors import Refused
-from tests.factories import registers
-from tests.factories.orgs import SEED
+from tests.support.factories import registers
+from tests.support.factories.orgs import SEED
 
 TEXT = """
 register: rooms

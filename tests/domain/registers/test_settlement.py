@@ -9,8 +9,8 @@ from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import parse_definition
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY, FEBRUARY, JUNE, JULY = (date(2018, month, 10) for month in (1, 2, 6, 7))

@@ -13,9 +13,9 @@ from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import SEED, district, street
-from tests.factories.registers import entry, register
-from tests.people import assemble
+from tests.support.factories.orgs import SEED, district, street
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.people import assemble
 from tests.web.signed import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

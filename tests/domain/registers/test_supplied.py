@@ -11,8 +11,8 @@ from taizhang.domain.registers.measures import find_counted_entries, measure_reg
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import DAY, SEED, district, person
-from tests.factories.registers import entry, log_row, participation, register, step_taken
+from tests.support.factories.orgs import DAY, SEED, district, person
+from tests.support.factories.registers import entry, log_row, participation, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PROJECT = {"tier": "provincial", "investment": 240_000_000, "planned_year": 1000}

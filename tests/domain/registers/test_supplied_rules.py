@@ -19,9 +19,9 @@ from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.domain.registers.test_entries import at, grade, state
-from tests.factories.orgs import DAY, SEED, branch, district, organization, person, street
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import actor
+from tests.support.factories.orgs import DAY, SEED, branch, district, organization, person, street
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

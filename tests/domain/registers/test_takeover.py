@@ -15,8 +15,8 @@ from taizhang.domain.registers.actions.takeover import (
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import SEED, branch, street
-from tests.factories.registers import entry, log_row, register
+from tests.support.factories.orgs import SEED, branch, street
+from tests.support.factories.registers import entry, log_row, register
 
 pytestmark = pytest.mark.django_db
 FINISHED = {"signed": date(2018, 1, 2), "finished": date(2018, 2, 3)}

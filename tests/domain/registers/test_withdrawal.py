@@ -21,8 +21,8 @@ from taizhang.kernel.workflow import State
 from tests.domain.refusals import refused
 from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.domain.registers.test_publishing import COUNTED, GOODS, second, values_of
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.django_db
 

@@ -23,7 +23,7 @@ from taizhang.domain.registers.written import (
 from taizhang.kernel.tables.cells import NO_VALUE, CellError, shown_text
 from taizhang.kernel.tables.formats import apply_format
 from tests.domain.refusals import refused
-from tests.factories.definitions import define
+from tests.support.factories.definitions import define
 
 TODAY = date(2026, 12, 16)
 PLACE = Place(None, TODAY)

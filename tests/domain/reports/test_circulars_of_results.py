@@ -17,9 +17,9 @@ from taizhang.domain.reports.wording import parse_paragraphs
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments import quarter
 from tests.domain.reports.test_yearly import read, write
-from tests.factories import assessments, inspections, orgs
-from tests.factories.reports import hand
-from tests.snapshots import built_once
+from tests.support.factories import assessments, inspections, orgs
+from tests.support.factories.reports import hand
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 KIND = "assessment-circular"

@@ -13,10 +13,10 @@ from taizhang.domain.reports.actions.reports import approve_report, refresh_numb
 from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.typesetting.document import Table, plain_text, unpack_document
 from tests.domain.reports.test_yearly import read, write
-from tests.factories import duties, inspections, orgs
-from tests.factories.orgs import SEED
-from tests.factories.reports import hand
-from tests.snapshots import built_once
+from tests.support.factories import duties, inspections, orgs
+from tests.support.factories.orgs import SEED
+from tests.support.factories.reports import hand
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = datetime(2018, 6, 12, 2, tzinfo=UTC)

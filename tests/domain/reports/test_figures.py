@@ -20,8 +20,8 @@ from taizhang.domain.reports.actions.reports import (
 from taizhang.domain.reports.figures import PRINTED, SOURCES, Printed, figures, printed_figures
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.periods import Period
-from tests.factories import orgs, reports
 from tests.modules.indicator_steps import count, find_access
+from tests.support.factories import orgs, reports
 
 pytestmark = pytest.mark.slow
 

@@ -7,8 +7,8 @@ import pytest
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.inspections.findings.responsible_office import reload_finding
 from taizhang.domain.reports.finding_notices import compose_notice
-from tests.factories import inspections
-from tests.factories.orgs import SEED
+from tests.support.factories import inspections
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.django_db
 JUNE = date(2018, 6, 4)

@@ -19,8 +19,8 @@ from taizhang.domain.reports.typesetting.formats import typeset
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.reports.texts import list_texts
-from tests.factories import records
-from tests.snapshots import built_once
+from tests.support.factories import records
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.parse("2018")

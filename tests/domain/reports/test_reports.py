@@ -41,9 +41,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.reports.texts import list_texts
 from tests.domain.reports.typesetting.papers import paper
-from tests.factories import records
-from tests.factories import reports as make
-from tests.snapshots import built_once
+from tests.support.factories import records
+from tests.support.factories import reports as make
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = datetime(2018, 7, 2, 2, tzinfo=UTC)

@@ -8,8 +8,8 @@ import pytest
 from taizhang.core.actions import action
 from taizhang.domain.reports.models import Report
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.factories import records
-from tests.factories import reports as make
+from tests.support.factories import records
+from tests.support.factories import reports as make
 
 pytestmark = pytest.mark.slow
 

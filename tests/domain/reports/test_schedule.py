@@ -19,10 +19,10 @@ from taizhang.domain.reports.typesetting.document import Table, unpack_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.trees import ROOT
-from tests.factories import access, inspections, orgs, records
-from tests.factories import reports as make
-from tests.factories.assignments import migrate_again, read_assignments
-from tests.snapshots import built_once
+from tests.support.factories import access, inspections, orgs, records
+from tests.support.factories import reports as make
+from tests.support.factories.assignments import migrate_again, read_assignments
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = Period.parse("2018-M06")

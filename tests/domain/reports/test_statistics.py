@@ -23,8 +23,8 @@ from taizhang.domain.reports.statistics.returns import (
 )
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import add_years
-from tests.factories import orgs
-from tests.factories import reports as make
+from tests.support.factories import orgs
+from tests.support.factories import reports as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)

@@ -12,8 +12,8 @@ from taizhang.domain.reports.documents import apply_template, find_kind, list_ki
 from taizhang.domain.reports.templates import read_template_file, write_template_file
 from taizhang.domain.reports.wording import parse_wording as typed
 from taizhang.kernel.errors import Refused
-from tests.factories import records
-from tests.factories import reports as make
+from tests.support.factories import records
+from tests.support.factories import reports as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

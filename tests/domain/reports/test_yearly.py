@@ -19,8 +19,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import scheme as small_scheme
 from tests.domain.reports.texts import list_texts
-from tests.factories import assessments, duties, inspections, orgs, registers
-from tests.factories.reports import hand
+from tests.support.factories import assessments, duties, inspections, orgs, registers
+from tests.support.factories.reports import hand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DECEMBER = datetime(2018, 12, 16, 2, tzinfo=UTC)

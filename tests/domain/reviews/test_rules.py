@@ -13,9 +13,9 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import check_reason, find_next_state
 from taizhang.kernel.workflow import Move, State
 from tests.domain.refusals import refused
-from tests.factories.duties import stand
-from tests.factories.orgs import NOW
-from tests.factories.reviews import person, submission
+from tests.support.factories.duties import stand
+from tests.support.factories.orgs import NOW
+from tests.support.factories.reviews import person, submission
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move, State
 from tests.domain.refusals import refused
-from tests.factories.duties import stand
-from tests.factories.reviews import MOMENT, person, step, submission
+from tests.support.factories.duties import stand
+from tests.support.factories.reviews import MOMENT, person, step, submission
 
 pytestmark = pytest.mark.django_db
 LATER = MOMENT + timedelta(hours=3)

@@ -10,8 +10,8 @@ from taizhang.domain.reviews.models import Step
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move
-from tests.factories.duties import stand
-from tests.factories.reviews import person, submission
+from tests.support.factories.duties import stand
+from tests.support.factories.reviews import person, submission
 
 
 def test_a_form_sent_twice_at_once_is_handed_in_once(own_database):

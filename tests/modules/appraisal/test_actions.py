@@ -23,9 +23,9 @@ from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.modules.appraisal.retention import delete_old_notes
 from taizhang.modules.appraisal.rules import Quota
 from tests.domain.refusals import refused
-from tests.factories import access, orgs, records
-from tests.factories import appraisal as factory
-from tests.factories.orgs import SEED
+from tests.support.factories import access, orgs, records
+from tests.support.factories import appraisal as factory
+from tests.support.factories.orgs import SEED
 
 
 @pytest.mark.parametrize(("taking_part", "most"), [(20, 6), (21, 7), (2, 0)])

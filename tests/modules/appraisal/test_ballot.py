@@ -13,11 +13,11 @@ from taizhang.modules.appraisal.actions import sheets, voting
 from taizhang.modules.appraisal.dropped_ballots import find_dropped_ballots
 from taizhang.modules.appraisal.lookups import VIEW, find_appraisals
 from taizhang.modules.appraisal.models import Appraisal
-from tests.factories.appraisal import DECEMBER
-from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt, request_of
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.appraisal import DECEMBER
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 TOO_FEW = "appraisal.too-few-votes"
 

@@ -20,11 +20,11 @@ from taizhang.modules.appraisal.actions import sheets, voting
 from taizhang.modules.appraisal.facts import MemberFacts, classify, load_facts
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine
 from taizhang.modules.appraisal.rules import count_quota, list_years
-from tests.factories.appraisal import DECEMBER, YEAR
-from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt
-from tests.web.district import actor, gathering
+from tests.support.factories.appraisal import DECEMBER, YEAR
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, gathering
 
 LABEL = Label("指标", "indicator")
 

@@ -16,7 +16,7 @@ from tests.modules import indicator_steps
 from tests.modules.appraisal.appraised_branches import ABSENT, with_open_sheets
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, find_access, lock, read
-from tests.web.district import actor, browser_of
+from tests.support.scenarios.district import actor, browser_of
 
 NAMES = "participants graded graded+excellent rate branches"
 count = partial(indicator_steps.count, "appraisal", NAMES)

@@ -15,13 +15,13 @@ from taizhang.modules.appraisal.actions import scores
 from taizhang.modules.appraisal.facts import MemberFacts, find_marks
 from taizhang.modules.appraisal.models import MemberMark, MemberScore
 from taizhang.modules.appraisal.queries import explain
-from tests.factories import orgs, records
-from tests.factories.appraisal import DECEMBER, SERVICE, YEAR
-from tests.factories.schemes import FOLDER, published
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import ACCEPTED, attempt, local_time
-from tests.snapshots import once_built
-from tests.web.district import actor
+from tests.support.factories import orgs, records
+from tests.support.factories.appraisal import DECEMBER, SERVICE, YEAR
+from tests.support.factories.schemes import FOLDER, published
+from tests.support.scenarios.district import actor
+from tests.support.snapshots import once_built
 
 LAST_DAY = local_time("2018-12-24 23:59")  # the fifth working day after the scores were shown
 DAY_AFTER = local_time("2018-12-25 00:00")

@@ -10,11 +10,11 @@ from taizhang.domain.filling.actions import answer_form
 from taizhang.domain.filling.context import Clerk
 from taizhang.modules.appraisal import own
 from taizhang.modules.appraisal.actions import scores, voting
-from tests.factories.appraisal import DECEMBER, YEAR
-from tests.factories.filling import blank_form, upload
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import local_time, request_of
-from tests.web.district import MOMENT, actor, browser_of, district, gathering
+from tests.support.factories.appraisal import DECEMBER, YEAR
+from tests.support.factories.filling import blank_form, upload
+from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 FIGURE = re.compile(r'class="tz-figure-value"[^>]*>([^<]+)<')

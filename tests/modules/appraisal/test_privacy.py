@@ -8,11 +8,11 @@ from django.urls import reverse
 from taizhang.modules.appraisal import lookups, own
 from taizhang.modules.appraisal.actions import scores, sheets, talks
 from taizhang.modules.appraisal.models import MemberMark, MemberScore, TalkNote
-from tests.factories.appraisal import DECEMBER, YEAR
-from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import ACCEPTED, attempt, local_time, request_of
-from tests.web.district import MOMENT, actor, browser_of, gathering
+from tests.support.factories.appraisal import DECEMBER, YEAR
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 
 AFTER_OBJECTIONS = local_time("2018-12-25 10:00")
 

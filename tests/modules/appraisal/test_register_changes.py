@@ -12,11 +12,11 @@ from taizhang.domain.orgs.models.person import Ending
 from taizhang.modules.appraisal.actions import scores, sheets, voting
 from taizhang.modules.appraisal.models import Appraisal
 from taizhang.modules.appraisal.views.own import describe_stored_score
-from tests.factories.appraisal import SERVICE, YEAR
-from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import local_time, request_of
-from tests.web.district import actor, browser_of
+from tests.support.factories.appraisal import SERVICE, YEAR
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = pytest.mark.usefixtures("db", "demo_day")
 

@@ -8,9 +8,9 @@ from django.urls import reverse
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, TalkNote
-from tests.factories.schemes import published
+from tests.support.factories.schemes import published
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.api.programs import Program, key_of, new
-from tests.web.district import browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

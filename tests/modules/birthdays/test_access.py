@@ -12,13 +12,13 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.models import Activity
 from taizhang.modules.birthdays.additions import add_to_gathering, add_to_home, add_to_organization, list_own_lines
 from taizhang.web.ui.desk import desks
-from tests.factories import access
-from tests.factories.orgs import DAY, NOW
 from tests.modules.attempts import request_of
-from tests.people import Cast
-from tests.snapshots import once_built
+from tests.support.factories import access
+from tests.support.factories.orgs import DAY, NOW
+from tests.support.scenarios.district import browser_of, district, gathering
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 from tests.web.api.programs import program_of
-from tests.web.district import browser_of, district, gathering
 
 
 @dataclass

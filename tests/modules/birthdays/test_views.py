@@ -15,10 +15,10 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.plan import preview_entry
 from taizhang.modules.birthdays.measures import count_birthdays_held
 from tests.domain.orgs.merges.merging import merge
-from tests.factories.orgs import SEED, person
 from tests.modules.indicator_steps import count
+from tests.support.factories.orgs import SEED, person
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.api.programs import program_of
-from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

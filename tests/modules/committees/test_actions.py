@@ -14,9 +14,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import find_carried, find_meetings
-from tests.factories import committees
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories import committees
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 
 def test_each_series_counts_alone_and_a_meeting_that_was_held_keeps_its_number(town):

@@ -19,12 +19,12 @@ from taizhang.modules.committees.models import Resolution
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import find_carried, find_meetings
 from taizhang.web.ui.desk import desks
-from tests.factories import committees
-from tests.factories.orgs import DAY, NOW, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time, request_of
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import browser_of, district
+from tests.support.factories import committees
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.support.scenarios.district import browser_of, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 UNKNOWN = "committees.unknown"
 WRITE = Permission.REGISTERS_WRITE

@@ -17,12 +17,12 @@ from taizhang.modules.committees.entries import MeetingEntry, SheetEntry
 from taizhang.modules.committees.models import MeetingSheet
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import REGISTER
-from tests.factories import committees, registers
-from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import local_time
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import browser_of, district
+from tests.support.factories import committees, registers
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import browser_of, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 JANUARY = date(2018, 1, 25)

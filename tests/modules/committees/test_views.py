@@ -10,7 +10,7 @@ from taizhang.domain.reports.figures import find_sources
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.trees import ROOT
 from taizhang.modules.committees.models import Resolution
-from tests.factories import committees, registers
+from tests.support.factories import committees, registers
 from tests.web.api.programs import program_of
 
 pytestmark = pytest.mark.slow

@@ -31,8 +31,8 @@ from taizhang.modules.dues.entries import (
 from taizhang.modules.dues.imports import SheetEntry
 from taizhang.modules.dues.members import load_member
 from taizhang.modules.dues.models import Assessment, Collection, Remittance
-from tests.factories.orgs import SEED
-from tests.people import Cast
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import Cast
 
 TODAY = date(2018, 5, 17)
 

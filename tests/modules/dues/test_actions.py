@@ -21,8 +21,8 @@ from taizhang.modules.dues.actions import assessments, payments, reliefs, remitt
 from taizhang.modules.dues.entries import AssessmentEntry, PaymentEntry, ReliefEntry, RemittanceEntry, RollEntry
 from taizhang.modules.dues.members import load_member
 from taizhang.modules.dues.models import Payment, Relief, Remittance
-from tests.factories import dues
-from tests.web.district import actor, gathering
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 16)

@@ -14,9 +14,9 @@ from taizhang.modules.dues.accounts import find_senders, load_accounts, load_wit
 from taizhang.modules.dues.actions.payments import collect_dues
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from taizhang.modules.dues.models import Remittance
-from tests.factories import access, dues
 from tests.modules.dues.steps import upload_sheet
-from tests.web.district import actor, browser_of
+from tests.support.factories import access, dues
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 16)

@@ -29,8 +29,8 @@ from tests.modules.dues.steps import (
     refund,
     send,
 )
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 MONTHS = "姓名,每月应交,1月,2月,3月,4月,5月"

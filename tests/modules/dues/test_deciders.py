@@ -6,8 +6,8 @@ from django.urls import reverse
 from taizhang.modules.dues.actions.reliefs import decide_relief, reopen_relief
 from taizhang.modules.dues.actions.remittances import decide_remittance, reopen_remittance
 from tests.domain.refusals import refused
-from tests.factories import dues
-from tests.web.district import actor, browser_of
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = pytest.mark.slow
 

@@ -13,9 +13,9 @@ from taizhang.modules.dues.actions import payments
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from taizhang.modules.dues.facts import find_collected_days
 from taizhang.modules.dues.members import load_branch
-from tests.factories import duties, orgs
 from tests.modules.dues.steps import BY, TODAY, acting_on, assess, import_sheet, may
-from tests.web.district import browser_of
+from tests.support.factories import duties, orgs
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 JANUARY = date(2018, 1, 1)

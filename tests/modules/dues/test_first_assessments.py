@@ -27,7 +27,7 @@ from tests.modules.dues.steps import (
     pay,
     upload_sheet,
 )
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 1)

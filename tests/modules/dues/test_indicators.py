@@ -23,11 +23,11 @@ from taizhang.modules.dues.actions.reliefs import decide_relief
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.year_ledger import YearLedger
 from tests.domain.refusals import refused
-from tests.factories import dues, orgs
 from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on, assess, give, import_sheet, merge_first_branch, pay, refund
 from tests.modules.indicator_steps import NO_DATA, TODAY, find_access, lock, read, read_page
-from tests.web.district import gathering
+from tests.support.factories import dues, orgs
+from tests.support.scenarios.district import gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MONTHS = list(list_months(date(2018, 1, 1), TODAY))

@@ -8,8 +8,8 @@ from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.waiting import find_reliefs_to_decide
-from tests.factories import dues
-from tests.factories.orgs import SEED
+from tests.support.factories import dues
+from tests.support.factories.orgs import SEED
 
 
 @pytest.mark.parametrize(("day", "waits"), [(1, False), (2, True)])

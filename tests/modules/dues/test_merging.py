@@ -13,9 +13,9 @@ from taizhang.modules.dues.imports import Line, SheetEntry, plan_import
 from taizhang.modules.dues.members import load_branch
 from taizhang.modules.dues.models import Assessment, Payment
 from tests.domain.orgs.merges.merging import merge, withdraw
-from tests.factories import dues, duties, orgs
-from tests.factories.orgs import FOUNDED, SEED
-from tests.web.district import district
+from tests.support.factories import dues, duties, orgs
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import district
 
 pytestmark = pytest.mark.slow
 

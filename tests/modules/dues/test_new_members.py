@@ -7,7 +7,7 @@ from taizhang.kernel.dues.payers import Payer
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.actions.assessments import assess_dues
 from taizhang.modules.dues.entries import AssessmentEntry
-from tests.web.district import actor, browser_of
+from tests.support.scenarios.district import actor, browser_of
 
 OFFER = "尚未核定党费"
 

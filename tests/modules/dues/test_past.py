@@ -32,8 +32,8 @@ from tests.modules.dues.steps import (
     read_sheet,
     send,
 )
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import program_of
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 JANUARY, MARCH, APRIL, JUNE = (date(2018, month, 1) for month in (1, 3, 4, 6))

@@ -16,9 +16,9 @@ from taizhang.modules.dues.entries import AssessmentEntry, PaymentEntry, RollEnt
 from taizhang.modules.dues.imports import Line, SheetEntry, plan_import
 from taizhang.modules.dues.members import load_branch, load_member
 from taizhang.modules.dues.models import Collection, Relief
-from tests.factories import dues
 from tests.modules.dues.steps import BY, TODAY, find_refusal, give, load_total, may, merge_first_branch
-from tests.web.district import actor, gathering
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 JANUARY, FEBRUARY, MARCH = (date(2018, month, 1) for month in (1, 2, 3))

@@ -10,9 +10,9 @@ from taizhang.modules.dues.actions import reliefs
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.dues.members import load_member
 from taizhang.modules.dues.models import Relief
-from tests.factories import dues
 from tests.modules.dues.steps import BY, find_refusal, may
-from tests.web.district import actor
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor
 
 
 @pytest.fixture

@@ -11,10 +11,10 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.names import placement
 from taizhang.modules.dues.columns import read_dues
 from taizhang.modules.dues.models import Assessment, Payment, Relief, Remittance
-from tests.factories import access, dues, orgs
 from tests.modules.dues.steps import BY, TODAY, confirm, give, merge_first_branch, send
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.factories import access, dues, orgs
+from tests.support.scenarios.district import actor, browser_of, district, gathering
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 STREET = "410103010"

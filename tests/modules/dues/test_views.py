@@ -15,9 +15,9 @@ from taizhang.kernel.dues.bands import find_table
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.additions import list_own_sheets
 from taizhang.modules.dues.models import Assessment, BandTable, Payment
-from tests.factories import dues
 from tests.modules.dues.steps import upload_sheet
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 INCOME = "7319.47"

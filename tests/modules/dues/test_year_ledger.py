@@ -21,9 +21,9 @@ from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions.payments import withdraw_collection
 from taizhang.modules.dues.ledger_table import describe_stays, read_archive_part
 from taizhang.modules.dues.year_ledger import LedgerLine, Mark, YearLedger
-from tests.factories import access, orgs
 from tests.modules.dues.steps import BY, TODAY, acting_on, assess, give, pay
-from tests.web.district import actor, browser_of
+from tests.support.factories import access, orgs
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)

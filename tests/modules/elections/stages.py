@@ -20,11 +20,11 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.entries import ElectionEntry
-from tests.factories.elections import DAY, Meeting, meeting
-from tests.factories.orgs import SEED
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import MOMENT, actor, district
+from tests.support.factories.elections import DAY, Meeting, meeting
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 LAST_ELECTION = date(2015, 6, 15)
 CONFIRMED_ON = date(2018, 5, 17)

@@ -35,10 +35,10 @@ from taizhang.modules.elections.members import find_term
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.progress import list_departures
 from taizhang.modules.elections.terms import with_terms
-from tests.factories import orgs
-from tests.factories.elections import DAY, NAMES, TELLER, Meeting, meeting
-from tests.factories.orgs import SEED
-from tests.web.district import MOMENT, actor
+from tests.support.factories import orgs
+from tests.support.factories.elections import DAY, NAMES, TELLER, Meeting, meeting
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LAST_ELECTION = date(2015, 6, 15)

@@ -3,8 +3,8 @@
 import pytest
 
 from taizhang.modules.elections.documents import compose_document
-from tests.factories.elections import DAY, Meeting, meeting
-from tests.web.district import actor, district
+from tests.support.factories.elections import DAY, Meeting, meeting
+from tests.support.scenarios.district import actor, district
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

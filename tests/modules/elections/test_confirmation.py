@@ -23,12 +23,12 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.members import find_committee_posts
 from tests.domain.refusals import refused
-from tests.factories import access
-from tests.factories.elections import DAY, meeting
-from tests.factories.orgs import FOUNDED, SEED
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene, find_refusal
-from tests.web.district import actor, browser_of
+from tests.support.factories import access
+from tests.support.factories.elections import DAY, meeting
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 FORMER_POSTS = {("周建华", "secretary"), ("HJ1党员1", "organization"), ("HJ1党员2", "publicity")}

@@ -12,7 +12,7 @@ from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.elections import stages
 from tests.modules.indicator_steps import NO_DATA, lock
-from tests.web.district import actor, browser_of
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 JULY = date(2018, 7, 5)

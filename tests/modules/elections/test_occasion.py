@@ -15,10 +15,10 @@ from taizhang.modules.elections.forms import ElectionForm, PostsForm
 from taizhang.modules.elections.handover import awaits_access
 from taizhang.modules.elections.members import find_main_posts
 from taizhang.modules.elections.progress import Task, find_progress
-from tests.factories.elections import DAY
 from tests.modules.elections import stages
 from tests.modules.elections.stages import find_refusal
-from tests.web.district import browser_of
+from tests.support.factories.elections import DAY
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

@@ -16,10 +16,10 @@ from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.models import ElectionRound
 from taizhang.modules.elections.phones import find_supervisors
 from tests.domain.refusals import refused
-from tests.factories.elections import DAY, meeting
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene, find_refusal
-from tests.web.district import actor, browser_of
+from tests.support.factories.elections import DAY, meeting
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = pytest.mark.usefixtures("db", "demo_day")
 

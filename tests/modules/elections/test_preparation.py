@@ -18,11 +18,11 @@ from taizhang.modules.elections.entries import CountEntry
 from taizhang.modules.elections.models import Candidate, Election, ElectionRound, Exclusion
 from taizhang.modules.elections.progress import find_progress, list_warnings
 from tests.domain.refusals import refused
-from tests.factories import orgs
-from tests.factories.elections import DAY, TELLER
-from tests.factories.orgs import SEED
 from tests.modules.elections import stages
 from tests.modules.elections.stages import ENTRY, Scene, find_refusal
+from tests.support.factories import orgs
+from tests.support.factories.elections import DAY, TELLER
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

@@ -15,11 +15,11 @@ from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.progress import find_progress
 from tests.domain.orgs.merges.merging import merge
 from tests.domain.refusals import refused
-from tests.factories.elections import DAY
-from tests.factories.orgs import SEED, person
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene
-from tests.web.district import actor, browser_of
+from tests.support.factories.elections import DAY
+from tests.support.factories.orgs import SEED, person
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

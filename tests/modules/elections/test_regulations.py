@@ -15,13 +15,13 @@ from taizhang.modules.elections.forms import ExclusionsForm
 from taizhang.modules.elections.lookups import VIEW, find_proceedings
 from taizhang.modules.elections.progress import find_progress, list_omissions
 from tests.domain.refusals import refused
-from tests.factories.elections import DAY
-from tests.factories.orgs import SEED, person
 from tests.modules.attempts import request_of
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene
+from tests.support.factories.elections import DAY
+from tests.support.factories.orgs import SEED, person
+from tests.support.scenarios.district import MOMENT
 from tests.web.api.programs import Program, key_of, new
-from tests.web.district import MOMENT
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

@@ -14,11 +14,11 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.modules.elections.actions import preparation
 from taizhang.modules.elections.models import Election
 from tests.domain.refusals import refused
-from tests.factories import orgs
-from tests.factories.elections import DAY, Meeting, meeting
-from tests.factories.orgs import SEED
-from tests.snapshots import built_once
-from tests.web.district import actor, browser_of, seen_lately
+from tests.support.factories import orgs
+from tests.support.factories.elections import DAY, Meeting, meeting
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of, seen_lately
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAPERS = {"number": 1, "handed_out": 17, "returned": 17, "valid": 16, "spoilt": 1}

@@ -14,11 +14,11 @@ from taizhang.modules.elections.actions import preparation
 from taizhang.modules.elections.lists import TermFilter
 from taizhang.modules.elections.lookups import find_own_elections
 from taizhang.modules.elections.terms import with_terms
-from tests.factories import orgs
-from tests.factories.elections import DAY
 from tests.modules.elections import stages
+from tests.support.factories import orgs
+from tests.support.factories.elections import DAY
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.usefixtures("db", "demo_day")
 

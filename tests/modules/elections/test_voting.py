@@ -14,10 +14,10 @@ from taizhang.modules.elections.entries import CountEntry
 from taizhang.modules.elections.forms import CountForm
 from taizhang.modules.elections.models import Election
 from tests.domain.refusals import refused
-from tests.factories import orgs
-from tests.factories.elections import DAY, Meeting
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene, find_refusal
+from tests.support.factories import orgs
+from tests.support.factories.elections import DAY, Meeting
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

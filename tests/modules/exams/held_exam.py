@@ -10,10 +10,10 @@ from taizhang.kernel.exams.answer_sheets import Sheet
 from taizhang.modules.exams.actions.sheets import SheetEntry, enter_sheets
 from taizhang.modules.exams.answering import begin_sitting, hand_in, list_questions, save_answer
 from taizhang.modules.exams.models import Exam, Sitting
-from tests.factories import exams
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import MOMENT, actor, district
+from tests.support.factories import exams
+from tests.support.scenarios.district import MOMENT, actor, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 DAY = date(2018, 5, 16)
 

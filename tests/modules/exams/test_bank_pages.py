@@ -15,9 +15,9 @@ from taizhang.modules.exams.actions.papers import delete_paper
 from taizhang.modules.exams.drawing import draw_questions
 from taizhang.modules.exams.entries import QuestionEntry
 from taizhang.modules.exams.models import Bank, Paper, QuestionImport
-from tests.factories import exams
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.django_db
 FILE = "党务测试\n1.<b>几年</b>？（B）\nA.2年 B.3年\n2.谁主持？\nA.书记 B.无\n解析：见条例。"

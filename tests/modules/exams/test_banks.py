@@ -13,8 +13,8 @@ from taizhang.modules.exams.actions.imports import add_supplied_questions, apply
 from taizhang.modules.exams.actions.questions import add_question, check_questions, edit_question, retire_questions
 from taizhang.modules.exams.entries import QuestionEntry
 from taizhang.modules.exams.supplied import read_supplied
-from tests.factories import exams, orgs
-from tests.factories.orgs import SEED
+from tests.support.factories import exams, orgs
+from tests.support.factories.orgs import SEED
 
 FILE = (
     "1.支部党员大会，多久召开一次（A）。 A.每季度 B.每月 C.每年 D.每半年",  # as in the bank, in another order

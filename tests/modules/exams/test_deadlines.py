@@ -10,11 +10,11 @@ from taizhang.modules.exams.measures import count_checked_members
 from taizhang.modules.exams.models import Exam, Purpose, Sitting
 from taizhang.modules.exams.rolls import find_own_exams, find_roll
 from taizhang.modules.exams.secrecy import papers_to_sit
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time
 from tests.modules.exams.held_exam import HeldExam, held_exam, sit
-from tests.web.district import MOMENT
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT
 
 SECOND = timedelta(seconds=1)
 END = MOMENT + timedelta(minutes=30)  # of a sitting that begins at MOMENT

@@ -21,9 +21,9 @@ from taizhang.modules.exams.actions.file_exams import FileExamEntry, set_file_ex
 from taizhang.modules.exams.actions.imports import offer_questions
 from taizhang.modules.exams.models import Bank, Exam, Paper, QuestionImport
 from taizhang.modules.exams.results import Line, Result
-from tests.factories import exams
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 LINES = ["1.任期几年？（B）", "A.2年 B.3年", "2.党费按月交纳。（√）", "3.谁主持？", "A.书记 B.委员"]
 TERMS = {"title": "五月测试", "starts_on": "2018-05-31", "ends_on": "2018-06-10", "minutes": 20, "pass_percent": 60}

@@ -22,8 +22,8 @@ from taizhang.modules.exams.models import Exam, Paper, Purpose, Sitting
 from taizhang.modules.exams.results import calculate_result, calculate_totals
 from taizhang.modules.exams.rolls import find_audience
 from taizhang.web.ui import clock
-from tests.factories import exams, orgs
-from tests.web.district import MOMENT, actor, browser_of
+from tests.support.factories import exams, orgs
+from tests.support.scenarios.district import MOMENT, actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)

@@ -14,12 +14,12 @@ from taizhang.kernel.questions.question import Kind
 from taizhang.modules.exams.actions.exams import correct_key, withdraw_exam
 from taizhang.web.ui import clock
 from tests.domain.refusals import refused
-from tests.factories import exams
 from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.exams.held_exam import enter, held_exam, sit
 from tests.modules.indicator_steps import NO_DATA, lock, read
-from tests.web.district import browser_of
+from tests.support.factories import exams
+from tests.support.scenarios.district import browser_of
 
 PASSED = Sheet({"1": ("B",), "2": ("A", "B", "D"), "3": (False,)})  # 60 marks
 FAILED = Sheet({"1": ("B",)})  # 20 marks

@@ -19,11 +19,11 @@ from taizhang.modules.exams.answering import list_questions, read_answer
 from taizhang.modules.exams.drawing import draw_questions
 from taizhang.modules.exams.models import Exam, Sitting
 from taizhang.modules.exams.results import calculate_result
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time
 from tests.modules.exams.held_exam import DAY, HeldExam, enter, held_exam, sit
-from tests.web.district import MOMENT, actor
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor
 
 ONE, SEVERAL, TRUTH, BLANK, SHORT = exams.ONE_OF_EACH_KIND
 SHEET = Sheet({"1": ["B"]})

@@ -16,11 +16,11 @@ from taizhang.modules.exams.actions.exams import change_exam, correct_key
 from taizhang.modules.exams.actions.sheets import judge_answers
 from taizhang.modules.exams.models import Exam, Paper
 from taizhang.modules.exams.results import Line, Result, calculate_pass_mark, calculate_result, calculate_totals
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.exams.held_exam import HeldExam, enter, held_exam, sit
-from tests.snapshots import once_built
-from tests.web.district import MOMENT, browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, browser_of
+from tests.support.snapshots import once_built
 
 ENGLISH = {"Accept-Language": "en"}
 # On a paper whose questions are worth 59.9, 0.1 and 40 marks.

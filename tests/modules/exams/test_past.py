@@ -23,11 +23,11 @@ from taizhang.modules.exams.results import calculate_result
 from taizhang.modules.exams.rolls import DONE, NOT_DONE, find_roll
 from taizhang.modules.exams.supplied import find_outdated, read_supplied
 from tests.domain.orgs.merges.merging import merge
-from tests.factories import exams
-from tests.factories.orgs import SEED, person
 from tests.modules.attempts import attempt
 from tests.modules.exams.held_exam import HeldExam, held_exam, sit
-from tests.web.district import MOMENT, browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED, person
+from tests.support.scenarios.district import MOMENT, browser_of
 
 pytestmark = pytest.mark.slow
 ARTICLE = "第[一二三四五六七八九十]+条"

@@ -15,11 +15,11 @@ from taizhang.modules.exams.additions import list_own_sheets
 from taizhang.modules.exams.models import Exam, Purpose, Sitting
 from taizhang.modules.exams.secrecy import require_key_access
 from taizhang.modules.exams.sitting_lookups import find_exam, find_own_exam, find_usable_papers
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt, request_of
 from tests.modules.exams.held_exam import HeldExam, enter, held_exam, sit
-from tests.web.district import MOMENT, actor, browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor, browser_of
 
 SHEET = Sheet({"1": ["B"]})
 REASON = "一般每季度一次"  # printed beside the right answer to the first question

@@ -13,10 +13,10 @@ from taizhang.modules.exams.actions.exams import change_exam
 from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.models import Sitting
 from taizhang.web.ui import clock
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.exams.held_exam import HeldExam, held_exam, sit
-from tests.web.district import browser_of
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 ANSWERS = {1: ["B"], 2: ["A", "C"], 3: [True], 4: ["1"], 5: ["上党课"]}  # two right, two wrong, one to be judged
 

@@ -36,13 +36,13 @@ from taizhang.modules.exams.secrecy import (
 )
 from taizhang.modules.exams.sitting_lookups import find_usable_papers
 from taizhang.web.history.subjects import find_subject
-from tests.factories import exams
-from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt, request_of
 from tests.modules.exams.held_exam import sit
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import MOMENT, actor, browser_of, district
+from tests.support.factories import exams
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import MOMENT, actor, browser_of, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 from tests.web.doubts import read_confirmation
 
 pytestmark = pytest.mark.slow

@@ -8,8 +8,8 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.models import QuestionImport
-from tests.factories import exams
-from tests.web.district import browser_of
+from tests.support.factories import exams
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.django_db
 UNKNOWN = "所问,正解,难易\n{}。,对,容易\n没有答案。,,容易"

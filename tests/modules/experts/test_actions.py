@@ -14,8 +14,8 @@ from taizhang.modules.experts import actions
 from taizhang.modules.experts.actions import ConsultationEntry, DiagnosisEntry, ExpertEntry, PrescriptionEntry
 from taizhang.modules.experts.models import Consultation, Expert, Stage
 from tests.domain.refusals import refused
-from tests.factories import orgs, records
-from tests.factories.experts import (
+from tests.support.factories import orgs, records
+from tests.support.factories.experts import (
     JUNE,
     PROBLEM,
     acting,
@@ -26,7 +26,7 @@ from tests.factories.experts import (
     expert,
     follow_up,
 )
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

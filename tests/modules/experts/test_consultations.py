@@ -12,14 +12,14 @@ from taizhang.domain.reports.figures import SOURCES
 from taizhang.modules.experts import actions, lookups
 from taizhang.modules.experts.actions import ConferenceEntry, ConsultationEntry, DiagnosisEntry, PrescriptionEntry
 from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
-from tests.factories import access, experts
-from tests.factories.orgs import DAY, NOW, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time, request_of
 from tests.modules.indicator_steps import count
-from tests.people import Cast
-from tests.snapshots import once_built
+from tests.support.factories import access, experts
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.support.scenarios.district import actor, browser_of, district, gathering
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 from tests.web.api.programs import program_of
-from tests.web.district import actor, browser_of, district, gathering
 
 UNKNOWN = "experts.consultation.unknown"
 

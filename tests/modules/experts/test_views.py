@@ -7,8 +7,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
-from tests.factories.experts import PROBLEM
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.experts import PROBLEM
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ANSWER = {"words": "时间定在工作日下午", "words_1": "把党日改到晚上，连试两个月", "due_1": "2018-07-31"}

@@ -6,11 +6,11 @@ from datetime import date
 from taizhang.modules.learning.actions.invitations import enrol_people, invite_people
 from taizhang.modules.learning.actions.sessions import take_roll
 from taizhang.modules.learning.models import Course, HomeLesson
-from tests.factories import learning
-from tests.factories.orgs import SEED
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import district
+from tests.support.factories import learning
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 
 @dataclass

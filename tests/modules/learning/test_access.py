@@ -9,10 +9,10 @@ from taizhang.modules.learning.columns import read_hours
 from taizhang.modules.learning.hours import find_hours_rule
 from taizhang.modules.learning.personal import list_sheets
 from taizhang.web.ui.desk import desks
-from tests.factories import access
-from tests.factories.orgs import DAY, NOW
 from tests.modules.attempts import ACCEPTED, attempt, request_of
-from tests.web.district import browser_of
+from tests.support.factories import access
+from tests.support.factories.orgs import DAY, NOW
+from tests.support.scenarios.district import browser_of
 
 UNKNOWN = "learning.unknown"
 

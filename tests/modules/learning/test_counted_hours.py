@@ -22,9 +22,9 @@ from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.modules.learning.hours import find_hours_rule, list_study_rows, load_histories
 from taizhang.modules.learning.models import HomeLesson, Session, SessionAttendance
 from taizhang.modules.learning.totals import Totals, count_by_branch
-from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time
-from tests.web.district import actor, gathering
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import actor, gathering
 
 MORNING = {"starts_at": time(10), "ends_at": time(12)}
 

@@ -18,11 +18,11 @@ from taizhang.modules.learning.actions.sessions import add_session, take_roll
 from taizhang.modules.learning.entries import SessionEntry
 from taizhang.modules.learning.models import Answer, Course
 from taizhang.modules.learning.seating import Pool, Seating
-from tests.factories import learning
-from tests.factories.learning import ENTRY, MORNING
-from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time
-from tests.web.district import actor
+from tests.support.factories import learning
+from tests.support.factories.learning import ENTRY, MORNING
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 

@@ -21,9 +21,9 @@ from taizhang.modules.learning.actions.invitations import (
 from taizhang.modules.learning.actions.sessions import add_session, remove_session, take_roll
 from taizhang.modules.learning.entries import SessionEntry
 from taizhang.modules.learning.models import Answer, Invitation
-from tests.factories import learning, orgs, registers
-from tests.factories.learning import ENTRY, MORNING
-from tests.web.district import actor
+from tests.support.factories import learning, orgs, registers
+from tests.support.factories.learning import ENTRY, MORNING
+from tests.support.scenarios.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 5)

@@ -12,12 +12,12 @@ from taizhang.modules.learning.actions.invitations import enrol_people
 from taizhang.modules.learning.actions.sessions import take_roll
 from taizhang.modules.learning.entries import HomeLessonEntry
 from tests.domain.refusals import refused
-from tests.factories import learning
-from tests.factories.orgs import SEED
 from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, find_access, lock, read, read_page
-from tests.web.district import gathering
+from tests.support.factories import learning
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 count = partial(indicator_steps.count, "study")

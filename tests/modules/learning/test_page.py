@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from lxml import html
 
-from tests.factories import exams, learning
-from tests.web.district import browser_of, district
+from tests.support.factories import exams, learning
+from tests.support.scenarios.district import browser_of, district
 
 
 @pytest.fixture

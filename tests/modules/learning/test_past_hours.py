@@ -23,10 +23,10 @@ from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.modules.learning.hours import find_hours_rule, list_study_rows, load_histories
 from taizhang.modules.learning.models import Answer, HomeLesson
 from taizhang.modules.learning.totals import count_by_branch
-from tests.factories import learning
-from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import local_time
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import learning
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 MARCH = date(2018, 3, 31)
 APRIL = date(2018, 4, 10)

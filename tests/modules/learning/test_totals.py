@@ -14,8 +14,8 @@ from taizhang.modules.learning.calculation import calculate_progress
 from taizhang.modules.learning.hours import find_hours_rule, load_histories
 from taizhang.modules.learning.models import HomeLesson
 from taizhang.modules.learning.totals import Totals, count_by_branch, find_records_version
-from tests.factories import dues
-from tests.web.district import actor, gathering
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.django_db
 MAY = date(2018, 5, 16)

@@ -19,10 +19,10 @@ from taizhang.modules.surveys.actions import SurveyRevision
 from taizhang.modules.surveys.queries import compare_results, find_previous
 from taizhang.modules.surveys.reports import list_results
 from tests.domain.refusals import refused
-from tests.factories import schemes
-from tests.factories import surveys as make
-from tests.factories.orgs import SEED
-from tests.web.district import actor, district
+from tests.support.factories import schemes
+from tests.support.factories import surveys as make
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, district
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

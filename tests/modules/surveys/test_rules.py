@@ -20,12 +20,12 @@ from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.modules.surveys.queries import count_cases, count_members, find_linked_survey, find_previous
 from taizhang.modules.surveys.reports import list_results
 from tests.domain.refusals import refused
-from tests.factories import schemes
-from tests.factories import surveys as make
-from tests.factories.orgs import FOUNDED, SEED
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, district
+from tests.support.factories import schemes
+from tests.support.factories import surveys as make
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import actor, browser_of, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 

@@ -17,10 +17,10 @@ from taizhang.domain.notices.models import Notice
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.web.ui.rate_limit import LIMITS
-from tests.factories import schemes
-from tests.factories import surveys as make
-from tests.factories.orgs import SEED
-from tests.web.district import actor, browser_of, district
+from tests.support.factories import schemes
+from tests.support.factories import surveys as make
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of, district
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)

@@ -16,13 +16,13 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.modules.surveys import actions, additions
 from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.web.ui.rate_limit import LIMITS
-from tests.factories import access, schemes
-from tests.factories import surveys as make
-from tests.factories.orgs import SEED
-from tests.people import Cast
-from tests.snapshots import once_built
+from tests.support.factories import access, schemes
+from tests.support.factories import surveys as make
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of, district
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 from tests.web.api.programs import program_of
-from tests.web.district import actor, browser_of, district
 
 
 @dataclass

@@ -88,7 +88,7 @@ from taizhang.domain.reports.statistics.returns import ReturnLine, ReturnSheet
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.kernel.ids import uuid7
 from taizhang.web.notices.digests import DIGEST_SOURCES
-from tests.site_routes import addresses
+from tests.support.site_routes import addresses
 from tests.domain.records.paper.filling import Hand, book_of, sent
 
 STREETS = ("410103001", "410103003", "410103004", "410103005")

@@ -12,8 +12,8 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.rights import ADMINISTRATORS
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.web.access.networks import find_network_refusal
-from tests.factories.access import app_code, made_key
-from tests.factories.orgs import SEED
+from tests.support.factories.access import app_code, made_key
+from tests.support.factories.orgs import SEED
 from tests.web.cast import browser_of, hold, someone
 from tests.web.test_setup import said
 

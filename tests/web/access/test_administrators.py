@@ -17,7 +17,7 @@ from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.access.receivers import actor_for
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 from tests.web.cast import hold, someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -13,8 +13,8 @@ from taizhang.config.counter_cache import CounterCache
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.recoveries import issue_code
 from taizhang.domain.access.models import Attempt
-from tests.factories.access import app_code, second_factor
-from tests.factories.orgs import SEED
+from tests.support.factories.access import app_code, second_factor
+from tests.support.factories.orgs import SEED
 from tests.web.cast import browser_of, someone
 
 pytestmark = pytest.mark.slow

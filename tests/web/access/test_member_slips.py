@@ -12,9 +12,9 @@ from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.staffing import Task, find_waiting
 from taizhang.web.access.views import slips
-from tests.factories import orgs
-from tests.people import PASSWORD
-from tests.web.district import browser_of
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.people import PASSWORD
 
 pytestmark = pytest.mark.slow
 ADDRESS = "/accounts-admin/slips/members/"

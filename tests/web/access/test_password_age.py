@@ -11,7 +11,7 @@ from taizhang.domain.access.actions.recoveries import issue_code
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Role
 from taizhang.web.access.receivers import actor_for
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 from tests.web.api.programs import program_of
 from tests.web.cast import browser_of, hold, someone
 

@@ -17,10 +17,10 @@ from taizhang.domain.access.models import Account, Grant, Recovery
 from taizhang.domain.access.second_factor import has_second_factor
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
-from tests.factories import access
-from tests.factories.orgs import SEED
-from tests.people import PASSWORD
-from tests.web.district import actor, browser_of
+from tests.support.factories import access
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.scenarios.people import PASSWORD
 
 pytestmark = pytest.mark.slow
 CODE = re.compile(r"\b(?:[a-z2-9]{4}-){3}[a-z2-9]{4}(?=<|$)")

@@ -12,9 +12,9 @@ from django.utils import timezone
 
 from taizhang.config import settings as production
 from taizhang.domain.access.sessions import list_sessions
-from tests.factories.access import app_code
-from tests.people import PASSWORD
-from tests.web.district import browser_of, district, enter
+from tests.support.factories.access import app_code
+from tests.support.scenarios.district import browser_of, district, enter
+from tests.support.scenarios.people import PASSWORD
 
 pytestmark = pytest.mark.slow
 HOUR = 3600

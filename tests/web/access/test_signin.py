@@ -14,7 +14,7 @@ from django.utils import timezone
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Attempt
 from taizhang.domain.access.roles import Role
-from tests.factories.access import app_code
+from tests.support.factories.access import app_code
 from tests.web.cast import browser_of, hold, someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -11,8 +11,8 @@ from taizhang.domain.access.actions.accounts import CODE_LIFETIME, open_accounts
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.actions.posts import PostEntry, appoint_people
 from taizhang.domain.orgs.kinds import PostKind
-from tests.factories import access, orgs
-from tests.factories.access import actor
+from tests.support.factories import access, orgs
+from tests.support.factories.access import actor
 
 pytestmark = pytest.mark.slow
 OWN = "红旗渠-1960-水长流"

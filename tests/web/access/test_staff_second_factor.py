@@ -6,7 +6,7 @@ from django.test import Client
 from taizhang.domain.access.models import Account, Recovery
 from taizhang.domain.access.roles import Role
 from taizhang.domain.access.second_factor import has_second_factor
-from tests.factories.access import app_code, second_factor
+from tests.support.factories.access import app_code, second_factor
 from tests.web.cast import browser_of, hold, someone
 
 PASSWORD = "绿水青山2018"

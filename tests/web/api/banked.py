@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from tests.factories import exams
-from tests.people import Cast
+from tests.support.factories import exams
+from tests.support.scenarios.people import Cast
 from tests.web.api.programs import new
 
 QUESTION = {"kind": "one", "text": "任期几年？", "options": ["3年", "5年"], "answer": "A"}

@@ -5,9 +5,9 @@ from typing import Any
 
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.learning.actions.invitations import enrol_people
-from tests.factories import learning
-from tests.factories.orgs import SEED
-from tests.people import Cast
+from tests.support.factories import learning
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import Cast
 
 
 def course_places(cast: Cast) -> dict[str, dict[str, str]]:

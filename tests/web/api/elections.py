@@ -3,9 +3,9 @@
 from typing import Any
 
 from taizhang.domain.access.roles import Reach, Role
-from tests.factories import access, orgs
-from tests.factories.elections import DAY, meeting
-from tests.people import Cast
+from tests.support.factories import access, orgs
+from tests.support.factories.elections import DAY, meeting
+from tests.support.scenarios.people import Cast
 from tests.web.api.programs import new
 
 Calls = dict[str, dict[str, Any]]

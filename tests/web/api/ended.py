@@ -5,8 +5,8 @@ from typing import Any
 
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models.person import Ending
-from tests.factories import orgs
-from tests.people import Cast
+from tests.support.factories import orgs
+from tests.support.scenarios.people import Cast
 
 ENDING_BODIES = {
     "person_departure_correction": {"on": "2018-05-16", "ground": "died", "because": "核对后更正"},

@@ -24,16 +24,26 @@ from taizhang.domain.records.models import Activity
 from taizhang.modules.experts.actions import ConsultationEntry, ask_panel
 from tests.domain.inspections.supervision import by
 from tests.domain.records.test_evidence import picture
-from tests.factories import appraisal, assignments, burden, committees, experts, inspections, meeting_lists, registers
-from tests.factories.assessments import objection_to_result
-from tests.factories.cases import enter_quarter, quarter_look, second_look, verdict_objection
-from tests.factories.filling import PUBLICATION, blank_form, upload
-from tests.factories.orgs import SEED, branch
-from tests.factories.orgs import person as member
-from tests.factories.records import correction, gathering_plan
-from tests.factories.registers import register
-from tests.factories.step_meetings import proposed_matter
-from tests.people import Cast
+from tests.support.factories import (
+    appraisal,
+    assignments,
+    burden,
+    committees,
+    experts,
+    inspections,
+    meeting_lists,
+    registers,
+)
+from tests.support.factories.assessments import objection_to_result
+from tests.support.factories.cases import enter_quarter, quarter_look, second_look, verdict_objection
+from tests.support.factories.filling import PUBLICATION, blank_form, upload
+from tests.support.factories.orgs import SEED, branch
+from tests.support.factories.orgs import person as member
+from tests.support.factories.records import correction, gathering_plan
+from tests.support.factories.registers import register
+from tests.support.factories.step_meetings import proposed_matter
+from tests.support.scenarios.district import actor, district, gathering
+from tests.support.scenarios.people import Cast
 from tests.web.api.banked import bank_bodies, bank_places
 from tests.web.api.courses import course_bodies, course_places
 from tests.web.api.elections import election_calls
@@ -47,7 +57,6 @@ from tests.web.api.reported import REPORTS, told
 from tests.web.api.staffed import STAFFING, staffed
 from tests.web.api.supervised import about_findings, in_hand
 from tests.web.api.surveyed import SURVEYING, surveyed
-from tests.web.district import actor, district, gathering
 
 TODAY = date(2018, 5, 31)
 HELD = date(2018, 5, 18)

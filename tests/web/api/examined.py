@@ -6,10 +6,10 @@ from typing import Any
 from taizhang.kernel.exams.answer_sheets import Sheet
 from taizhang.modules.exams.actions.sheets import SheetEntry, enter_sheets
 from taizhang.modules.exams.models import Purpose
-from tests.factories import exams
-from tests.people import Cast
+from tests.support.factories import exams
+from tests.support.scenarios.district import actor
+from tests.support.scenarios.people import Cast
 from tests.web.api.programs import new
-from tests.web.district import actor
 
 DAY = date(2018, 5, 16)
 

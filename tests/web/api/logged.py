@@ -6,10 +6,10 @@ from typing import Any
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from tests.domain.registers.test_logs import TEXT
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.people import Cast
-from tests.web.district import actor
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor
+from tests.support.scenarios.people import Cast
 
 
 def logged(cast: Cast) -> dict[str, dict[str, Any]]:

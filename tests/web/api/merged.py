@@ -3,8 +3,8 @@
 from typing import Any
 
 from taizhang.domain.orgs.actions.merges import withdraw_person
-from tests.factories import orgs
-from tests.people import Cast
+from tests.support.factories import orgs
+from tests.support.scenarios.people import Cast
 
 
 def merge_places(cast: Cast) -> dict[str, dict[str, Any]]:

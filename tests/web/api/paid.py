@@ -3,10 +3,10 @@
 from typing import Any
 from uuid import UUID
 
-from tests.factories import dues
-from tests.people import Cast
+from tests.support.factories import dues
+from tests.support.scenarios.district import actor
+from tests.support.scenarios.people import Cast
 from tests.web.api.programs import new
-from tests.web.district import actor
 
 DAY = "2018-05-31"
 

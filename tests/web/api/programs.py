@@ -12,7 +12,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.ids import uuid7
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 ROOT = "/api/v1/"
 MADE_AT = datetime(2018, 5, 18, 1, tzinfo=UTC)

@@ -6,8 +6,8 @@ from taizhang.domain.reports.actions.reports import approve_report, draft_report
 from taizhang.domain.reports.models import Report
 from taizhang.kernel.periods import Period
 from tests.domain.inspections.supervision import by
-from tests.factories.reports import template
-from tests.people import Cast
+from tests.support.factories.reports import template
+from tests.support.scenarios.people import Cast
 
 ITEM = {"text": "公开清单", "basis": "《2018年工作要点》", "organization": "410103010005", "due_on": "2018-06-28"}
 REPORTS: dict[str, dict[str, Any]] = {

@@ -3,8 +3,8 @@
 from typing import Any
 
 from taizhang.domain.orgs.models import Office, Post
-from tests.factories import orgs
-from tests.people import Cast
+from tests.support.factories import orgs
+from tests.support.scenarios.people import Cast
 
 LATER = {"on": "2018-06-30"}
 STAFFING: dict[str, dict[str, Any]] = {

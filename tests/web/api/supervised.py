@@ -19,10 +19,10 @@ from taizhang.domain.inspections.findings.actions.rectification import (
 )
 from taizhang.domain.inspections.models import CameToLight, Finding, Rectification
 from tests.domain.inspections.supervision import LAST, by
-from tests.factories.inspections import finding_objection, untrue_finding
-from tests.factories.schemes import published
-from tests.people import Cast
-from tests.web.district import gathering
+from tests.support.factories.inspections import finding_objection, untrue_finding
+from tests.support.factories.schemes import published
+from tests.support.scenarios.district import gathering
+from tests.support.scenarios.people import Cast
 
 MISSED = date(2018, 5, 16)
 WORDS = "三次党员大会没有表决记录"

@@ -4,9 +4,9 @@ from typing import Any
 
 from taizhang.modules.surveys.actions import enter_papers
 from taizhang.modules.surveys.models import Audience
-from tests.factories import schemes, surveys
-from tests.factories.orgs import SEED
-from tests.people import Cast
+from tests.support.factories import schemes, surveys
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import Cast
 
 SURVEYING: dict[str, Any] = {
     "survey_creation": {"organization": "HJ1", "audience": "members", "year": 2018, "last_day": "2018-06-30"},

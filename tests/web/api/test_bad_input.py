@@ -166,7 +166,7 @@ def test_an_expired_key_opens_nothing(program, settings):
 
 def test_a_revoked_key_opens_nothing_from_that_moment(program, cast):
     from taizhang.domain.access.actions.keys import revoke_key
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     secretary = program("secretary")
     assert secretary.get("me").status_code == 200
@@ -176,7 +176,7 @@ def test_a_revoked_key_opens_nothing_from_that_moment(program, cast):
 
 def test_a_key_loses_what_its_person_loses(program, cast):
     from taizhang.domain.access.actions.grants import end_grant
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     secretary = program("secretary", Permission.ORGS_VIEW)
     assert secretary.get("organizations").status_code == 200
@@ -186,7 +186,7 @@ def test_a_key_loses_what_its_person_loses(program, cast):
 
 def test_a_key_of_a_closed_account_opens_nothing(program, cast):
     from taizhang.domain.access.actions.accounts import close_account
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     secretary = program("secretary")
     close_account(account=cast.secretary, by=actor(cast.system_admin))
@@ -263,7 +263,7 @@ def test_a_refusal_speaks_the_language_that_is_asked_for(program):
 
 
 def test_a_session_that_slept_too_long_is_told_in_the_words_of_the_interface(cast, settings):
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     browser = browser_of(cast.secretary)
     assert browser.get("/api/v1/me").status_code == 200

@@ -9,8 +9,8 @@ from taizhang.domain.orgs.models import Membership
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.models import Activity, Attendance
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import new, problem
-from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 

@@ -6,8 +6,8 @@ from datetime import date
 from django.db import connections
 
 from taizhang.domain.records.models import Activity
+from tests.support.scenarios.district import district
 from tests.web.api.programs import Program, key_of, new
-from tests.web.district import district
 
 
 def test_a_gathering_sent_by_four_at_once_is_handed_in_once(own_database, settings):

@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from taizhang.domain.duties.models import Duty
+from tests.support.scenarios.district import gathering
 from tests.web.api.programs import problem
-from tests.web.district import gathering
 
 pytestmark = pytest.mark.slow
 ANSWER = "两个会议当天先后召开，已查阅纸质记录。"

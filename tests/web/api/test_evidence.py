@@ -42,7 +42,7 @@ def test_a_file_is_what_its_content_says(program):
 
 
 def test_a_file_for_another_branch_or_its_record_is_refused(program, cast):
-    from tests.web.district import gathering
+    from tests.support.scenarios.district import gathering
 
     assert problem(send(program("recorder"), new(), organization="HJ2")) == (404, "orgs.unknown")
     other = gathering(cast, of=cast.second, by=cast.other_secretary)

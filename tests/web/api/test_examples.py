@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from taizhang.domain.records.models import Activity, Attendance
+from tests.support.scenarios.district import district
 from tests.web.api.programs import key_of
-from tests.web.district import district
 
 pytestmark = pytest.mark.slow
 GUIDE = Path(__file__).resolve().parents[3] / "docs" / "integrating" / "api.md"

@@ -10,7 +10,7 @@ from django.test.utils import CaptureQueriesContext
 
 from taizhang.web.api.endpoint import PARTS, list_parameters
 from taizhang.web.api.routes import ENDPOINTS
-from tests.snapshots import once_built
+from tests.support.snapshots import once_built
 from tests.web.api.everything import TODAY, Everything, everything
 from tests.web.api.programs import Program, new
 

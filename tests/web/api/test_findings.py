@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.inspections.models import Finding, Visit
 from tests.domain.inspections.supervision import handed_in
-from tests.factories.inspections import observation, visited
+from tests.support.factories.inspections import observation, visited
 from tests.web.api.programs import new, problem
 
 pytestmark = pytest.mark.slow

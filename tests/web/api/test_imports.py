@@ -10,8 +10,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import PAY
-from tests.factories.orgs import id_number
-from tests.factories.registers import register
+from tests.support.factories.orgs import id_number
+from tests.support.factories.registers import register
 from tests.web.api.programs import Program, new, problem
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.assessments.models import Objection
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from tests.domain.assessments import quarter
-from tests.factories import schemes
+from tests.support.factories import schemes
 from tests.web.api.programs import new
 
 pytestmark = pytest.mark.slow

@@ -17,8 +17,8 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.web.api.endpoint import Endpoint
 from taizhang.web.api.openapi import describe_api
 from taizhang.web.api.routes import ENDPOINTS
-from tests.factories.filling import blank_form
-from tests.snapshots import once_built
+from tests.support.factories.filling import blank_form
+from tests.support.snapshots import once_built
 from tests.web.api.everything import BECAUSE, LISTED, TODAY, Everything, everything
 from tests.web.api.programs import OF_BRANCHES, Program, new
 

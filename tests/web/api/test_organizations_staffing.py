@@ -5,7 +5,7 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Post
-from tests.factories import orgs
+from tests.support.factories import orgs
 from tests.web.api.programs import TODAY, new, problem
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.secrets import reveal
-from tests.factories.orgs import id_number
+from tests.support.factories.orgs import id_number
 from tests.web.api.programs import TODAY, new, problem
 
 pytestmark = pytest.mark.slow

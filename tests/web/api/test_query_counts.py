@@ -11,9 +11,9 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Attendance
 from tests.domain.inspections.supervision import handed_in
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import Program, new
 from tests.web.api.reported import drafted
-from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 BUDGET = 15

@@ -12,9 +12,9 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.figures import SOURCES
 from taizhang.web.api.endpoints.figures import row_addresses
-from tests.factories.imported_records import SOURCE, imported
+from tests.support.factories.imported_records import SOURCE, imported
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import codes, problem
-from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 EVERY = (
@@ -84,7 +84,7 @@ def test_a_secretary_sees_his_branch_and_nobody_elses(program):
 
 
 def test_a_member_without_a_post_enters_nothing_but_himself(program, cast):
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     browser = browser_of(cast.member)
     assert browser.get("/api/v1/me").status_code == 200

@@ -7,9 +7,9 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.points.models import PointEntry
-from tests.factories.orgs import id_number
+from tests.support.factories.orgs import id_number
+from tests.support.scenarios.district import actor
 from tests.web.api.programs import codes, new, problem
-from tests.web.district import actor
 
 pytestmark = pytest.mark.slow
 

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.reports.models import Report
-from tests.snapshots import built_once
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, problem, program_of
 from tests.web.api.reported import ITEM
 

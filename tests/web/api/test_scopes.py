@@ -10,7 +10,8 @@ from django.db import transaction
 from taizhang.domain.access import policy
 from taizhang.web.api.endpoint import PERMISSIONS, Endpoint
 from taizhang.web.api.routes import ENDPOINTS
-from tests.factories.filling import PUBLICATION
+from tests.support.factories.filling import PUBLICATION
+from tests.support.scenarios.district import browser_of
 from tests.web.api.banked import bank_bodies
 from tests.web.api.ended import ENDING_BODIES
 from tests.web.api.everything import APPRAISING, ASSIGNING, KEEPING, PLANNING
@@ -19,7 +20,6 @@ from tests.web.api.programs import OF_BRANCHES, ROOT, TODAY, new, problem
 from tests.web.api.reported import ITEM
 from tests.web.api.staffed import STAFFING
 from tests.web.api.supervised import FALSE_RECORDS
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 PARTS = (

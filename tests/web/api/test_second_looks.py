@@ -3,9 +3,9 @@
 import pytest
 
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.factories.cases import enter_quarter
+from tests.support.factories.cases import enter_quarter
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import new, problem
-from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 

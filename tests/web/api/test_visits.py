@@ -10,8 +10,8 @@ from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.domain.inspections.visits.observations import find_current_observations
 from tests.domain.records.test_evidence import picture
-from tests.factories import inspections
-from tests.factories.orgs import SEED
+from tests.support.factories import inspections
+from tests.support.factories.orgs import SEED
 from tests.web.api.programs import TODAY, Program, new, problem
 from tests.web.api.test_query_counts import asked
 

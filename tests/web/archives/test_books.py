@@ -13,11 +13,11 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.archives.models import Archive
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.registers.actions.looks import LOOK
-from tests.factories import applicants, registers
-from tests.factories.orgs import SEED
-from tests.response_texts import read_text
+from tests.support.factories import applicants, registers
+from tests.support.factories.orgs import SEED
+from tests.support.response_texts import read_text
+from tests.support.scenarios.district import gathering
 from tests.web.archives.test_views import builds as builds
-from tests.web.district import gathering
 
 pytestmark = pytest.mark.slow
 BOOK = "/organizations/HJ1/book.docx"

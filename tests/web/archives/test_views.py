@@ -9,7 +9,7 @@ import pytest
 from taizhang.domain.archives import building
 from taizhang.domain.archives.models import Archive
 from taizhang.domain.orgs.actions.placements import merge_organizations
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 PAGE = "/organizations/HJ1/archives/"

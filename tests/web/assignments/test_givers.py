@@ -9,11 +9,11 @@ from taizhang.domain.assignments.actions.assignments import add_recipients, exte
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.duties.timeliness import with_timeliness
-from tests.factories.assignments import assignment, duty_of
-from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt
+from tests.support.factories.assignments import assignment, duty_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import problem, program_of
-from tests.web.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 REFUSED = "duties.assigned-by-others"

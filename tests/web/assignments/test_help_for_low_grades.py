@@ -4,10 +4,10 @@ import pytest
 
 from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.actions.demands import follow_demands
-from tests.factories import assessments
-from tests.factories.assignments import demand, duty_of
-from tests.factories.orgs import DAY, SEED
-from tests.web.district import browser_of
+from tests.support.factories import assessments
+from tests.support.factories.assignments import demand, duty_of
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

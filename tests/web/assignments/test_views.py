@@ -17,11 +17,11 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import burden, inspections
-from tests.factories.assignments import assignment, demand, duty_of
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories import burden, inspections
+from tests.support.factories.assignments import assignment, demand, duty_of
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.api.programs import program_of
-from tests.web.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 SENT = {"text": "推荐1个典型案例", "due_on": "2018-06-08", "organizations": ["HJ1", "HJ2"]}

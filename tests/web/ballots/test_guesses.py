@@ -5,8 +5,8 @@ from django.test import Client
 
 from taizhang.domain.ballots.actions.holding import issue_codes, open_ballot
 from taizhang.web.ui.rate_limit import LIMITS
-from tests.factories import ballots, cases
-from tests.factories.orgs import SEED
+from tests.support.factories import ballots, cases
+from tests.support.factories.orgs import SEED
 
 UNKNOWN = "K7QD-2M5A-WX3E-HH6B"
 TOO_MANY = "已输错1次以上"

@@ -10,9 +10,9 @@ from taizhang.domain.ballots.models import Count
 from taizhang.domain.ballots.queries import count_turnout
 from taizhang.kernel.ballots import Marks, PaperCount
 from taizhang.web.ballots.forms import PaperCountForm
-from tests.factories import ballots as make
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of, district
+from tests.support.factories import ballots as make
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, district
 
 ITEMS = (make.GRADE, make.COMMITTEE)
 

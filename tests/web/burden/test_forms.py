@@ -16,10 +16,10 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Answer, CollectionForm, Effort, Question, Sending
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.preferences.models import SavedFilter
-from tests.factories import burden, orgs, policies
-from tests.factories.filling import PUBLICATION, blank_form, read_rows
+from tests.support.factories import burden, orgs, policies
+from tests.support.factories.filling import PUBLICATION, blank_form, read_rows
+from tests.support.scenarios.district import actor
 from tests.web.api.programs import new, problem, program_of
-from tests.web.district import actor
 
 pytestmark = pytest.mark.slow
 

@@ -10,7 +10,7 @@ import time_machine
 from taizhang.domain.burden.models import Effort
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.form_opening import read_opening, sign_opening
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 NEW = "/records/new/?organization=HJ1"

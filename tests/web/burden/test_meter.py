@@ -11,8 +11,8 @@ from taizhang.domain.burden.models import Cap, Effort
 from taizhang.domain.burden.rules import QuestionEntry
 from taizhang.domain.orgs.kinds import Level
 from taizhang.kernel.periods import Period
-from tests.factories import burden, notices
-from tests.web.district import actor
+from tests.support.factories import burden, notices
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

@@ -7,8 +7,8 @@ from taizhang.domain.cases.queries import build_anonymous_actor
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.wording import RULES
-from tests.factories import cases
-from tests.web.district import actor
+from tests.support.factories import cases
+from tests.support.scenarios.district import actor
 
 
 def test_notices_of_filing_and_reopening_have_random_identifiers(town):

@@ -14,7 +14,7 @@ from django.test import Client
 from taizhang.core.models import AuditEntry
 from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.models import Case, CaseStep
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")

@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
-from tests.factories import cases
+from tests.support.factories import cases
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

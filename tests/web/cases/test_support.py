@@ -9,7 +9,7 @@ from taizhang.domain.cases.models import Case, CaseStep
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import duties
+from tests.support.factories import duties
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 18)

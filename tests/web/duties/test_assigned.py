@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
-from tests.factories import duties
-from tests.web.district import actor
+from tests.support.factories import duties
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 DECIDED = date(2018, 5, 16)

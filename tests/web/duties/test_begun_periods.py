@@ -14,10 +14,10 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.factories import duties, orgs
-from tests.people import assemble
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import duties, orgs
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAGE = "/duties/issuances/"

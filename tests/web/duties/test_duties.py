@@ -12,8 +12,8 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
-from tests.factories.duties import decision_duty
-from tests.web.district import actor, gathering
+from tests.support.factories.duties import decision_duty
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

@@ -18,7 +18,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WORDS = "一月支委都在外地，会没有开成"

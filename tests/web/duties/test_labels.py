@@ -8,7 +8,7 @@ from django.utils import translation
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.web.duties.labels import describe_duty, full_duty_name
-from tests.web.district import district
+from tests.support.scenarios.district import district
 
 pytestmark = pytest.mark.django_db
 

@@ -19,9 +19,9 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.indicators.agreement import compare_with_naive
-from tests.snapshots import built_once
-from tests.web.district import actor, browser_of, gathering
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once
 from tests.web.duties.ledger.test_grid import count_rows
 from tests.web.duties.test_timeliness import TODAY, hold_meetings, morning
 

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PARTED = re.compile(r'href="(/ledger/[^"]*state=(\w+))"[^>]*>([\d,]+)<')

@@ -3,7 +3,7 @@
 import re
 
 from taizhang.domain.orgs.models import Organization, Post
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 
 MISSING = "/ledger/?view=duties&period=2018-M05&also=later&institution=L05&state=undone"
 

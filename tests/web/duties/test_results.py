@@ -26,11 +26,11 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions.sheets import announce_grades
 from tests.domain.assessments import reviewed
 from tests.domain.reports.texts import list_texts
-from tests.factories import appraisal, duties
-from tests.factories.reports import hand
-from tests.people import Cast
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.factories import appraisal, duties
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import actor, browser_of, district, gathering
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 12, 10)

@@ -11,8 +11,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.snapshots import built_once
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

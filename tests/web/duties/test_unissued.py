@@ -13,8 +13,8 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records import comparisons
 from taizhang.domain.records.actions.issuing import issue_due_months, issue_period
 from taizhang.kernel.periods import Period
-from tests.factories import duties, records
-from tests.web.district import browser_of
+from tests.support.factories import duties, records
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AUGUST = date(2018, 8, 2)

@@ -7,7 +7,7 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import MOMENT, actor, gathering
+from tests.support.scenarios.district import MOMENT, actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WAIVERS = "/duties/waivers/"

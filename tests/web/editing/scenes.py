@@ -15,15 +15,15 @@ from taizhang.domain.burden.models import Question
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.ids import uuid7
 from taizhang.web.assessments.schemes.content import order_bands
-from tests.authorization.matrix import ROWS
-from tests.authorization.routes import enter
-from tests.authorization.world import World
-from tests.factories import burden, duties, elections, inspections, notices, registers, reports, schemes
-from tests.factories.inspections import observation_tour
-from tests.people import Cast
+from tests.everywhere.authorization.matrix import ROWS
+from tests.everywhere.authorization.routes import enter
+from tests.everywhere.authorization.world import World
+from tests.support.factories import burden, duties, elections, inspections, notices, registers, reports, schemes
+from tests.support.factories.inspections import observation_tour
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
+from tests.support.scenarios.people import Cast
 from tests.web.api.ended import ending_places
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT
-from tests.web.district import MOMENT, actor, browser_of, gathering
 
 enter()
 AWKWARD = "七、八月（Ａ①㎡）\n甲，乙"  # An import or a program can store a line break in any text.

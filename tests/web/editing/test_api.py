@@ -8,10 +8,10 @@ import pytest
 from taizhang.web.api import routes  # noqa: F401  # It loads the endpoints.
 from taizhang.web.api.endpoint import ENDPOINTS
 from taizhang.web.ui import clock
-from tests.factories import exams, inspections, registers, reports
-from tests.factories.records import gathering_plan
+from tests.support.factories import exams, inspections, registers, reports
+from tests.support.factories.records import gathering_plan
+from tests.support.scenarios.district import actor, gathering
 from tests.web.api.programs import new, program_of
-from tests.web.district import actor, gathering
 from tests.web.editing.scenes import AWKWARD, REASON
 from tests.web.editing.stored_rows import nothing_changes
 

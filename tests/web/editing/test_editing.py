@@ -14,10 +14,10 @@ from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.assessments.schemes.content import value_at
-from tests.factories import inspections, registers
-from tests.factories.orgs import SEED
+from tests.support.factories import inspections, registers
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, district
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT
-from tests.web.district import browser_of, district
 from tests.web.editing.scenes import REASON, build_scene
 from tests.web.editing.tabs import Tab
 

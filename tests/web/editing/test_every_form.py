@@ -5,8 +5,8 @@ from collections import Counter
 
 import pytest
 
-from tests.site_routes import addresses
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
+from tests.support.site_routes import addresses
 from tests.web.editing.reasons import REASONS, SAME_FORM
 from tests.web.editing.scenes import AWKWARD, REASON, SCENES, Scene, build_scene
 from tests.web.editing.stored_rows import nothing_changes

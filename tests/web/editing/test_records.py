@@ -7,7 +7,7 @@ from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.entry import Absence, DecisionEntry
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.kernel.ids import uuid7
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow

@@ -13,9 +13,9 @@ from taizhang.modules.exams.forms.banks import QuestionForm
 from taizhang.web.ui.editing import merge_form
 from taizhang.web.ui.forms import split_items
 from taizhang.web.ui.merging import build_data
-from tests.factories import registers
-from tests.factories.orgs import SEED, person
-from tests.web.district import browser_of, gathering
+from tests.support.factories import registers
+from tests.support.factories.orgs import SEED, person
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.editing.scenes import AWKWARD, build_scene
 from tests.web.editing.stored_rows import nothing_changes
 from tests.web.editing.tabs import Tab

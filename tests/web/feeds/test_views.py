@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.domain.feeds.models import Feed
 from taizhang.kernel.ids import uuid7
-from tests.factories.feeds import feed, feed_and_secret
-from tests.web.district import browser_of
+from tests.support.factories.feeds import feed, feed_and_secret
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADDRESS = re.compile(r"http://testserver/feeds/([A-Za-z0-9_-]{43})\.ics")

@@ -10,8 +10,8 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.feeds.actions import create_token, revoke_feed
 from taizhang.domain.feeds.models import Feed
 from taizhang.web.feeds.views.reading import MAX_MISSES, MAX_READS, is_read_too_often
-from tests.factories.feeds import feed_and_secret
-from tests.factories.orgs import SEED
+from tests.support.factories.feeds import feed_and_secret
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -47,7 +47,7 @@ def test_what_did_not_change_is_answered_304(made):
 
 
 def test_what_changed_has_another_tag(town, made):
-    from tests.web.district import gathering
+    from tests.support.scenarios.district import gathering
 
     before = get(made[1]).headers["ETag"]
     gathering(town)

@@ -9,8 +9,8 @@ import pytest
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.figures import SOURCES, OverviewRefused, figures, load_overview, overview_sections
 from taizhang.packs import REGISTERS
-from tests.factories.registers import register
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIGURES = "/overview/?view=figures"

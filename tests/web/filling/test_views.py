@@ -8,10 +8,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import ImportRun
-from tests.factories.filling import blank_form, read_rows
-from tests.factories.orgs import id_number
+from tests.support.factories.filling import blank_form, read_rows
+from tests.support.factories.orgs import id_number
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 

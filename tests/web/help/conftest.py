@@ -8,7 +8,7 @@ import pytest
 @pytest.fixture
 def served(live: str, settings):
     """The cast in a site that is served."""
-    from tests.web.district import district
+    from tests.support.scenarios.district import district
 
     settings.TODAY = date(2018, 5, 18)
     return district()

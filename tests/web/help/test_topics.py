@@ -12,7 +12,7 @@ from taizhang.web import former_urls
 from taizhang.web.help.topics import MEMBER, HelpText, find_topic_for_path, load_posts, load_topics, translate_label
 from taizhang.web.ui.navigation import MENU
 from taizhang.web.ui.page_names import VIEW_NAMES
-from tests.site_routes import addresses
+from tests.support.site_routes import addresses
 
 pytestmark = pytest.mark.slow
 CHINESE = re.compile("[\u4e00-\u9fff]")

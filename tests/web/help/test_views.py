@@ -8,8 +8,8 @@ from django.test import Client
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.preferences.models import Tour
 from taizhang.web.help.topics import load_posts, load_topics
-from tests.factories import preferences
-from tests.web.district import browser_of
+from tests.support.factories import preferences
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 PARTS = {

@@ -7,9 +7,9 @@ from playwright.sync_api import Page, expect
 
 from taizhang.domain.preferences.models import Tour
 from taizhang.web.help.topics import load_posts
-from tests.browser.loading import omit_badge
+from tests.journeys.browser.loading import omit_badge
+from tests.support.scenarios.district import enter
 from tests.web.axe import violations
-from tests.web.district import enter
 from tests.web.help.test_views import PARTS
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]

@@ -17,8 +17,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.access.verbs import VERBS
 from taizhang.web.history.entries import SENTENCES, describe_entry
-from tests.factories.orgs import SEED
-from tests.web.district import actor, gathering
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 20)

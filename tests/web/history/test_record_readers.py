@@ -11,9 +11,9 @@ from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.models import Activity
-from tests.factories.filling import blank_form, upload
-from tests.factories.orgs import DAY, SEED
-from tests.web.district import actor, browser_of
+from tests.support.factories.filling import blank_form, upload
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

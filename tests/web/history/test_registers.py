@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entry
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, log_row, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, log_row, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_sealed import HARDSHIP, history
 from tests.web.registers.test_views import said
 

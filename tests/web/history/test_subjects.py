@@ -28,8 +28,8 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.web.access.verbs import VERBS
 from taizhang.web.history.entries import effective_day, list_items_on
 from taizhang.web.history.subjects import OWNER_KINDS, REGISTERS, SUBJECT_KINDS
-from tests.factories import burden, inspections
-from tests.web.district import MOMENT, actor, gathering
+from tests.support.factories import burden, inspections
+from tests.support.scenarios.district import MOMENT, actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 20)

@@ -16,8 +16,8 @@ from taizhang.modules.learning.actions.invitations import invite_people
 from taizhang.web.additions import Section, ToDo
 from taizhang.web.home.inbox import drop_repeated, sort_by_day
 from taizhang.web.reports.additions import WaitingReport, _describe
-from tests.factories import duties, learning, reports
-from tests.web.district import MOMENT, actor, gathering, read_to_do
+from tests.support.factories import duties, learning, reports
+from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -16,10 +16,10 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
-from tests.factories import assessments, duties, meeting_lists, orgs, schemes
-from tests.people import assemble
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import assessments, duties, meeting_lists, orgs, schemes
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -16,11 +16,11 @@ from taizhang.domain.duties.queries import calculate_lights_of, find_current_dut
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.kernel.ids import uuid7
-from tests.factories import duties, inspections, notices
-from tests.people import assemble
-from tests.snapshots import built_once, once_built
+from tests.support.factories import duties, inspections, notices
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once, once_built
 from tests.web.cast import hold
-from tests.web.district import MOMENT, actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -20,9 +20,9 @@ from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.planning import PlanEntry
 from taizhang.web.additions import ToDo, home_page
 from taizhang.web.home.inbox import sort_by_day
-from tests.factories import burden, cases, inspections, notices
+from tests.support.factories import burden, cases, inspections, notices
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering, read_to_do
 from tests.web.cast import hold
-from tests.web.district import MOMENT, actor, browser_of, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
 LINE = re.compile(

@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.months import find_unissued_months
-from tests.factories import audit, orgs
-from tests.web.district import browser_of
+from tests.support.factories import audit, orgs
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

@@ -13,8 +13,8 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.measures import Light
 from taizhang.web.orgs import late_reviews
 from taizhang.web.wall.tiles import Spread, describe_lights
-from tests.factories import duties
-from tests.web.district import MOMENT, actor, gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import MOMENT, actor, gathering
 
 pytestmark = pytest.mark.slow
 STREET = "/organizations/410103010/"

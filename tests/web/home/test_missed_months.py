@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 BUTTON = 'name="missed"'

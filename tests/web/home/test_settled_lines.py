@@ -22,9 +22,9 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.dues.actions.reliefs import decide_relief, request_relief
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.learning.actions.invitations import enrol_people, invite_people, withdraw_invitation
-from tests.factories import access, dues, inspections, learning, orgs, registers
-from tests.factories.orgs import DAY, SEED
-from tests.web.district import actor, browser_of, gathering, read_to_do
+from tests.support.factories import access, dues, inspections, learning, orgs, registers
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
 JUNE = date(2018, 6, 1)

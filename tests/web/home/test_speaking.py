@@ -19,8 +19,8 @@ from taizhang.web.duties.ledger.grid.months import Cell, lay_out
 from taizhang.web.orgs.acts import build_phone_url
 from taizhang.web.programme.progress import shorten_names
 from tests.domain.duties.counting import completions
-from tests.factories import inspections
-from tests.web.district import actor, gathering
+from tests.support.factories import inspections
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 LINK = re.compile(r'<a [^>]*?href="([^"]+)"[^>]*>([^<]+)</a>')

@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
-from tests.snapshots import built_once
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
+from tests.support.snapshots import built_once
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.indicators import row_lists
-from tests.factories import orgs
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.cast import hold
-from tests.web.district import browser_of, gathering
 from tests.web.indicators.gatherings import life as life
 from tests.web.indicators.reading import add_up_rows, open_page, read_headline, read_notes, read_table
 from tests.web.reorganized import locked_april, reorganized

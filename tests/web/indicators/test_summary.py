@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
-from tests.web.district import MOMENT, gathering
+from tests.support.scenarios.district import MOMENT, gathering
 from tests.web.indicators.gatherings import life as life
 from tests.web.indicators.reading import add_up_rows, read_sheet, read_table
 

@@ -8,8 +8,8 @@ from django.urls import reverse
 from taizhang.domain.inspections.models import Finding, Inspector, Visit
 from taizhang.kernel.ids import uuid7
 from taizhang.web.inspections import choices
-from tests.factories import inspections, orgs
-from tests.web.district import browser_of, gathering
+from tests.support.factories import inspections, orgs
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -8,9 +8,9 @@ from django.urls import reverse
 from taizhang.domain.inspections.models import Assignment, Inspector, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
-from tests.factories.inspections import inspector, observation
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.inspections import inspector, observation
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 6, 5)

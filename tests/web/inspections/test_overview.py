@@ -7,9 +7,9 @@ from lxml import html
 
 from taizhang.domain.inspections.supervision.actions import assign_organizations, publish_coverage
 from taizhang.domain.orgs.kinds import Kind
-from tests.factories import inspections, orgs
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories import inspections, orgs
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -10,9 +10,9 @@ from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.ids import uuid7
-from tests.factories.inspections import assignment, observation
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.inspections import assignment, observation
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 30)

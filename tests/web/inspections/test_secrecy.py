@@ -14,9 +14,9 @@ from taizhang.domain.inspections.draws.sampling import DrawRequest
 from taizhang.domain.inspections.models import Visit
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, assign_inspectors, plan_visit
 from taizhang.kernel.errors import Refused
-from tests.factories.inspections import conclusion, draw, draw_result, inspector, plan, round
-from tests.factories.orgs import DAY, NOW, SEED
-from tests.web.district import browser_of
+from tests.support.factories.inspections import conclusion, draw, draw_result, inspector, plan, round
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 12)

@@ -9,8 +9,8 @@ from taizhang.domain.inspections.models import Plan, Visit, Widening
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.kernel.ids import uuid7
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 12)

@@ -11,9 +11,9 @@ from taizhang.domain.preferences.actions import find_language, find_languages
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.ui import formats
-from tests.factories import preferences
-from tests.people import PASSWORD, Cast
-from tests.web.district import browser_of, district
+from tests.support.factories import preferences
+from tests.support.scenarios.district import browser_of, district
+from tests.support.scenarios.people import PASSWORD, Cast
 from tests.web.languages import TAGS
 
 pytestmark = pytest.mark.slow

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.browser.loading import omit_badge
-from tests.browser.page_checks import DESK, PHONE, SETTLED
-from tests.web.district import district, enter
+from tests.journeys.browser.loading import omit_badge
+from tests.journeys.browser.page_checks import DESK, PHONE, SETTLED
+from tests.support.scenarios.district import district, enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 PAGES = [

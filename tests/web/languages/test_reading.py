@@ -9,10 +9,10 @@ from django.test import Client
 from taizhang.domain.access.models import Account
 from taizhang.kernel.language import traditional
 from taizhang.web.ui.formats import PERIOD_CODE
-from tests.authorization.world import World, world
-from tests.browser.pages import doors
-from tests.browser.personal_pages import furnish
-from tests.web.district import browser_of
+from tests.everywhere.authorization.world import World, world
+from tests.journeys.browser.pages import doors
+from tests.journeys.browser.personal_pages import furnish
+from tests.support.scenarios.district import browser_of
 from tests.web.languages import TAGS
 from tests.web.languages.reading import WIDE, names, read, without
 from tests.web.test_query_counts import pages

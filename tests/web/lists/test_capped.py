@@ -10,7 +10,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.lists.paging import cap_rows
-from tests.web.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = pytest.mark.django_db
 

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.web.district import browser_of, district
+from tests.support.scenarios.district import browser_of, district
 
 pytestmark = pytest.mark.slow
 WATCH = """() => {

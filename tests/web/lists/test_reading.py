@@ -16,8 +16,8 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.lists.tables import Count, count_together
-from tests.factories.orgs import SEED
-from tests.web.district import actor, gathering
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHIP = re.compile(r'class="tz-chip[^"]*" href="([^"]+)"( aria-current)?[^>]*>([^<]+) <b>([^<]+)</b>')

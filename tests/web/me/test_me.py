@@ -13,9 +13,9 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
-from tests.people import assemble
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 AT = datetime(2018, 5, 17, 2, tzinfo=UTC)

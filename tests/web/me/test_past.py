@@ -7,8 +7,8 @@ from openpyxl import load_workbook
 
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import merge_organizations
-from tests.factories.orgs import DAY, SEED
-from tests.web.district import browser_of, gathering
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import browser_of, gathering
 
 
 def test_lists_of_gatherings_as_of_a_day_leave_out_a_later_entry(town):

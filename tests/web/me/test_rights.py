@@ -68,7 +68,7 @@ def test_a_correction_sent_twice_is_one(signed_in):
 
 
 def test_all_my_data_leave_as_a_workbook_and_nobody_else_s(signed_in, cast):
-    from tests.web.district import actor, gathering
+    from tests.support.scenarios.district import actor, gathering
 
     gathering(cast, "L05")
     update_person(person=cast.member.person, changes={"phone": PHONE}, because="换号", by=actor(cast.secretary))

@@ -7,10 +7,10 @@ import pytest
 from taizhang.domain.notices.models import Connector, Delivery
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.kernel.ids import uuid7
-from tests import people
 from tests.domain.notices.sinks import HookSink, MailSink, RobotSink, running
-from tests.factories import notices
-from tests.snapshots import once_built
+from tests.support.factories import notices
+from tests.support.scenarios import people
+from tests.support.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,9 +7,9 @@ from django.test import Client
 
 from taizhang.domain.notices.models import Circular, Notice
 from taizhang.domain.orgs.kinds import Level
-from tests import people
-from tests.factories import burden
-from tests.snapshots import once_built
+from tests.support.factories import burden
+from tests.support.scenarios import people
+from tests.support.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

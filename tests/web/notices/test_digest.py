@@ -25,8 +25,8 @@ from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.web.notices.digests import list_digest_sources
 from taizhang.web.notices.problems import list_problems
-from tests.factories import duties, notices
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.factories import duties, notices
+from tests.support.scenarios.district import actor, browser_of, district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOW = datetime(2018, 5, 31, 10, tzinfo=ZoneInfo("Asia/Shanghai"))

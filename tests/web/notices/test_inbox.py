@@ -11,7 +11,7 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.ids import uuid7
-from tests.factories import notices, orgs
+from tests.support.factories import notices, orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/inbox/?view=messages"

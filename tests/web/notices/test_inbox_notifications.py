@@ -17,8 +17,8 @@ from taizhang.domain.notices.wording import RULES
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, send_back_record
-from tests.factories import access, duties
-from tests.web.district import actor, browser_of, district, gathering
+from tests.support.factories import access, duties
+from tests.support.scenarios.district import actor, browser_of, district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOW = datetime(2018, 5, 18, 10, tzinfo=ZoneInfo("Asia/Shanghai"))

@@ -8,9 +8,9 @@ from django.urls import reverse
 from taizhang.domain.oddities.actions import detect_anomalies
 from taizhang.domain.oddities.models import Anomaly, Clarification
 from taizhang.kernel.periods import Period
-from tests.factories.oddities import MINUTES
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of, gathering
+from tests.support.factories.oddities import MINUTES
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WHY = "两个支部一起开会，共用一份记录"

@@ -13,8 +13,8 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.policies.switches import Switch
 from taizhang.web.orgs.figures import OrganizationFigures
-from tests.factories import duties, policies
-from tests.factories.orgs import SEED, organization
+from tests.support.factories import duties, policies
+from tests.support.factories.orgs import SEED, organization
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/organizations/"

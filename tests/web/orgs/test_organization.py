@@ -7,8 +7,8 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import move_organization, rename_organization
-from tests.factories import duties
-from tests.factories.orgs import SEED
+from tests.support.factories import duties
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HJ1 = "/organizations/HJ1/"

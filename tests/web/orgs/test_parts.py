@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.web.ui.lists.paging import SIZE
-from tests.factories.orgs import FOUNDED, SEED
+from tests.support.factories.orgs import FOUNDED, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 COMMUNITY = "410103010005"

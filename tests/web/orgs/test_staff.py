@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.web.orgs.views.overview import MOST_STAFF
-from tests.factories.orgs import FOUNDED, SEED, person
+from tests.support.factories.orgs import FOUNDED, SEED, person
 
 pytestmark = pytest.mark.slow
 

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.models import Group, Membership, Office, Post
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)

@@ -4,7 +4,7 @@ import pytest
 from lxml import html
 
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 
 @pytest.fixture

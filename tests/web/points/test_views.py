@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.models import PointEntry, Reversal
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 AT = datetime(2018, 5, 17, 2, tzinfo=UTC)

@@ -6,8 +6,8 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
-from tests.factories import policies
-from tests.web.district import actor
+from tests.support.factories import policies
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 TYPED = {

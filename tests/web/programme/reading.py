@@ -2,7 +2,7 @@
 
 from lxml import html
 
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 
 
 class Overview:

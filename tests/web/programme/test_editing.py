@@ -9,10 +9,10 @@ from taizhang.domain.duties.programmes import find_programme
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.kernel.periods import Period
-from tests.factories import duties, registers
-from tests.factories.reports import hand
-from tests.indicators.agreement import compare_with_naive
-from tests.web.district import browser_of
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.factories import duties, registers
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import browser_of
 from tests.web.editing.tabs import Tab
 from tests.web.programme.reading import Overview
 

@@ -13,11 +13,11 @@ from taizhang.domain.reports.actions.reports import approve_report, draft_report
 from taizhang.domain.years.actions import lock_year
 from taizhang.kernel.periods import Period
 from taizhang.packs import NATIONAL
-from tests.factories import duties
-from tests.factories.reports import hand
-from tests.people import assemble
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import duties
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import once_built
 from tests.web.programme.reading import Overview
 
 pytestmark = pytest.mark.slow

@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from taizhang.domain.records.entry import Absence
 from taizhang.domain.records.models import Activity, Attendance
-from tests.web.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.editing.tabs import Tab
 from tests.web.records.test_form import NEW, typed
 

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from taizhang.web.records import lists
-from tests.web.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of, gathering
 
 
 @pytest.mark.parametrize(("held", "shown"), [((1, 3, 5), ["03", "05"]), ((1, 2, 5), ["02", "05"])])

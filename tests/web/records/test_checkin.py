@@ -12,8 +12,8 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.models import Activity, Attendance, CheckIn, Draft
 from taizhang.kernel.ids import uuid7
 from taizhang.web.records.views.drafts import SIGNER
-from tests.factories import policies
-from tests.web.district import actor
+from tests.support.factories import policies
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 TYPED = {"organization": "HJ1", "title": "主题党日", "held_on": "2018-05-16", "institutions": ["L05"]}

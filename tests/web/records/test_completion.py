@@ -16,7 +16,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.measures import Light
-from tests.web.district import MOMENT, actor, gathering, read_to_do
+from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
 from tests.web.records.test_form import typed
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]

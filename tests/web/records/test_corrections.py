@@ -26,9 +26,9 @@ from taizhang.domain.records.entry import BallotEntry, DecisionEntry, Headcount,
 from taizhang.domain.records.models import Activity, Evidence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
+from tests.support.factories import orgs
+from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
 from tests.web.api.programs import new, program_of
-from tests.web.district import MOMENT, actor, gathering, read_to_do
 from tests.web.records.test_completion import approve, find_false
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]

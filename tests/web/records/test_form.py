@@ -12,8 +12,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Group, Membership
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.kernel.ids import uuid7
-from tests.factories import duties
-from tests.web.district import gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 NEW = "/records/new/?organization=HJ1"
@@ -148,7 +148,7 @@ def test_sending_twice_is_harmless(signed_in, cast):
 
 def test_a_record_of_another_organisation_cannot_be_overwritten(signed_in, cast):
     from taizhang.domain.records.actions.records import withdraw_record
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     theirs = gathering(cast, of=cast.second, by=cast.other_secretary)
     withdraw_record(activity=theirs, by=actor(cast.other_secretary))
@@ -365,7 +365,7 @@ def test_a_discarded_draft_can_be_brought_back(signed_in, cast):
 
 def test_a_returned_record_is_revised_in_the_same_form(signed_in, cast):
     from taizhang.domain.records.actions.reviews import send_back_record
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     activity = gathering(cast)
     send_back_record(submission_id=activity.submission_id, because="请补充议题", by=actor(cast.street_officer))
@@ -381,7 +381,7 @@ def test_a_returned_record_is_revised_in_the_same_form(signed_in, cast):
 
 def test_an_approved_record_is_not_revised(signed_in, cast):
     from taizhang.domain.records.actions.reviews import approve_records
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
 
     activity = gathering(cast)
     approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer))

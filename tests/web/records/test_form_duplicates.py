@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 from tests.web.records.test_form import NEW, opened, typed
 
 pytestmark = pytest.mark.slow

@@ -12,7 +12,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 from tests.web.records.test_form import NEW, typed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -19,9 +19,9 @@ from taizhang.domain.records.models import Activity
 from taizhang.kernel.tables.corrections import SKIP
 from taizhang.web.reviews import imports
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories import duties, orgs
-from tests.factories.meeting_lists import BRANCH, meeting, offer, take, write
-from tests.web.district import MOMENT, actor, browser_of, district, read_to_do
+from tests.support.factories import duties, orgs
+from tests.support.factories.meeting_lists import BRANCH, meeting, offer, take, write
+from tests.support.scenarios.district import MOMENT, actor, browser_of, district, read_to_do
 
 pytestmark = pytest.mark.slow
 ROWS = [

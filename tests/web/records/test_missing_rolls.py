@@ -9,11 +9,11 @@ from openpyxl import load_workbook
 from taizhang.domain.records.models import Activity
 from taizhang.web.records.detail import RecordDetail
 from tests.domain.filling.clerks import Desk
-from tests.factories.filling import blank_form
-from tests.factories.imported_records import SOURCE, imported, source
 from tests.modules.indicator_steps import read_page
-from tests.snapshots import once_built
-from tests.web.district import browser_of, district, gathering
+from tests.support.factories.filling import blank_form
+from tests.support.factories.imported_records import SOURCE, imported, source
+from tests.support.scenarios.district import browser_of, district, gathering
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 ACCEPT = {"likely": "yes"}

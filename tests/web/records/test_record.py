@@ -13,7 +13,7 @@ from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, Evidence
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.records.test_form import NEW, typed
 
 pytestmark = pytest.mark.slow
@@ -116,7 +116,7 @@ def test_every_page_costs_a_fixed_number_of_queries(signed_in, cast, rich, djang
 
 def test_the_form_costs_the_same_for_any_number_of_members(signed_in, cast, django_assert_max_num_queries):
     from taizhang.domain.orgs.models import Placement
-    from tests.factories import duties
+    from tests.support.factories import duties
 
     client = signed_in("secretary")
     address = client.get(NEW).url

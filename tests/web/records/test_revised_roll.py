@@ -7,8 +7,8 @@ import pytest
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.kernel.ids import uuid7
-from tests.factories import orgs
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import orgs
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.doubts import is_question, read_confirmation
 from tests.web.editing.tabs import Tab
 

@@ -8,8 +8,8 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.reviews import send_back_record
-from tests.factories import duties
-from tests.web.district import actor, gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import actor, gathering
 from tests.web.records.test_form import typed
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]

@@ -11,8 +11,8 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import calculate_digests
 from taizhang.domain.reports.figures import SOURCES
+from tests.support.scenarios.district import gathering
 from tests.web.api.programs import new, program_of
-from tests.web.district import gathering
 from tests.web.records.test_form import NEW, typed
 
 pytestmark = pytest.mark.slow

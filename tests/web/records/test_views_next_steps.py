@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import find_current_duties
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 from tests.web.records.test_form import NEW, typed
 
 pytestmark = pytest.mark.slow

@@ -6,9 +6,9 @@ import pytest
 
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import DAY
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of, district
+from tests.support.factories.orgs import DAY
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of, district
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

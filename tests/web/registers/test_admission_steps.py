@@ -33,11 +33,11 @@ from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_entries import state
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_every_job import User
 from tests.web.registers.test_every_job import only_register_lines as only_register_lines
 from tests.web.registers.test_views import at

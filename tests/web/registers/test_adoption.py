@@ -19,9 +19,9 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.supplied import load_versions
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_revisions import SITES, STEPS
 from tests.web.registers.test_views import at
 

@@ -7,8 +7,8 @@ import pytest
 
 from taizhang.domain.registers.models import Entry
 from tests.domain.registers.test_calculation import YARDS
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -9,11 +9,11 @@ from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.access.lookups import find_person_by_name
-from tests.authorization.sweeps import list_reading_routes, read
-from tests.factories.applicants import BORN, DEFINITION, NAME, NUMBER
-from tests.factories.orgs import SEED, person
-from tests.factories.registers import entry, register
-from tests.web.district import browser_of
+from tests.everywhere.authorization.sweeps import list_reading_routes, read
+from tests.support.factories.applicants import BORN, DEFINITION, NAME, NUMBER
+from tests.support.factories.orgs import SEED, person
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

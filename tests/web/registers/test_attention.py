@@ -11,10 +11,10 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.quantities import PLANNED
 from taizhang.web.registers import board, selection
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.doubts import read_confirmation
 from tests.web.registers.test_views import at, said
 

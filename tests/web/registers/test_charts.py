@@ -9,11 +9,11 @@ from lxml import html
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.kernel.periods import Period
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, street
-from tests.factories.registers import entry
-from tests.indicators.agreement import compare_with_naive
-from tests.web.district import browser_of
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.registers import entry
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.django_db
 LOGS = """

@@ -11,9 +11,9 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
 from tests.domain.registers.imports.offering import WELLS
-from tests.factories.orgs import SEED, organization
-from tests.factories.registers import register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED, organization
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

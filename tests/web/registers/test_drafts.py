@@ -12,8 +12,8 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.written import find_misfit
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

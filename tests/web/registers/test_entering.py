@@ -10,8 +10,8 @@ from openpyxl import load_workbook
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.registers.models import Certificate, Entry
 from tests.domain.registers.test_presence import activity, station
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,9 +7,9 @@ import pytest
 
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, SEVERAL
-from tests.factories.entry_values import TRICKY
-from tests.factories.register_lists import column, own_list, rows
-from tests.web.district import browser_of
+from tests.support.factories.entry_values import TRICKY
+from tests.support.factories.register_lists import column, own_list, rows
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

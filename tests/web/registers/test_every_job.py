@@ -18,10 +18,10 @@ from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.step_order import find_end
 from taizhang.packs import REGISTERS
 from taizhang.web.additions import home_page
-from tests.factories import access, orgs
-from tests.factories.registers import register
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories import access, orgs
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.registers.test_views import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -32,11 +32,11 @@ from tests.domain.orgs.imports import offering
 from tests.domain.registers.offices import standing
 from tests.domain.registers.test_entries import at, state
 from tests.domain.registers.test_membership import take
-from tests.factories.orgs import DAY, SEED, branch, person
-from tests.factories.registers import entry, register
-from tests.people import assemble
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED, branch, person
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"

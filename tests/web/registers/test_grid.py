@@ -6,7 +6,7 @@ from django.test.utils import CaptureQueriesContext
 from lxml import html
 
 from tests.domain.registers.offices import Offices
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_periods import read_inputs
 from tests.web.registers.test_views import at, said
 

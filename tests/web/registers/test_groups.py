@@ -7,8 +7,8 @@ from lxml import html
 
 from taizhang import packs
 from taizhang.web.registers.groups import SUBJECTS
-from tests.factories.registers import entry, register
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

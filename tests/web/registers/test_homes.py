@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from lxml import html
 
-from tests.factories import registers
-from tests.web.district import browser_of, district
+from tests.support.factories import registers
+from tests.support.scenarios.district import browser_of, district
 
 pytestmark = pytest.mark.slow
 MAIN_BUTTON = "//*[@class='tz-head-do']/a[contains(@class, 'tz-button-primary')]/@href"

@@ -8,7 +8,7 @@ from openpyxl import Workbook
 
 from taizhang.config.cli import main
 from taizhang.domain.registers.models import Entry
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 GUIDE = Path(__file__).parents[3] / "docs" / "configuring" / "register-files.md"

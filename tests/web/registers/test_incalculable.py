@@ -10,9 +10,9 @@ from taizhang.domain.registers.models import Entry, LogRow, Register
 from taizhang.domain.registers.report_fields import list_measures
 from taizhang.domain.reports.figures import figures
 from tests.domain.registers.test_publishing import GOODS
-from tests.factories.orgs import DAY
-from tests.factories.registers import entry, log_row, register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY
+from tests.support.factories.registers import entry, log_row, register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 STOCK = f"""{GOODS.replace("count: {type: text", "count: {type: decimal")}

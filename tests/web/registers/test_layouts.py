@@ -6,9 +6,9 @@ from openpyxl import load_workbook
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.models import Entry, Layout
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, workbook
 from tests.web.registers.test_workbooks import downloaded, offered
 

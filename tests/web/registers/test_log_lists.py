@@ -12,11 +12,11 @@ from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.registers import sorting
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.snapshots import built_once
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import program_of
-from tests.web.district import actor, browser_of
 from tests.web.registers.test_attention import list_names, text_of
 from tests.web.registers.test_periods import fill, read_inputs
 from tests.web.registers.test_views import at, said

@@ -11,11 +11,11 @@ from tests.domain.registers.imports.offering import WELLS
 from tests.domain.registers.offices import Offices, acting
 from tests.domain.registers.test_logs import TEXT
 from tests.domain.registers.test_presence import activity
-from tests.factories.access import account, grant
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register
+from tests.support.factories.access import account, grant
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import actor, browser_of
 from tests.web.registers.test_periods import read_inputs
 from tests.web.registers.test_views import at, said
 

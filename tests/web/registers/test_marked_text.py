@@ -12,9 +12,9 @@ from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.values import Place, Stored
 from taizhang.domain.registers.written import store_cell
-from tests.factories.orgs import DAY, SEED
-from tests.factories.register_lists import column, own_list, rows, write_list
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.register_lists import column, own_list, rows, write_list
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_round_trips import PAGES, look, take_out
 from tests.web.registers.test_views import at
 

@@ -23,12 +23,12 @@ from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused as refused_with
 from tests.domain.registers.offices import acting, standing
-from tests.factories.inspections import untrue_finding
-from tests.factories.orgs import DAY
-from tests.factories.step_meetings import MATTERS, proposed_matter
-from tests.refusals.speech import refused_in_chinese
+from tests.everywhere.refusals.speech import refused_in_chinese
+from tests.support.factories.inspections import untrue_finding
+from tests.support.factories.orgs import DAY
+from tests.support.factories.step_meetings import MATTERS, proposed_matter
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_papers import download
 from tests.web.registers.test_views import at, said
 

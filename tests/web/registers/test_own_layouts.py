@@ -12,9 +12,9 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from tests.domain.registers.imports.offering import PAY, WELLS, entries, offer, take_in, workbook
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register
-from tests.web.district import actor, browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -14,11 +14,11 @@ from taizhang.domain.registers.actions.steps import confirm_step, take_step
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from tests.domain.registers.offices import acting, standing
-from tests.factories.orgs import DAY
-from tests.factories.registers import entry, register
 from tests.kernel.word.test_placeholders import unpack
+from tests.support.factories.orgs import DAY
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_views import at
 
 pytestmark = pytest.mark.slow

@@ -10,10 +10,10 @@ from taizhang.domain.registers.actions.entries import change_entries, change_ent
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import take_step
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY, NOW, SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import actor, browser_of
 from tests.web.registers.test_periods import fill
 from tests.web.registers.test_views import at
 

@@ -17,10 +17,10 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.reports.figures import figures
 from tests.domain.registers.test_reader_limits import HUGE, PRODUCTS, tower
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MARCH = date(2018, 3, 31)

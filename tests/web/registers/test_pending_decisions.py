@@ -3,8 +3,8 @@
 import pytest
 from lxml import html
 
-from tests.factories.registers import entry, register
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_step_forms import TEXT
 from tests.web.registers.test_views import at, said
 

@@ -12,9 +12,9 @@ from taizhang.domain.registers.actions.entries import EntryInput, add_entries
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.registers import period_table
 from tests.domain.registers.test_logs import TEXT
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, log_row, register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, log_row, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

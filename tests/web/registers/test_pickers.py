@@ -4,10 +4,10 @@ import pytest
 from lxml import html
 
 from taizhang.domain.registers.actions.publishing import publish_register
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import entry
-from tests.web.district import browser_of
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import entry
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_views import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

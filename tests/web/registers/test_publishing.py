@@ -8,8 +8,8 @@ from taizhang.config.commands import register_publish, register_withdraw
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.domain.registers.test_publishing import GOODS
-from tests.factories.registers import entry, register
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -13,8 +13,8 @@ from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.editing.tabs import Tab
 from tests.web.registers.test_views import at
 

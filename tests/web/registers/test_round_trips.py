@@ -24,11 +24,11 @@ from taizhang.domain.registers.written import field_code
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.packs import REGISTERS
 from tests.domain.registers.offices import acting
-from tests.factories.entry_values import REST, choose, fill_in
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import register, step_taken
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories.entry_values import REST, choose, fill_in
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import register, step_taken
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.registers.test_views import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -36,11 +36,11 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.access.keys.forms import KeyForm
-from tests.factories.orgs import DAY, FOUNDED, SEED
-from tests.factories.registers import entry, register
-from tests.snapshots import built_once
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

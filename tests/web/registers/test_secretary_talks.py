@@ -9,9 +9,9 @@ from taizhang.domain.registers.actions.entries import EntryInput, add_entry, rem
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.measures import measure_register
 from tests.domain.refusals import refused
-from tests.factories.orgs import SEED
-from tests.factories.registers import register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
 
 VALUES = {"name": "落实送学联系人", "secretary": "周建华", "talked_on": date(2018, 5, 2), "due_on": date(2018, 5, 30)}
 

@@ -13,10 +13,10 @@ from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.offices import Offices, standing
-from tests.factories.orgs import SEED, person
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories.orgs import SEED, person
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import actor, browser_of
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -17,9 +17,9 @@ from taizhang.domain.registers.rights import Rights
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import actor, browser_of, read_to_do
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web.registers.test_revisions import SITES, latest, open_settings, save_previewed
 from tests.web.registers.test_views import at
 

@@ -32,9 +32,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.kernel.ids import uuid7
 from tests.domain.registers.test_entries import at as actor_on
-from tests.factories.orgs import DAY, SEED, person
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.orgs import DAY, SEED, person
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_adoption import parse, read_earlier
 from tests.web.registers.test_views import at, said
 

@@ -13,9 +13,9 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.domain.registers.supplied import find_demo_document
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import SEED, id_number, person
-from tests.factories.registers import register
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED, id_number, person
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.registers.test_views import at, said
 from tests.web.registers.test_workbooks import downloaded, offered

@@ -25,11 +25,11 @@ from taizhang.modules.dues.members import load_member
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import offer, workbook
 from tests.domain.registers.offices import acting, standing
-from tests.factories import dues, orgs
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
+from tests.support.factories import dues, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_papers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -25,11 +25,11 @@ from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Rollover, Turn
 from taizhang.domain.registers.owners import describe_turns
 from tests.domain.registers.offices import acting
-from tests.factories import access, committees, learning, orgs
-from tests.factories.duties import seal
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of, read_to_do, seen_lately
+from tests.support.factories import access, committees, learning, orgs
+from tests.support.factories.duties import seal
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of, read_to_do, seen_lately
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -17,11 +17,11 @@ from taizhang.domain.registers.written import find_misfit
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import offer, take_in, workbook
-from tests.factories.definitions import define
-from tests.factories.orgs import DAY, SEED, id_number, person
-from tests.factories.registers import entry
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED, id_number, person
+from tests.support.factories.registers import entry
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

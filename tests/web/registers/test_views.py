@@ -11,8 +11,8 @@ from openpyxl import Workbook, load_workbook
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry
-from tests.factories.registers import entry, log_row, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, log_row, register, step_taken
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -14,9 +14,9 @@ from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.offices import acting
 from tests.domain.registers.test_entries import state
-from tests.factories.registers import entry, register
 from tests.kernel.word.test_placeholders import unpack
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_papers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

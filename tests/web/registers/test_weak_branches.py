@@ -14,9 +14,9 @@ from taizhang.domain.registers.owners import describe_turns
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.test_handovers import read_notices
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register
-from tests.web.district import actor, browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.registers.test_periods import read_inputs
 from tests.web.registers.test_views import at, said
 

@@ -11,9 +11,9 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.tables.limits import MOST_ROWS
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import actor, browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.registers.test_views import at, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

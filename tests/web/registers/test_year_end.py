@@ -7,8 +7,8 @@ import pytest
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import PAY
-from tests.factories.registers import entry, log_row, register
-from tests.web.district import browser_of
+from tests.support.factories.registers import entry, log_row, register
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.test_destinations import drop, read
 from tests.web.registers.test_views import at, workbook
 

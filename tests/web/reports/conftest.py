@@ -7,8 +7,8 @@ import pytest
 def draft(town, settings, tmp_path):
     from taizhang.domain.reports.actions.reports import draft_report
     from taizhang.kernel.periods import Period
-    from tests.snapshots import once_built
-    from tests.web.district import actor
+    from tests.support.scenarios.district import actor
+    from tests.support.snapshots import once_built
 
     settings.MEDIA_ROOT = tmp_path  # for signing; a draft has no files
     values = {"kind": "monthly-report", "office": town.street, "period": Period.parse("2018-M04")}

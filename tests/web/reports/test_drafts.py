@@ -12,9 +12,9 @@ from taizhang.domain.reports.files import report_file
 from taizhang.domain.reports.models import Report
 from taizhang.kernel.periods import Period
 from taizhang.web.reports.views import reports as views
-from tests.factories import orgs
-from tests.factories.reports import hand
-from tests.web.district import actor, browser_of
+from tests.support.factories import orgs
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.reports.test_moves import move, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -16,9 +16,9 @@ from taizhang.domain.reports.wording import wording_as_text
 from taizhang.kernel.periods import Period
 from taizhang.packs import REGISTERS
 from taizhang.web.reports.field_names import list_field_names, list_named_fields
-from tests.factories import duties
-from tests.factories.registers import register
-from tests.web.district import browser_of
+from tests.support.factories import duties
+from tests.support.factories.registers import register
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -19,10 +19,10 @@ from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.kernel.periods import Period
 from tests.domain.reports.test_yearly import JANUARY, publish, read, write
 from tests.domain.reports.texts import list_texts
-from tests.factories import duties, orgs
-from tests.people import assemble
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories import duties, orgs
+from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CLERK = Actor("孙丽", datetime(2018, 11, 16, 2, tzinfo=UTC))
@@ -90,7 +90,7 @@ def test_deaths_before_the_roster_are_unknown_and_an_earlier_stock_is_derived(br
 
 
 def test_the_return_marks_its_opening_stock_in_the_first_year_only(settings, monkeypatch):
-    monkeypatch.setattr("tests.people.SEED", CLERK)
+    monkeypatch.setattr("tests.support.scenarios.people.SEED", CLERK)
     settings.TODAY = JANUARY.date()
     office = browser_of(assemble().district_officer)
     for year, is_derived in ((2018, True), (2019, False)):

@@ -29,9 +29,9 @@ from taizhang.domain.reports.typesetting.document import Table, plain_text, unpa
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories import access, dues, orgs
-from tests.factories.reports import hand
-from tests.web.district import MOMENT, actor, browser_of, gathering
+from tests.support.factories import access, dues, orgs
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.web.reports.test_editor import list_printed, read_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

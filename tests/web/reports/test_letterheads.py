@@ -12,9 +12,9 @@ from taizhang.domain.reports.letterheads import propose_name, propose_series
 from taizhang.domain.reports.models import Report, Template
 from taizhang.domain.reports.typesetting.document import unpack_document
 from taizhang.kernel.periods import Period
-from tests.factories import inspections
-from tests.factories.reports import hand
-from tests.web.district import actor, browser_of
+from tests.support.factories import inspections
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = pytest.mark.slow
 QUESTION = "请确认发文机关名称和代字"

@@ -7,8 +7,8 @@ import pytest
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.reports.states import ReportState
-from tests.factories import access, orgs
-from tests.web.district import browser_of
+from tests.support.factories import access, orgs
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

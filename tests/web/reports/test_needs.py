@@ -12,8 +12,8 @@ from taizhang.domain.reports.files import find_differences
 from taizhang.domain.reports.schedule import list_periods
 from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
 from taizhang.kernel.periods import Period
-from tests.factories import inspections
-from tests.web.district import actor, browser_of
+from tests.support.factories import inspections
+from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EMPTY = ("survey-results", "observation-tour", "supervision-circular", "rectification-list")

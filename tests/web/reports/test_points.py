@@ -23,9 +23,9 @@ from taizhang.domain.reports.points.point import Demand, Point
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories.duties import judgement
-from tests.snapshots import built_once, once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.duties import judgement
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once, once_built
 from tests.web.reports.test_editor import list_printed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -27,9 +27,9 @@ from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.factories import inspections
-from tests.factories.reports import JUNE, hand
-from tests.web.district import browser_of
+from tests.support.factories import inspections
+from tests.support.factories.reports import JUNE, hand
+from tests.support.scenarios.district import browser_of
 from tests.web.doubts import is_question, read_confirmation
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -19,9 +19,9 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import scheme as small_scheme
 from tests.domain.reports.texts import list_texts
-from tests.factories import assessments, duties, orgs
-from tests.factories.reports import hand
-from tests.web.district import browser_of
+from tests.support.factories import assessments, duties, orgs
+from tests.support.factories.reports import hand
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PUBLISHED = datetime(2019, 1, 18, 2, tzinfo=UTC)

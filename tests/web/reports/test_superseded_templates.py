@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.reports.actions.templates import add_template_version
 from taizhang.domain.reports.typesetting.document import Paragraph
 from taizhang.domain.reports.wording import Wording, pack_wording
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 

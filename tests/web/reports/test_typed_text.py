@@ -18,8 +18,8 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.typesetting.word import to_docx
 from taizhang.domain.reports.wording import Wording, parse_wording, wording_as_text
-from tests.factories import reports
-from tests.web.district import actor, browser_of
+from tests.support.factories import reports
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow

@@ -11,9 +11,9 @@ from docx import Document
 
 from taizhang.domain.records.models import Attendance
 from taizhang.domain.reports.models import Report, Template
-from tests import people
-from tests.factories import records
-from tests.snapshots import once_built
+from tests.support.factories import records
+from tests.support.scenarios import people
+from tests.support.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

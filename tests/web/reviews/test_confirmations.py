@@ -23,8 +23,8 @@ from taizhang.domain.records.exemptions import find_latest_places, find_waiting_
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories import duties, records
-from tests.web.district import actor, gathering
+from tests.support.factories import duties, records
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)

@@ -13,9 +13,9 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.kernel.periods import Period
-from tests.factories import cases
+from tests.support.factories import cases
+from tests.support.scenarios.district import actor
 from tests.web.cases.samples.test_second_looks import approve, judge
-from tests.web.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOTHING = "暂无待办事项"

@@ -10,7 +10,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.doubts import find_time_doubts
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.ids import uuid7
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 MARK = "需核实"

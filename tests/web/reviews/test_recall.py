@@ -17,7 +17,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.actions.transitions import reassign_reviewers
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
-from tests.web.district import MOMENT, actor, browser_of, gathering
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = MOMENT + timedelta(hours=2)

@@ -13,7 +13,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.periods import Period
 from taizhang.web.ui import clock
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BECAUSE = {"because": "到会人数与签到表不一致，请核对签到表后重新提交"}

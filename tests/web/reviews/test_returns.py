@@ -7,7 +7,7 @@ from django.utils.translation import override
 
 from taizhang.domain.records.models import Activity
 from taizhang.web.records.returns import PARTS, build_reason, find_part
-from tests.web.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = pytest.mark.slow
 REASON = "与实际不符，请核对。"

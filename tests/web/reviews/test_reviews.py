@@ -11,7 +11,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 TOPICS = ("学习党章",)
@@ -122,7 +122,7 @@ def test_sending_back_needs_a_reason(signed_in, cast, waiting):
 
 def test_nobody_approves_a_record_of_his_own(signed_in, cast):
     from taizhang.domain.access.roles import Reach, Role
-    from tests.factories.access import grant
+    from tests.support.factories.access import grant
 
     grant(cast.secretary, Role.OFFICE, cast.street, Reach.SUBTREE)
     own = gathering(cast)

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
-from tests.web.district import gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 AFTERNOON = {"starts_at": time(15), "ends_at": time(17)}

@@ -8,8 +8,8 @@ import pytest
 from lxml import html
 
 from taizhang.domain.orgs.models import Organization, Person
-from tests.factories import dues, inspections, registers
-from tests.web.district import browser_of, gathering
+from tests.support.factories import dues, inspections, registers
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.search.box import ask_box
 
 pytestmark = pytest.mark.slow

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization, rename_organization
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 from tests.web.search.box import ask_box, read_headline
 
 pytestmark = pytest.mark.slow

@@ -6,8 +6,8 @@ import pytest
 from lxml import html
 
 from taizhang.domain.orgs.models import Person
-from tests.factories import dues
-from tests.web.district import browser_of, gathering
+from tests.support.factories import dues
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.search.box import ask_box, read_headline, read_lines
 
 pytestmark = pytest.mark.slow

@@ -14,7 +14,7 @@ from taizhang.web.search.answers import Answer
 from taizhang.web.search.how_to import find_advice
 from taizhang.web.search.numbers import NumberAnswer, find_answer
 from taizhang.web.ui.pages import Gate, prepare_request
-from tests.factories.registers import register
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 QUESTIONS = Path(__file__).with_name("questions.txt")

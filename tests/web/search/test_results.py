@@ -8,10 +8,10 @@ import pytest
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.spelling import search_text
-from tests.factories import inspections, records
-from tests.factories.orgs import DAY, placed
+from tests.support.factories import inspections, records
+from tests.support.factories.orgs import DAY, placed
+from tests.support.scenarios.district import browser_of
 from tests.web.cast import FOUNDED
-from tests.web.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

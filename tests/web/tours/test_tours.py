@@ -17,11 +17,11 @@ from taizhang.domain.reports.models import Citation
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories import access, orgs
-from tests.factories.inspections import observation_tour, tour_stop
-from tests.factories.orgs import SEED
-from tests.indicators.agreement import compare_with_naive
-from tests.web.district import browser_of
+from tests.everywhere.indicators.agreement import compare_with_naive
+from tests.support.factories import access, orgs
+from tests.support.factories.inspections import observation_tour, tour_stop
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 27)

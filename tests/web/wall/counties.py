@@ -8,9 +8,9 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import load_pack_file
 from taizhang.kernel.periods import Period
 from taizhang.packs import NATIONAL
-from tests.factories import duties, orgs
-from tests.factories.reports import hand
-from tests.people import Cast, assemble
+from tests.support.factories import duties, orgs
+from tests.support.factories.reports import hand
+from tests.support.scenarios.people import Cast, assemble
 
 JANUARY = date(2027, 1, 4)
 FIRST_SIGNS = "东南西北上下"

@@ -17,8 +17,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.records.actions.reviews import approve_records
+from tests.support.scenarios.district import actor, district, enter, gathering
 from tests.web.axe import too_small, violations
-from tests.web.district import actor, district, enter, gathering
 from tests.web.wall.counties import JANUARY, build_county
 
 pytestmark = [pytest.mark.browser, pytest.mark.release]

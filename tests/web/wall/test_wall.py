@@ -12,10 +12,10 @@ import pytest
 
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.factories.oddities import photo
-from tests.factories.records import Upload, keep
-from tests.snapshots import built_once, once_built
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories.oddities import photo
+from tests.support.factories.records import Upload, keep
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once, once_built
 from tests.web.wall.counties import JANUARY, build_county
 
 pytestmark = pytest.mark.slow

@@ -11,8 +11,8 @@ from taizhang.domain.assessments.actions.review_reports import save_self_report,
 from taizhang.domain.assessments.models import ReviewMeeting
 from taizhang.domain.assessments.self_reports import draw_self_report
 from tests.domain.assessments.reviewed import OFFICER, called
-from tests.factories import registers
-from tests.web.district import browser_of
+from tests.support.factories import registers
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -29,10 +29,10 @@ from taizhang.domain.years.steps import list_open_steps
 from taizhang.domain.years.successions import list_successions
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories import archives, burden, duties, inspections, orgs, policies, registers, schemes
-from tests.people import Cast, assemble
-from tests.snapshots import once_built
-from tests.web.district import actor, browser_of, gathering, seen_lately
+from tests.support.factories import archives, burden, duties, inspections, orgs, policies, registers, schemes
+from tests.support.scenarios.district import actor, browser_of, gathering, seen_lately
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DECEMBER = date(2018, 12, 1)

@@ -20,9 +20,9 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, ByRate, evaluate
 from tests.domain.assessments import quarter
 from tests.domain.assessments.quarter import AFTER, Q1, by
-from tests.factories import inspections, schemes
-from tests.factories.orgs import SEED
-from tests.factories.schemes import FOLDER
+from tests.support.factories import inspections, schemes
+from tests.support.factories.orgs import SEED
+from tests.support.factories.schemes import FOLDER
 
 pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)

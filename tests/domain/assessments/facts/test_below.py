@@ -14,8 +14,8 @@ from taizhang.domain.orgs.names import placement
 from taizhang.kernel.measures import Measure
 from tests.domain.assessments import quarter
 from tests.domain.assessments.quarter import AFTER, Q1, by
-from tests.factories import schemes
-from tests.web.district import browser_of
+from tests.support.factories import schemes
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 3, 22)

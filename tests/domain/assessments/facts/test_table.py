@@ -24,9 +24,9 @@ from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Scheme, divided
 from tests.domain.duties.counting import Completion, completions
-from tests.factories import assessments, records
-from tests.factories.duties import actor, claimed, fulfil, pack, people, stand
-from tests.snapshots import built_once
+from tests.support.factories import assessments, records
+from tests.support.factories.duties import actor, claimed, fulfil, pack, people, stand
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.assessments import facts
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from tests.factories import assessments, inspections, orgs
+from tests.support.factories import assessments, inspections, orgs
 
 pytestmark = pytest.mark.django_db
 

@@ -9,7 +9,7 @@ import taizhang
 from taizhang.domain.assessments.schemefile.example import check_example, find_example
 from taizhang.domain.assessments.schemefile.file import check_scheme, load_scheme, parse_scheme, write_scheme
 from taizhang.kernel.scoring import walk
-from tests.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
+from tests.support.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
 
 pytestmark = pytest.mark.slow
 FOLDER = Path(taizhang.__file__).parent / "packs" / "schemes"

@@ -11,8 +11,8 @@ def files(settings, tmp_path):
 @pytest.fixture
 def committed(own_database: str, settings):
     """The cast in a database of its own, where what is committed stays: an import has two connections."""
-    from tests.people import assemble
-    from tests.snapshots import once_built
+    from tests.support.scenarios.people import assemble
+    from tests.support.snapshots import once_built
 
     return once_built("cast", assemble)
 

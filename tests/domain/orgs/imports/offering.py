@@ -12,7 +12,7 @@ from taizhang.domain.orgs.actions.import_runs import Preview, apply_import
 from taizhang.domain.orgs.imports.cells import ImportScope, WholeTree
 from taizhang.domain.orgs.imports.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.models import ImportRun
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 TITLES = [heading.title for heading in MEMBER_HEADINGS]
 BORN = date(1980, 2, 29)

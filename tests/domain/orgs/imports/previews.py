@@ -9,7 +9,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 GIVEN: dict[str, Any] = {"where": WholeTree(), "by": SEED, "fictional": True}
 

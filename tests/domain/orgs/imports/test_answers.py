@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Membership, Person
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
 from tests.domain.orgs.imports.test_roster_layouts import FIRST, HEADS, PEOPLE, answered, found_huaihe, seen
 from tests.domain.refusals import refused
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = pytest.mark.slow
 

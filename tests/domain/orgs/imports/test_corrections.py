@@ -23,7 +23,7 @@ from taizhang.kernel.tables.sheets import outline_tables
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, sheet, workbook
 from tests.domain.orgs.imports.test_runs_corrections import corrections, sent_back
 from tests.domain.refusals import refused
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}

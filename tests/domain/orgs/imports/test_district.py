@@ -18,9 +18,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.kernel.periods import Period
 from tests.domain.orgs.imports.offering import member, numbers, sheet, take, workbook
-from tests.factories import duties
-from tests.factories.county import STREETS, County
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import duties
+from tests.support.factories.county import STREETS, County
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = pytest.mark.slow
 BEGINS = date(2018, 1, 1)

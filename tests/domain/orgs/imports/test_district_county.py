@@ -14,9 +14,9 @@ from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.orgs import DAY, SEED, id_number, organization
-from tests.people import Cast, assemble
-from tests.snapshots import built_once
+from tests.support.factories.orgs import DAY, SEED, id_number, organization
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}

@@ -9,7 +9,7 @@ from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from tests.domain.orgs.imports.test_district_lists import offered, told
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 VILLAGE = "中共北关村支部委员会"

@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.orgs.models import Placement
 from tests.domain.orgs.imports.previews import import_rows, preview_rows
-from tests.factories.orgs import DAY
+from tests.support.factories.orgs import DAY
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 HEADS = ["党组织名称", "上级党组织", "党员人数"]

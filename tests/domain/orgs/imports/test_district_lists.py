@@ -15,7 +15,7 @@ from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.orgs import DAY, SEED, id_number
+from tests.support.factories.orgs import DAY, SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}

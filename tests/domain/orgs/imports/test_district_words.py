@@ -12,8 +12,8 @@ from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Placement, Post
 from tests.domain.orgs.imports.offering import sheet
 from tests.domain.orgs.imports.previews import GIVEN, import_rows, list_keys, preview_rows
-from tests.factories import orgs
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 HEADS = ["党组织全称", "上级党组织", "组织类别", "党组织所在单位情况", "单位类别", "最近一次换届时间"]

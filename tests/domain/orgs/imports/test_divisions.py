@@ -17,7 +17,7 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from tests.domain.orgs.imports.offering import divisions, numbers, offer, sheet, take
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 REAL = Path(__file__).resolve().parents[4] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
@@ -115,7 +115,7 @@ def test_a_division_older_than_the_one_above_is_told(cast):
 
 
 def test_the_code_of_something_else_or_of_something_closed_is_told(cast):
-    from tests.factories.orgs import organization
+    from tests.support.factories.orgs import organization
 
     organization(Kind.UNIT, under=cast.district, code="410103077")
     closed = organization(Kind.STREET, under=cast.district, code="410103078")

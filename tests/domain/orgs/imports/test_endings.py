@@ -14,8 +14,8 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import ImportRun, Person, Post
 from taizhang.domain.orgs.models.person import Ending
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, workbook
-from tests.factories import access, orgs
-from tests.factories.orgs import DAY, SEED, id_number
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import DAY, SEED, id_number
 
 pytestmark = pytest.mark.slow
 APRIL = date(2018, 4, 12)

@@ -21,7 +21,7 @@ from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.secrets import reveal
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, take, workbook
 from tests.domain.refusals import refused
-from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
+from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("committed"), pytest.mark.slow]
 FULL = member(

@@ -7,7 +7,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import MaskedNumber
-from tests.factories.orgs import SEED, branch, id_number, person
+from tests.support.factories.orgs import SEED, branch, id_number, person
 
 pytestmark = pytest.mark.django_db
 HEADS = "姓名,公民身份号码,人员类别,组织,手机号码,学历"

@@ -14,8 +14,8 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun, Person
 from tests.domain.orgs.imports.offering import member, offer, sheet, workbook
-from tests.factories import access, orgs
-from tests.factories.orgs import SEED
+from tests.support.factories import access, orgs
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.usefixtures("files"), pytest.mark.slow]
 ROW = member(1)

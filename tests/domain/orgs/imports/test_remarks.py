@@ -12,8 +12,8 @@ from taizhang.domain.orgs.reorganizations import Lock, locks_wanted
 from taizhang.kernel.periods import Period
 from tests.domain.orgs.imports.offering import numbers
 from tests.domain.orgs.imports.previews import import_rows, list_keys, preview_rows
-from tests.factories import orgs
-from tests.factories.orgs import DAY, id_number
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, id_number
 
 pytestmark = pytest.mark.slow
 FIRST = "汇金社区第一支部"

@@ -10,7 +10,7 @@ from taizhang.domain.orgs.imports.divisions import build_division
 from taizhang.domain.orgs.imports.roster import MEMBER_HEADINGS, read_roster
 from taizhang.domain.orgs.kinds import Category, Kind
 from tests.domain.orgs.imports.offering import BORN, TITLES, member, numbers, offer, sheet, workbook
-from tests.factories.orgs import DAY, id_number
+from tests.support.factories.orgs import DAY, id_number
 
 ROW = member(1)
 

@@ -9,7 +9,7 @@ import xlsxwriter
 from taizhang.domain.orgs.imports.roster import read_roster
 from taizhang.domain.orgs.models.person import Sex, Standing
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.orgs import DAY, id_number
+from tests.support.factories.orgs import DAY, id_number
 
 pytestmark = pytest.mark.slow
 

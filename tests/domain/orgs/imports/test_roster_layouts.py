@@ -10,7 +10,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
-from tests.factories.orgs import SEED, id_number, organization
+from tests.support.factories.orgs import SEED, id_number, organization
 
 pytestmark = [pytest.mark.usefixtures("huaihe"), pytest.mark.slow]
 FILES = Path(__file__).parent / "files"

@@ -11,7 +11,7 @@ from taizhang.domain.orgs.imports.post_words import read_branch_posts
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import Post
 from tests.domain.orgs.imports.offering import member, numbers, offer, workbook
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 BRANCH = "区教育局机关支部"

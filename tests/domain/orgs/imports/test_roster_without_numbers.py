@@ -18,8 +18,8 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ending, Sex
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
 from tests.domain.orgs.imports.previews import import_rows, list_keys, preview_rows
-from tests.factories import orgs
-from tests.factories.orgs import DAY, SEED, id_number
+from tests.support.factories import orgs
+from tests.support.factories.orgs import DAY, SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 FIRST = "汇金社区第一支部"

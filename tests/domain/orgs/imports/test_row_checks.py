@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.orgs.models import Person
 from tests.domain.orgs.imports.offering import BORN, TITLES, member, offer, sheet, workbook
-from tests.factories.orgs import id_number
+from tests.support.factories.orgs import id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 
@@ -104,7 +104,7 @@ def test_an_invented_number_is_refused_outside_a_demonstration():
 def test_a_branch_outside_the_reach_is_as_one_that_does_not_exist(cast):
     from taizhang.domain.access.policy import scope
     from taizhang.domain.access.roles import Permission
-    from tests.factories.orgs import DAY
+    from tests.support.factories.orgs import DAY
 
     where = scope(cast.street_officer, Permission.IMPORTS_RUN, on=DAY)
     rows = workbook(member(1, branch="区教育局机关支部"), member(2))
@@ -115,7 +115,7 @@ def test_a_branch_outside_the_reach_is_as_one_that_does_not_exist(cast):
 
 def test_two_branches_of_one_name_are_asked_about(cast):
     from taizhang.domain.orgs.kinds import Kind
-    from tests.factories.orgs import organization
+    from tests.support.factories.orgs import organization
 
     organization(Kind.BRANCH, under=cast.street, name="汇金社区第一支部", code="HJ9")
     run = offer(workbook(member(1), member(2, branch_code="HJ1"))).run

@@ -15,8 +15,8 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import ImportRun, Organization, Person
 from tests.domain.orgs.imports.offering import BORN, divisions, member, workbook
 from tests.domain.refusals import refused
-from tests.factories.county import County
-from tests.factories.orgs import SEED
+from tests.support.factories.county import County
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 NOTHING_WRONG = {"refused": [], "questions": [], "notes": []}

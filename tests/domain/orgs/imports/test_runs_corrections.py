@@ -9,7 +9,7 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import workbooks
 from taizhang.domain.orgs.imports.cells import WholeTree
 from tests.domain.orgs.imports.offering import BORN, TITLES, divisions, member, numbers, offer, sheet, workbook
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 

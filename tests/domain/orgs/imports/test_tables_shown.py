@@ -6,7 +6,7 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from tests.domain.orgs.imports.offering import offer, sheet
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = pytest.mark.usefixtures("cast")
 

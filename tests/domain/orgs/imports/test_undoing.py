@@ -18,9 +18,9 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.retention import import_undo
 from tests.domain.orgs.imports.offering import BORN, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
-from tests.factories.duties import duty
-from tests.factories.orgs import SEED, id_number
-from tests.factories.registers import register
+from tests.support.factories.duties import duty
+from tests.support.factories.orgs import SEED, id_number
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}

@@ -7,7 +7,7 @@ from django.db import connection
 from taizhang.core.comparisons import load_comparisons
 from taizhang.domain.orgs.actions.merges import merge_people, undo_merge, withdraw_person
 from taizhang.domain.orgs.models import Person, PersonMerge
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 # They keep the history of a merge that was undone.
 HISTORY_TABLES = ("audit_", "orgs_personmerge", "points_", "procrastinate_")

@@ -19,9 +19,9 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.actions.reports import approve_report, draft_report
 from tests.domain.orgs.merges.merging import list_discrepancies, merge, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import access, cases, orgs, reports
-from tests.factories.orgs import SEED
-from tests.web.district import district, gathering
+from tests.support.factories import access, cases, orgs, reports
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -10,7 +10,18 @@ from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.entry import DecisionEntry
 from tests.domain.orgs.merges.merging import find_mentions, merge, read_rows, undo
-from tests.factories import appraisal, dues, elections, exams, experts, inspections, learning, orgs, records, registers
+from tests.support.factories import (
+    appraisal,
+    dues,
+    elections,
+    exams,
+    experts,
+    inspections,
+    learning,
+    orgs,
+    records,
+    registers,
+)
 
 pytestmark = pytest.mark.slow
 DUE = date(2018, 6, 10)

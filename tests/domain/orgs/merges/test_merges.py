@@ -31,10 +31,10 @@ from taizhang.modules.elections.models import Election
 from taizhang.modules.learning.models import Invitation
 from tests.domain.orgs.merges.merging import list_discrepancies, merge, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import appraisal, dues, duties, elections, inspections, learning, orgs, registers
-from tests.factories.orgs import FOUNDED, SEED
-from tests.snapshots import once_built
-from tests.web.district import actor, district, gathering
+from tests.support.factories import appraisal, dues, duties, elections, inspections, learning, orgs, registers
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import actor, district, gathering
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY = date(2018, 1, 1)

@@ -9,9 +9,9 @@ from taizhang.domain.orgs.actions.placements import merge_organizations, split_o
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Group, Organization
 from tests.domain.refusals import refused
-from tests.factories import orgs
-from tests.factories.orgs import SEED
-from tests.web.district import district, gathering
+from tests.support.factories import orgs
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 REASON = {"because": "合并", "by": SEED}

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.orgs.models import Membership, Person
 from tests.domain.orgs.merges.merging import merge
-from tests.factories import orgs
+from tests.support.factories import orgs
 
 pytestmark = pytest.mark.django_db
 NEW_YEAR = date(2018, 1, 1)

@@ -18,9 +18,9 @@ from taizhang.domain.registers.sealing import is_sealed
 from taizhang.modules.dues.models import Assessment
 from tests.domain.orgs.merges.merging import find_mentions, list_discrepancies, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import dues, inspections, orgs, registers
-from tests.factories.orgs import FOUNDED, SEED
-from tests.web.district import district, gathering
+from tests.support.factories import dues, inspections, orgs, registers
+from tests.support.factories.orgs import FOUNDED, SEED
+from tests.support.scenarios.district import district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -21,8 +21,8 @@ from taizhang.domain.records.models import Activity, RollKind
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.records.test_points_follow import publish_yearly_scheme
-from tests.factories.meeting_lists import meeting, offer, take
-from tests.web.district import actor, gathering
+from tests.support.factories.meeting_lists import meeting, offer, take
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 AUGUST = datetime(2018, 8, 20, 1, tzinfo=UTC)

@@ -11,7 +11,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.records.models import Activity, RollKind
 from tests.domain.orgs.imports.offering import sheet
-from tests.factories.meeting_lists import BRANCH, meeting, offer, take, write
+from tests.support.factories.meeting_lists import BRANCH, meeting, offer, take, write
 
 pytestmark = pytest.mark.slow
 EVERYBODY = ["周建华", "李小川", "王师傅", *(f"HJ1党员{number}" for number in range(1, 7))]

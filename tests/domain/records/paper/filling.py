@@ -12,7 +12,7 @@ from taizhang.domain.records.paper.blanks import BlankSheet, build_blanks, plan_
 from taizhang.domain.records.paper.preview import build_empty_sheets
 from taizhang.domain.records.paper.workbook import write_workbook
 from taizhang.kernel.periods import Period
-from tests.factories.records import Upload
+from tests.support.factories.records import Upload
 
 
 def booklet(place: Placement, period: Period, on: date) -> list[BlankSheet]:

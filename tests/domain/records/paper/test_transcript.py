@@ -15,8 +15,8 @@ from taizhang.domain.records.paper.blanks import BlankSheet, build_single_blank,
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from tests.domain.records.paper.filling import Hand, book_of, booklet, sent
-from tests.factories import duties
-from tests.factories import records as made
+from tests.support.factories import duties
+from tests.support.factories import records as made
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")

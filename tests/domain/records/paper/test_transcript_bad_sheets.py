@@ -15,8 +15,8 @@ from taizhang.domain.records.paper.blanks import build_single_blank
 from taizhang.kernel.periods import Period
 from tests.domain.records.paper.filling import Hand, book_of, booklet, sent
 from tests.domain.refusals import refused
-from tests.factories import records as made
-from tests.factories.records import Upload
+from tests.support.factories import records as made
+from tests.support.factories.records import Upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)

@@ -11,7 +11,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.records.paper.blanks import build_single_blank
 from tests.domain.records.paper.filling import Hand, book_of, sent
 from tests.domain.refusals import refused
-from tests.factories import records as made
+from tests.support.factories import records as made
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)

@@ -13,10 +13,10 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.written import give_out, list_misfits
-from tests.factories import registers
-from tests.factories.orgs import SEED
-from tests.people import Cast, assemble
-from tests.snapshots import built_once
+from tests.support.factories import registers
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import built_once
 
 WELLS = """
 register: wells

@@ -15,7 +15,7 @@ from tests.domain.registers.imports.offering import (
     take_in,
     workbook,
 )
-from tests.factories.registers import register
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -16,11 +16,11 @@ from taizhang.domain.registers.drafting.additions import list_lacking
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import keys, misfits, offer, take_in, workbook
-from tests.factories.orgs import SEED, id_number, person
-from tests.factories.registers import register, step_taken
-from tests.people import Cast, assemble
-from tests.snapshots import built_once
-from tests.web.district import actor, browser_of
+from tests.support.factories.orgs import SEED, id_number, person
+from tests.support.factories.registers import register, step_taken
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.scenarios.people import Cast, assemble
+from tests.support.snapshots import built_once
 from tests.web.registers.test_papers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

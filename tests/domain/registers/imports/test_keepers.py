@@ -5,8 +5,8 @@ import pytest
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.models import Entry
 from tests.domain.registers.imports.offering import WELLS, assemble_with_wells, keys, offer, take_in, workbook
-from tests.factories.orgs import branch, organization
-from tests.factories.registers import register
+from tests.support.factories.orgs import branch, organization
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["机井名称", "深度"]

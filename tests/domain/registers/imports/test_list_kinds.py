@@ -7,8 +7,8 @@ from taizhang.domain.registers.imports.periods import Period, read_period, read_
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import PAY, keys, offer, take_in, workbook
-from tests.factories.orgs import SEED
-from tests.factories.registers import register
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 HEADS = ["姓名", "实发（元）"]

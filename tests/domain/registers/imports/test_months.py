@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.written import give_out, list_misfits
 from tests.domain.registers.imports.offering import WELLS, assemble_with_wells, offer, take_in, workbook
-from tests.factories.registers import register
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.domain.registers.models import Entry
 from tests.domain.registers.imports.offering import assemble_with_wells, entries, keys, offer, take_in, workbook
-from tests.people import Cast
-from tests.snapshots import built_once
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["机井名称", "编号", "造价（元）", "工程状态"]

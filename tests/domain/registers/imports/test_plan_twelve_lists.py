@@ -9,8 +9,8 @@ import pytest
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from tests.domain.registers.test_drafts import converted, say, spoken
-from tests.factories.office_lists import IDS, LISTS
-from tests.factories.orgs import SEED
+from tests.support.factories.office_lists import IDS, LISTS
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -11,8 +11,8 @@ from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import PAY, entries, keys, misfits, offer, take_in, workbook
 from tests.domain.registers.offices import acting
-from tests.factories.orgs import DAY, SEED
-from tests.factories.registers import register
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["姓名", "发放方式"]

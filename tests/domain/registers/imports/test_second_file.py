@@ -12,7 +12,7 @@ from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.written import print_cell
 from tests.domain.registers.imports.offering import keys, workbook
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAY = ["姓名", "实发（元）"]

@@ -9,7 +9,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.written import give_out
 from tests.domain.registers.imports.offering import assemble_with_wells, offer, take_in, workbook
-from tests.factories.orgs import organization
+from tests.support.factories.orgs import organization
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["序号", "机井名称", "造价", "完成率", "开工日期", "验收人", "4月抽水量"]

@@ -11,8 +11,8 @@ from taizhang.domain.registers.actions.entries import remove_entry, restore_entr
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
-from tests.factories.orgs import SEED
-from tests.factories.registers import register, step_taken
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIMITED = WELLS.replace("tested: {label: {zh: 试水}}", "tested: {label: {zh: 试水}, within: {after: begun, days: 99}}")

@@ -9,8 +9,8 @@ import pytest
 from taizhang.config.commands import register_import
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import WELLS, entries, workbook
-from tests.factories.orgs import street
-from tests.factories.registers import register
+from tests.support.factories.orgs import street
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 HEADS = ["机井名称", "借款"]

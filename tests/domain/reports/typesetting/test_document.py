@@ -29,8 +29,8 @@ from taizhang.domain.reports.typesetting.pdf import (
     to_pdf,
 )
 from taizhang.domain.reports.typesetting.word import to_docx
-from tests import programs
 from tests.domain.reports.typesetting.papers import RARE, paper
+from tests.support import programs
 
 pytestmark = pytest.mark.slow
 

@@ -12,7 +12,7 @@ from taizhang.domain.reports.typesetting.document import Form, Paragraph
 from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf, to_pdf
 from tests.domain.reports.typesetting.papers import paper
 from tests.domain.reports.typesetting.test_book import build_book
-from tests.pdfa import find_violations
+from tests.support.pdfa import find_violations
 
 pytestmark = pytest.mark.slow
 ODD_TEXT = (

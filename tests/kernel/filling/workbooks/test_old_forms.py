@@ -10,7 +10,7 @@ from taizhang.kernel.filling.workbooks.book import Book
 from taizhang.kernel.filling.workbooks.old.conversion import CONVERTED, DRAWINGS_LOST, FORMULAS_LOST, RULES_LOST
 from taizhang.kernel.filling.workbooks.reading import read_blank
 from tests.kernel.filling.workbooks.forms import NAME, fill, five_branches, load, make_form, read_parts
-from tests.libreoffice import convert
+from tests.support.libreoffice import convert
 
 pytestmark = pytest.mark.slow
 

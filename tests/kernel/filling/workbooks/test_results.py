@@ -3,7 +3,7 @@
 import pytest
 
 from tests.kernel.filling.workbooks.forms import edit_part, fill, five_branches, load, make_form
-from tests.libreoffice import recalculate
+from tests.support.libreoffice import recalculate
 
 pytestmark = pytest.mark.slow
 RESULTS = {

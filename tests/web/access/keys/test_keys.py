@@ -7,8 +7,8 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Key
 from taizhang.domain.access.roles import Permission
-from tests.factories import access
-from tests.people import PASSWORD
+from tests.support.factories import access
+from tests.support.scenarios.people import PASSWORD
 from tests.web.api.programs import Program
 
 pytestmark = pytest.mark.slow

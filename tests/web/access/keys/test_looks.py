@@ -7,11 +7,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.roles import Permission
-from tests.browser.loading import omit_badge
-from tests.factories import access
-from tests.people import PASSWORD
+from tests.journeys.browser.loading import omit_badge
+from tests.support.factories import access
+from tests.support.scenarios.district import district, enter
+from tests.support.scenarios.people import PASSWORD
 from tests.web.axe import too_small, violations
-from tests.web.district import district, enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

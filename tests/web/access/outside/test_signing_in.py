@@ -32,8 +32,8 @@ from taizhang.domain.notices.models import Notice
 from taizhang.web.access.outside import pending, views
 from taizhang.web.access.outside.providers import dingtalk, feishu, oidc, wecom
 from taizhang.web.access.receivers import actor_for
-from tests.factories import orgs
-from tests.factories.access import app_code, second_factor
+from tests.support.factories import orgs
+from tests.support.factories.access import app_code, second_factor
 from tests.web.access.outside.imitations import APP, COMPANY, SECRET, Handler, Services, signing_key
 from tests.web.axe import violations
 from tests.web.cast import browser_of, plant, someone

@@ -15,9 +15,9 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models import Office, Person, Post
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.factories import orgs
-from tests.factories.access import grant
-from tests.web.district import actor, browser_of, district, gathering, seen_lately
+from tests.support.factories import orgs
+from tests.support.factories.access import grant
+from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -21,9 +21,9 @@ from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.ids import uuid7
 from taizhang.web.access.staffing.committees import SEATS
 from taizhang.web.access.staffing.gaps import find_gaps
-from tests.factories import access, orgs
-from tests.first_year.pages import open_page
-from tests.web.district import actor, browser_of, district
+from tests.journeys.first_year.pages import open_page
+from tests.support.factories import access, orgs
+from tests.support.scenarios.district import actor, browser_of, district
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -11,8 +11,8 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement, right_under
 from taizhang.kernel.ids import uuid7
 from tests.domain.assessments.reviewed import OFFICER, PRINTER
-from tests.factories import orgs
-from tests.web.district import browser_of
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 UNITS = 85

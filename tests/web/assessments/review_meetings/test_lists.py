@@ -6,9 +6,9 @@ import pytest
 
 from taizhang.domain.orgs.actions.placements import merge_organizations, rename_organization
 from tests.domain.assessments.reviewed import called, prepared
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 from tests.web.assessments.review_meetings.test_views import at, main, said
-from tests.web.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -19,8 +19,8 @@ from taizhang.domain.orgs.models import Placement, Post
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
-from tests.factories import access, orgs
-from tests.web.district import browser_of
+from tests.support.factories import access, orgs
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")

@@ -6,7 +6,7 @@ import pytest
 @pytest.fixture
 def quarter(town):
     """The scheme in force on the last day of May."""
-    from tests.factories.schemes import published
+    from tests.support.factories.schemes import published
 
     return published()
 
@@ -14,7 +14,7 @@ def quarter(town):
 @pytest.fixture
 def officer(town):
     """The district office's browser."""
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     return browser_of(town.district_officer)
 
@@ -22,7 +22,7 @@ def officer(town):
 @pytest.fixture
 def visited(town):
     """The first branch was visited in the running quarter, and met nothing else."""
-    from tests.factories.assessments import mark
+    from tests.support.factories.assessments import mark
 
     return mark(town.first, period="2018-Q2", measure="mark:visit", numerator=95, denominator=100)
 
@@ -32,7 +32,7 @@ def draft(quarter, town):
     """What the district office works on."""
     from taizhang.domain.assessments.actions.schemes import create_draft
     from taizhang.web.assessments.schemes.content import order_bands
-    from tests.web.district import MOMENT
+    from tests.support.scenarios.district import MOMENT
 
     person = town.district_officer.person
     return create_draft(content=order_bands(quarter.content), base=quarter, person=person, at=MOMENT)

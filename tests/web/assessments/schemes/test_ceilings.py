@@ -5,10 +5,10 @@ from django.urls import reverse
 
 from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.models import SchemeVersion
-from tests.factories.assessments import mark
-from tests.factories.schemes import content
+from tests.support.factories.assessments import mark
+from tests.support.factories.schemes import content
+from tests.support.scenarios.district import MOMENT, browser_of
 from tests.web.assessments.schemes.drafting import at, here, read
-from tests.web.district import MOMENT, browser_of
 
 pytestmark = pytest.mark.django_db
 

@@ -6,10 +6,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.assessments.actions.schemes import find_drafts
 from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
-from tests.factories import schemes
-from tests.factories.assessments import scheme_draft
+from tests.support.factories import schemes
+from tests.support.factories.assessments import scheme_draft
+from tests.support.scenarios.district import browser_of
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 

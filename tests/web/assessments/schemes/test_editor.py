@@ -13,7 +13,7 @@ from taizhang.web.assessments.schemes.content import check_draft, remove_entry, 
 from taizhang.web.assessments.schemes.new_parts import add_part
 from taizhang.web.assessments.schemes.sheet import Sheet
 from taizhang.web.assessments.schemes.views.versions import list_shipped_schemes
-from tests.factories import duties, schemes
+from tests.support.factories import duties, schemes
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
 from tests.web.editing.tabs import Tab
 

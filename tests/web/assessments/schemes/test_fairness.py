@@ -4,7 +4,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from lxml import html
 
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.support.factories.schemes import FIRST_VERSIONS
 from tests.web.assessments.schemes.drafting import read
 from tests.web.editing.tabs import Tab
 

@@ -13,11 +13,11 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
-from tests.factories import duties, schemes
-from tests.people import assemble
-from tests.snapshots import built_once
+from tests.support.factories import duties, schemes
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once
 from tests.web.assessments.schemes.drafting import read
-from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 20)

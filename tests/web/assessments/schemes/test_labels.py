@@ -5,8 +5,8 @@ import pytest
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.schemes.what_if import list_trial_periods
-from tests.factories.orgs import SEED
-from tests.factories.schemes import publish_first_versions
+from tests.support.factories.orgs import SEED
+from tests.support.factories.schemes import publish_first_versions
 from tests.web.assessments.schemes.drafting import here, read
 
 pytestmark = pytest.mark.slow

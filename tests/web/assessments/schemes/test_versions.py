@@ -8,9 +8,9 @@ from openpyxl import load_workbook
 
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import from_content
-from tests.factories import schemes
+from tests.support.factories import schemes
+from tests.support.scenarios.district import browser_of
 from tests.web.assessments.schemes.drafting import read
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 PAGE = "/schemes/quarter/1/"

@@ -14,10 +14,10 @@ from taizhang.kernel.scoring.grading import Judged, gradable, grade
 from taizhang.web.assessments.schemes.content import check_draft, load_all_facts
 from taizhang.web.assessments.schemes.reasons import PartChange, describe_parts, explain_change
 from taizhang.web.assessments.schemes.what_if import WhatIf
-from tests.factories.assessments import mark
+from tests.support.factories.assessments import mark
+from tests.support.scenarios.district import browser_of
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here
 from tests.web.assessments.schemes.drafting import read as shown
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 Q2 = Period.parse("2018-Q2")

@@ -11,11 +11,11 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
-from tests.factories.assessments import result
-from tests.factories.duties import stand
-from tests.people import Cast
-from tests.snapshots import built_once
-from tests.web.district import actor, browser_of
+from tests.support.factories.assessments import result
+from tests.support.factories.duties import stand
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.scenarios.people import Cast
+from tests.support.snapshots import built_once
 
 Q1 = Period.parse("2018-Q1")
 CLOSED = datetime(2018, 5, 29, 1, tzinfo=UTC)

@@ -8,8 +8,8 @@ from taizhang.domain.assessments.scores import summarize_scores
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
-from tests.factories.duties import fulfilment
-from tests.web.district import browser_of
+from tests.support.factories.duties import fulfilment
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

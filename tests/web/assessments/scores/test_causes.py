@@ -21,10 +21,10 @@ from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments import quarter
-from tests.factories import duties
-from tests.factories.schemes import FOLDER, OFFICER
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories import duties
+from tests.support.factories.schemes import FOLDER, OFFICER
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 20)

@@ -21,11 +21,11 @@ from taizhang.domain.records.models import Claim
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
 from tests.domain.assessments import reviewed
-from tests.factories import inspections, oddities, orgs
-from tests.factories.assessments import mark
-from tests.factories.orgs import SEED
-from tests.factories.schemes import FIRST_VERSIONS
-from tests.web.district import actor, browser_of, gathering
+from tests.support.factories import inspections, oddities, orgs
+from tests.support.factories.assessments import mark
+from tests.support.factories.orgs import SEED
+from tests.support.factories.schemes import FIRST_VERSIONS
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 SECOND_QUARTER = Period.parse("2018-Q2")

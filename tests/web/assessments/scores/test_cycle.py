@@ -6,9 +6,9 @@ import pytest
 
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_marks
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Objection, Override, Stage, Use
-from tests.factories import policies
+from tests.support.factories import policies
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
-from tests.web.district import actor, browser_of
 
 pytestmark = pytest.mark.slow
 CLOSING = "/scores/closing/"

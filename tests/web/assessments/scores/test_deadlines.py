@@ -20,7 +20,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 from tests.domain.assessments.quarter import result
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 APRIL = Period.parse("2018-M04")

@@ -9,11 +9,11 @@ from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
-from tests.factories.duties import actor
+from tests.support.factories.duties import actor
+from tests.support.scenarios.district import actor as officer
+from tests.support.scenarios.district import browser_of
 from tests.web.assessments.scores.quarter import CLOSED
 from tests.web.assessments.scores.test_cycle import read
-from tests.web.district import actor as officer
-from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 DUTY = re.compile(r"/duties/([0-9a-f-]{36})/")

@@ -12,9 +12,9 @@ from taizhang.domain.assessments.schemefile.file import from_content, load_schem
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.schemes.what_if import list_trial_periods
-from tests.factories.duties import actor
-from tests.factories.schemes import FIRST_VERSIONS, FOLDER
-from tests.web.district import browser_of
+from tests.support.factories.duties import actor
+from tests.support.factories.schemes import FIRST_VERSIONS, FOLDER
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 VILLAGES = FOLDER / "jinan-village-stars.yaml"

@@ -10,8 +10,8 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores.views.improvements import deadline_text
-from tests.factories import duties
-from tests.web.district import browser_of, gathering
+from tests.support.factories import duties
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

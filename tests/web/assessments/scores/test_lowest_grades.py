@@ -11,10 +11,10 @@ from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from taizhang.packs import REGISTERS
-from tests.factories import assessments
-from tests.factories.orgs import SEED
-from tests.factories.registers import entry, register, step_taken
-from tests.web.district import browser_of
+from tests.support.factories import assessments
+from tests.support.factories.orgs import SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 CODE = "weak-branches"

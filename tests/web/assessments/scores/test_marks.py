@@ -17,7 +17,7 @@ GIVEN = {
 
 @pytest.fixture
 def street(schemed):
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     return browser_of(schemed.street_officer)
 
@@ -100,7 +100,7 @@ def test_a_batch_without_a_reason_or_a_whole_is_refused(street, schemed):
 
 
 def test_a_branch_reads_its_marks_and_gives_none(schemed, street):
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     street.post("/scores/marks/new/", GIVEN)
     secretary = browser_of(schemed.secretary)

@@ -8,8 +8,8 @@ from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Assessment
 from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
 from tests.domain.assessments.schemefile.test_file_shipped import FOLDER
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 STARS = "?scheme=henan-five-star"

@@ -8,9 +8,9 @@ from lxml import html
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.packs import SCHEMES
-from tests.factories.assessments import mark, objection
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.assessments import mark, objection
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 FIRST_QUARTER = "/scores/?period=2018-Q1"

@@ -28,9 +28,9 @@ from taizhang.kernel.scoring import FULL, POINT
 from tests.domain.assessments import quarter
 from tests.domain.assessments.quarter import AFTER, CLOSING, Q1, by, result
 from tests.domain.refusals import refused
-from tests.factories import schemes
-from tests.snapshots import built_once
-from tests.web.district import browser_of
+from tests.support.factories import schemes
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 JUNE = date(2018, 6, 20)  # after all recording deadlines of the first quarter

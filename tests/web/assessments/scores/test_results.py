@@ -10,10 +10,10 @@ from lxml import html
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revoke_mark
 from taizhang.domain.assessments.models import Mark
 from taizhang.kernel.scoring import shown
-from tests.factories import policies
-from tests.factories.assessments import objection
+from tests.support.factories import policies
+from tests.support.factories.assessments import objection
+from tests.support.scenarios.district import actor
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
-from tests.web.district import actor
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,8 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import joined
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

@@ -11,9 +11,9 @@ from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from taizhang.web.assessments.scores.shares import describe_full_grades
-from tests.factories.assessments import result
-from tests.factories.duties import stand
-from tests.web.district import actor, browser_of
+from tests.support.factories.assessments import result
+from tests.support.factories.duties import stand
+from tests.support.scenarios.district import actor, browser_of
 
 YEAR = Period.parse("2018")
 

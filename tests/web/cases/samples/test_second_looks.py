@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.cases.models import SecondLook
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LINE = "1条存疑记录待复核"

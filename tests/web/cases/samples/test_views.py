@@ -12,7 +12,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.drawing import Proof, verified
 from taizhang.kernel.drawing.proof import SCRIPT
 from taizhang.kernel.periods import Period
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AT = datetime(2018, 5, 6, 2, tzinfo=UTC)

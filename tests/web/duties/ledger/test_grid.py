@@ -16,7 +16,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.duties.ledger.grid import grid
 from taizhang.web.duties.ledger.grid.cells import describe_cell
 from taizhang.web.duties.ledger.grid.marks import Mark
-from tests.web.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
 

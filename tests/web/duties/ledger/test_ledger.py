@@ -13,7 +13,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity
-from tests.web.district import actor, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 YEAR = "/ledger/?view=duties&period=2018&counted=month"
@@ -196,7 +196,7 @@ def _grow(cast) -> None:
     """Two years of duties and a month of gatherings more."""
     from taizhang.domain.duties.actions.issue import issue_duties
     from taizhang.kernel.periods import Period
-    from tests.factories import duties
+    from tests.support.factories import duties
 
     for month in range(6, 13):
         period = Period.parse(f"2018-M{month:02d}")

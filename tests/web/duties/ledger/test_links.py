@@ -6,7 +6,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
-from tests.web.district import browser_of
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

@@ -24,10 +24,10 @@ from taizhang.web.duties.labels import describe_duty, institution_choices
 from taizhang.web.duties.packs.editor import build_effect
 from taizhang.web.duties.packs.forms import DraftForm
 from taizhang.web.ui.merging import build_data
-from tests.factories.duties import actor, pack, pack_file
-from tests.factories.schemes import published
-from tests.web.district import actor as acting
-from tests.web.district import browser_of, gathering
+from tests.support.factories.duties import actor, pack, pack_file
+from tests.support.factories.schemes import published
+from tests.support.scenarios.district import actor as acting
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow

@@ -19,9 +19,9 @@ from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES, SHIPPED
 from tests.domain.registers.test_entries import at
 from tests.domain.registers.test_joining_2026 import LONG_AGO, case, publish
-from tests.factories.duties import pack, pack_file
-from tests.factories.orgs import branch
-from tests.factories.registers import register
+from tests.support.factories.duties import pack, pack_file
+from tests.support.factories.orgs import branch
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 TODAY = date(2026, 12, 16)

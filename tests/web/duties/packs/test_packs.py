@@ -11,10 +11,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packfile.pack import load_pack_file, load_shipped_pack
 from taizhang.packs import NATIONAL
-from tests.factories.duties import ERQI
-from tests.people import assemble
-from tests.snapshots import once_built
-from tests.web.district import browser_of
+from tests.support.factories.duties import ERQI
+from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 PAGE = "/packs/erqi-2018/1/"

@@ -14,9 +14,9 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import load_shipped_pack
 from taizhang.kernel.errors import Refused
 from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_checked_file
-from tests.factories import schemes
-from tests.factories.duties import ERQI, fulfilment, pack_file
-from tests.web.district import browser_of
+from tests.support.factories import schemes
+from tests.support.factories.duties import ERQI, fulfilment, pack_file
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 

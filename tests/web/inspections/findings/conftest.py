@@ -6,7 +6,7 @@ import pytest
 @pytest.fixture
 def office(town):
     """The officer of the district, whose office visited the first branch in April."""
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     return browser_of(town.district_officer)
 
@@ -14,7 +14,7 @@ def office(town):
 @pytest.fixture
 def branch(town):
     """The recorder of the first branch."""
-    from tests.web.district import browser_of
+    from tests.support.scenarios.district import browser_of
 
     return browser_of(town.recorder)
 
@@ -22,7 +22,7 @@ def branch(town):
 @pytest.fixture
 def visit(town):
     """Of two items one was not met and one was met in part."""
-    from tests.factories import inspections
+    from tests.support.factories import inspections
 
     visit = inspections.visited(town.first)
     inspections.assignment(visit, town.street_officer.person)

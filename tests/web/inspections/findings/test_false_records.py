@@ -35,12 +35,12 @@ from taizhang.kernel.scoring.scheme import FALSE_RECORDS, FALSE_RECORDS_MARK, OV
 from taizhang.modules.appraisal.facts import find_counted_attendances
 from taizhang.web.orgs.people.branch import annotate_members
 from tests.domain.refusals import refused
-from tests.factories import duties
-from tests.factories.access import grant
-from tests.factories.inspections import closed, untrue_finding
-from tests.factories.schemes import FOLDER, OFFICER, published
+from tests.support.factories import duties
+from tests.support.factories.access import grant
+from tests.support.factories.inspections import closed, untrue_finding
+from tests.support.factories.schemes import FOLDER, OFFICER, published
+from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
 from tests.web.api.programs import new, program_of
-from tests.web.district import actor, browser_of, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)

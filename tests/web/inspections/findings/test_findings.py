@@ -12,9 +12,9 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.ids import uuid7
-from tests.factories import inspections, orgs
+from tests.support.factories import inspections, orgs
+from tests.support.scenarios.district import actor, browser_of
 from tests.web.cast import hold, someone
-from tests.web.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 UNTIL = "2018-06-30"

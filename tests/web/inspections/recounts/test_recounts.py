@@ -9,8 +9,8 @@ from taizhang.domain.inspections.models import Assignment, Recount, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.kernel.ids import uuid7
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of, gathering
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)

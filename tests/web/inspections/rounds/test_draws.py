@@ -16,9 +16,9 @@ from taizhang.domain.inspections.draws.sampling import DrawRequest
 from taizhang.domain.inspections.models import Draw, Round, Visit
 from taizhang.kernel.drawing import digest
 from taizhang.kernel.ids import uuid7
-from tests.factories.inspections import conclusion, plan, round
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories.inspections import conclusion, plan, round
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ONE = DrawRequest({"A": 1}, each=0)

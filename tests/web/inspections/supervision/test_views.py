@@ -10,11 +10,11 @@ from taizhang.domain.inspections.models import Charge, Coverage, SupervisionGrou
 from taizhang.domain.inspections.supervision.actions import assign_organizations, publish_coverage
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.names import placement
-from tests.factories.inspections import coverage, supervision_group
-from tests.factories.orgs import DAY, SEED
 from tests.modules.indicator_steps import read_figure
+from tests.support.factories.inspections import coverage, supervision_group
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.scenarios.district import browser_of
 from tests.web.cast import hold
-from tests.web.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)

@@ -23,6 +23,6 @@ def enter():
 @pytest.fixture
 def committed(own_database: str):
     """The cast in a database of its own: an import has two connections."""
-    from tests.people import assemble
+    from tests.support.scenarios.people import assemble
 
     return assemble()

@@ -18,10 +18,10 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from tests.domain.orgs.imports.offering import BORN, divisions, member, sheet, workbook
-from tests.factories.orgs import SEED, id_number
-from tests.first_year.pages import open_page
-from tests.people import assemble
-from tests.snapshots import built_once
+from tests.journeys.first_year.pages import open_page
+from tests.support.factories.orgs import SEED, id_number
+from tests.support.scenarios.people import assemble
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 
@@ -150,7 +150,7 @@ def test_the_empty_roster_is_for_downloading(cast, enter):
 
 @pytest.mark.parametrize("count", [3, 30])
 def test_the_list_asks_as_often_for_many_imports_as_for_few(cast, enter, count):
-    from tests.factories.orgs import import_run
+    from tests.support.factories.orgs import import_run
 
     for _each in range(count):
         run = import_run()

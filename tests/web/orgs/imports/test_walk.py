@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.orgs.models import ImportRun, Person
-from tests.browser.loading import omit_badge
 from tests.domain.orgs.imports.offering import BORN, member, sheet, workbook
-from tests.factories.orgs import id_number
+from tests.journeys.browser.loading import omit_badge
+from tests.support.factories.orgs import id_number
 from tests.web.axe import too_small, violations
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 @pytest.fixture
 def signed_in(live: str):
     """A page of either size in which the street's officer is signed in."""
-    from tests.people import assemble
+    from tests.support.scenarios.people import assemble
     from tests.web.cast import browser_of
 
     client = browser_of(assemble().street_officer)

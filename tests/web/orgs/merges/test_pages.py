@@ -10,9 +10,9 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import Person, PersonMerge, Post
 from taizhang.domain.orgs.models.person import Ending, Sex
 from taizhang.kernel.ids import uuid7
-from tests.factories import access, dues, experts, inspections, orgs
-from tests.factories.orgs import SEED
-from tests.web.district import browser_of
+from tests.support.factories import access, dues, experts, inspections, orgs
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 JOINED = date(1988, 2, 20)

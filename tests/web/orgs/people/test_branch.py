@@ -20,9 +20,9 @@ from taizhang.web.additions import FACTS
 from taizhang.web.orgs.people.columns import list_module_columns
 from taizhang.web.orgs.people.lists import PersonFilter, rows
 from taizhang.web.ui.pages import Gate, prepare_request
-from tests.factories.dues import assessment
-from tests.factories.orgs import exemption
-from tests.web.district import actor, browser_of, district, gathering, seen_lately
+from tests.support.factories.dues import assessment
+from tests.support.factories.orgs import exemption
+from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
 from tests.web.test_cached_counts import tables_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -28,10 +28,10 @@ from taizhang.web.api.openapi import describe_api
 from tests.domain.filling.clerks import Desk
 from tests.domain.orgs.imports.offering import member, offer, workbook
 from tests.domain.orgs.merges.merging import list_discrepancies, merge
-from tests.factories import orgs
-from tests.factories.details import FIRST, SECOND
-from tests.factories.filling import blank_form
-from tests.factories.orgs import DAY, SEED
+from tests.support.factories import orgs
+from tests.support.factories.details import FIRST, SECOND
+from tests.support.factories.filling import blank_form
+from tests.support.factories.orgs import DAY, SEED
 from tests.web.api.programs import new, program_of
 
 pytestmark = pytest.mark.slow

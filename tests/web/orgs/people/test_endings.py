@@ -11,8 +11,8 @@ from taizhang.domain.orgs.actions.memberships import end_membership, transfer_me
 from taizhang.domain.orgs.endings import find_departure
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ending
-from tests.factories.orgs import SEED
-from tests.web.district import gathering
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import gathering
 from tests.web.editing.tabs import Tab
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

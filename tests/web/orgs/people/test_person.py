@@ -8,7 +8,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Exemption, Membership, Person
 from taizhang.kernel.ids import uuid7
-from tests.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)

@@ -8,7 +8,7 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Membership, Person
-from tests.factories.orgs import exemption, id_number
+from tests.support.factories.orgs import exemption, id_number
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/people/"
@@ -92,7 +92,7 @@ def test_a_list_with_numbers_needs_a_reason_and_keeps_one_look_for_each_person(s
 
 def test_numbers_are_counted_and_opened_of_those_who_belong_there_today(signed_in, cast):
     from taizhang.domain.orgs.actions.memberships import end_membership
-    from tests.factories.orgs import SEED
+    from tests.support.factories.orgs import SEED
 
     end_membership(person=Person.objects.get(name="HJ1党员3"), on=date(2018, 5, 10), because="转往外地", by=SEED)
     client = signed_in("secretary")

@@ -9,8 +9,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.models import CalendarDay
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.factories.orgs import SEED
-from tests.web.district import actor, gathering
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 
@@ -113,7 +113,7 @@ def test_meetings_stand_where_they_were_held_and_are_counted_for_those_above(sig
 
 
 def test_visits_stand_in_the_calendar_of_who_is_visited_and_of_who_comes(signed_in, cast):
-    from tests.factories.inspections import cancellation, visit
+    from tests.support.factories.inspections import cancellation, visit
 
     coming = visit(cast.first, date(2018, 6, 12))
     page = read(signed_in("secretary"), "/calendar/?month=2018-06")

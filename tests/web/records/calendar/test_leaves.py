@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
 from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.planning import PlanEntry
-from tests.web.district import actor
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 25)

@@ -7,9 +7,9 @@ import pytest
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
-from tests.factories import duties
-from tests.factories.records import gathering_plan
-from tests.web.district import seen_lately
+from tests.support.factories import duties
+from tests.support.factories.records import gathering_plan
+from tests.support.scenarios.district import seen_lately
 from tests.web.records.calendar.test_calendar import cell, read
 
 pytestmark = pytest.mark.slow

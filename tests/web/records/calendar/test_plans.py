@@ -11,9 +11,9 @@ from taizhang.domain.feeds.entries import collect_entries
 from taizhang.domain.leaves.models import Leave
 from taizhang.domain.records.models import Activity, GatheringPlan
 from taizhang.kernel.ids import uuid7
-from tests.factories import duties, feeds
-from tests.factories.records import gathering_plan
-from tests.web.district import MOMENT, gathering
+from tests.support.factories import duties, feeds
+from tests.support.factories.records import gathering_plan
+from tests.support.scenarios.district import MOMENT, gathering
 from tests.web.records.calendar.test_calendar import cell, read
 
 pytestmark = pytest.mark.slow

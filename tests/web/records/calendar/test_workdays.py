@@ -9,7 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
-from tests.factories.orgs import SEED
+from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 CHANGES = "/calendar/workdays/changes/"

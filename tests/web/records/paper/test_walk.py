@@ -12,10 +12,10 @@ from playwright.sync_api import Page, expect
 
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.records.models import Activity
-from tests.browser.loading import omit_badge
-from tests.browser.page_checks import DESK, PHONE
 from tests.domain.records.paper.filling import Hand
-from tests.factories.orgs import FOUNDED, SEED, id_number
+from tests.journeys.browser.loading import omit_badge
+from tests.journeys.browser.page_checks import DESK, PHONE
+from tests.support.factories.orgs import FOUNDED, SEED, id_number
 from tests.web.axe import too_small, violations
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -25,8 +25,8 @@ A4 = {"format": "A4", "print_background": False, "prefer_css_page_size": True}
 @pytest.fixture
 def signed_in(live: str, settings):
     """A page in which the secretary of a branch of eighty is signed in."""
+    from tests.support.scenarios.district import district
     from tests.web.cast import browser_of
-    from tests.web.district import district
 
     settings.TODAY = date(2018, 5, 18)
     cast = district()

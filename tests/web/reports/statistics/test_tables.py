@@ -11,7 +11,7 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.web.reports.statistics import views
-from tests.factories import orgs
+from tests.support.factories import orgs
 from tests.web.cast import browser_of, hold, someone
 
 pytestmark = pytest.mark.slow

@@ -1,5 +1,0 @@
-"""A ballot asks for its code alone."""
-
-from tests.authorization.matrix import rows
-
-rows("public", "ballots:code", "ballots:casting", "ballots:thanks")

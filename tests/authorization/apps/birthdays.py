@@ -1,9 +1,0 @@
-"""Political birthdays."""
-
-from tests.authorization import nouns
-from tests.authorization.matrix import rows
-
-rows("records.view", "api:birthdays")
-rows("people.view", "birthdays:members", "birthdays:cards")
-rows("people.view", "birthdays:gathering_cards", keys=nouns.activity)
-rows("signed-in", "birthdays:own_card")

@@ -1,8 +1,0 @@
-"""The yearly return: read by who sees the people, kept by who writes reports."""
-
-from tests.authorization import nouns
-from tests.authorization.matrix import rows
-
-rows("people.view", "statistics:statistics", "statistics:people", "statistics:workbook", keys=nouns.code)
-rows("people.view", "statistics:start")
-rows("reports.write", "statistics:keeping", "statistics:reading", keys=nouns.code)

@@ -1,5 +1,0 @@
-"""The wall screen."""
-
-from tests.authorization.matrix import rows
-
-rows("duties.view", "wall")

@@ -1,0 +1,5 @@
+"""The wall screen."""
+
+from tests.everywhere.authorization.matrix import rows
+
+rows("duties.view", "wall")

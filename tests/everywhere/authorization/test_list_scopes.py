@@ -1,0 +1,196 @@
+"""No list shows the rows of an organisation outside the user's scope. The matrix sees only statuses, not contents.
+
+A hidden branch and a hidden street each get every record that the rows of the matrix can create. The branch is below
+the cast's street, so the street's officer must see its rows: that shows that the lists are not simply empty.
+"""
+
+import re
+from dataclasses import dataclass
+from datetime import date
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.assessments.models import Objection, Result
+from taizhang.domain.burden.models import Answer
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.models import Entry, LogRow
+from tests.everywhere.authorization import nouns
+from tests.everywhere.authorization.apps import burden, cases, registers, reports, scores
+from tests.everywhere.authorization.matrix import ROWS
+from tests.everywhere.authorization.routes import enter
+from tests.everywhere.authorization.world import World, clone, world
+from tests.support.factories import access, orgs
+from tests.support.scenarios.district import browser_of, seen_lately
+from tests.support.snapshots import once_built
+
+pytestmark = pytest.mark.slow
+enter()
+
+# Route names, some with a query. Each of these lists shows the street's officer a row of the hidden branch.
+LISTS = """
+organizations organization organization_tree organization_choices?q=隐蔽 people person_choices?q=mou
+settings?view=staffing filling:list?view=burden
+search?q=隐蔽 search?q=mou search?q=主题党日 search?q=表决记录 statistics:statistics statistics:people
+ledger:ledger ledger:ledger?view=duties ledger:ledger?view=records ledger:organization indicators:table?table=summary
+reviews:queue?everyone=on calendar:month
+paper:paper points:below wall?all=1 figures:rows form_answers cases reports:list
+inspections:visits inspections:plans rounds:rounds recounts:recounts oddities:oddities findings:findings findings:new
+registers:entries registers:new registers:grid registers:periods registers:waiting
+scores:mine?view=below scores:mine?view=assessments scores:mine?view=objections scores:mine?view=marks
+scores:mine?view=results&previews=on scores:batch
+reviewing:meetings appraisal:list appraisal:talks appraisal:rounds committees:meetings committees:resolutions
+dues:home elections:terms exams:exams exams:banks exams:papers experts:consultations learning:hours learning:courses
+dues:ledger tours:list assignments:list?view=circulars
+reviewing:meetings?view=meetings reviewing:meetings?view=surveys
+api:organizations api:organization_children api:people api:activities api:submissions?everyone=true
+api:duties api:findings api:visits api:point_balances api:register_entries api:reports api:appraisals api:talks
+api:committee_meetings api:committee_decisions api:terms api:elections api:question_banks api:exam_papers api:exams
+api:courses api:surveys api:register_waiting_rows
+""".split()  # noqa: SIM905  # a literal list would take a line for each name
+# These are for branches only, or list streets only.
+OTHER_LISTS = [
+    "scores:mine",
+    "findings:asked",
+    "programme:overview?view=figures",
+    "programme:overview?view=month",
+    "programme:overview",
+    "programme:project",
+    "inspections:new_plan",
+    "reviewing:new_meeting",
+]
+# These include all that is below an organisation, even for a user whose grant covers only the organisation itself.
+IGNORE_REACH = {"organization", "statistics:statistics", "figures:rows", "dues:home"}
+
+
+@dataclass
+class Site:
+    """The world with its two hidden organisations, and a user whose grants cover only the street itself."""
+
+    world: World
+    branch: Organization
+    street: Organization
+    street_only: Account
+
+    def list_traces(self, organization: Organization) -> set[str]:
+        """List the code, the name and the record identifiers by which a page would give an organisation away."""
+        records = [record for (_kind, key), record in self.world.kept.items() if key == organization.pk]
+        return {organization.code, organization.placements.get().name, *(str(record.pk) for record in records)}
+
+    def read(self, client: Client, entry: str, at: Organization) -> str:
+        """Return the content of a list, for the user's own organisation if the address names one."""
+        name, mark, query = entry.partition("?")
+        keys = ROWS[name].keys
+        response = client.get(reverse(name, kwargs=keys(self.world, at) if keys else None) + mark + query, follow=True)
+        assert response.status_code == 200, entry
+        return response.getvalue().decode()
+
+
+def build_site() -> Site:
+    there = world()
+    cast = there.cast
+    branch = orgs.organization(Kind.BRANCH, cast.street, code="HIDDENBRANCH", name="隐蔽支部")
+    street = orgs.organization(Kind.STREET, cast.district, code="HIDDENSTREET", name="隐蔽街道")
+    for create in dict.fromkeys(row.keys for row in ROWS.values()):
+        if create not in (None, cases.offer):  # an offer of help belongs to the cast's street
+            create(there, branch)
+            create(there, street)
+    clone(Answer.objects.get(pk=burden.answer(there, cast.street)["key"]), branch)  # one form for both
+    LogRow.objects.update(confirmed=False)
+    street_only = access.account(orgs.person(cast.unit_branch))
+    for role in (Role.OFFICE, Role.SECRETARY):
+        access.grant(street_only, role, cast.street, Reach.OWN)
+    return Site(there, branch, street, street_only)
+
+
+@pytest.fixture
+def site(db, settings, tmp_path) -> Site:
+    settings.MEDIA_ROOT = tmp_path
+    settings.TODAY = date(2018, 5, 18)
+    return once_built("world with hidden organisations", build_site)
+
+
+def read_lists(site: Site, account: Account, at: Organization, letters: str) -> dict[str, str]:
+    """Return the content of each list that one of some roles opens; the letters are those of the matrix."""
+    client = seen_lately(browser_of(account))
+    return {
+        entry: site.read(client, entry, at)
+        for entry in (*LISTS, *OTHER_LISTS)
+        if any(ROWS.get(entry, ROWS[entry.partition("?")[0]]).right.allows(letter, "own") for letter in letters)
+    }
+
+
+def find_showing(contents: dict[str, str], traces: set[str]) -> set[str]:
+    """Return the lists that contain any of some traces."""
+    return {entry for entry, content in contents.items() if any(trace in content for trace in traces)}
+
+
+def test_a_streets_lists_show_its_own_branch_and_nothing_of_another_street(site):
+    cast = site.world.cast
+    contents = read_lists(site, cast.street_officer, cast.street, "O")
+    assert find_showing(contents, site.list_traces(site.street)) == set()
+    assert set(LISTS) - find_showing(contents, site.list_traces(site.branch)) == set()
+
+
+def test_a_branchs_lists_show_nothing_of_another_branch_or_street(site):
+    cast = site.world.cast
+    contents = read_lists(site, cast.secretary, cast.first, "S")
+    assert find_showing(contents, site.list_traces(site.branch) | site.list_traces(site.street)) == set()
+
+
+def test_a_grant_for_a_street_alone_lists_nothing_of_its_branches(site):
+    contents = read_lists(site, site.street_only, site.world.cast.street, "OS")
+    assert find_showing(contents, site.list_traces(site.street)) == set()
+    assert find_showing(contents, site.list_traces(site.branch)) - IGNORE_REACH == set()
+
+
+@pytest.mark.parametrize(
+    ("entry", "model", "create", "changes"),
+    [
+        ("scores:assessment", Result, scores.result, {}),
+        ("scores:assessment", Objection, scores.objection, {}),
+        ("registers:registers", Entry, registers.entry, {"serial": 99}),
+        ("filling:list", Answer, burden.answer, {}),
+    ],
+)
+def test_a_count_ignores_rows_outside_the_users_scope(site, entry, model, create, changes):
+    street = site.world.cast.street
+    row = model.objects.get(pk=create(site.world, street)["key"])
+    client = seen_lately(browser_of(site.street_only))
+
+    def read() -> str:
+        return re.sub("[A-Za-z0-9]{64}", "", site.read(client, entry, street))  # without the CSRF token
+
+    before = read()
+    if model is Result:  # It stores the place in which it was assessed.
+        changes = {"path": site.world.cast.joint.placements.get().path}
+    clone(row, site.world.cast.joint, **changes)
+    assert read() == before
+
+
+def test_a_row_that_is_chosen_by_its_identifier_is_found_only_in_the_users_scope(site):
+    client = browser_of(site.world.cast.street_officer)
+    batch = {"measure": "mark:visit", "period": "2018-Q2", "denominator": 100, "because": "走访"}
+    for organization, is_found in ((site.branch, True), (site.street, False)):
+        duty = site.world.duty(organization).pk
+        record = nouns.activity(site.world, organization)["key"]
+        responses = [
+            client.get(f"/duties/waivers/?id={duty}"),
+            client.get(f"/history/?subject={record}&kind=activity"),
+            client.post("/scores/marks/batch/", {**batch, f"mark-{organization.pk}": 88}),
+        ]
+        assert [response.status_code == 200 for response in responses] == [is_found] * 3
+        assert (f"{organization.code} 的主题党日" in client.get(f"/findings/new/?record={record}").text) == is_found
+
+
+def test_the_rows_behind_a_number_of_a_report_are_limited_to_the_users_scope(site):
+    cast = site.world.cast
+    address = reverse("reports:number", kwargs=reports.number(site.world, cast.street))
+    contents = [browser_of(account).get(address).text for account in (cast.street_officer, site.street_only)]
+    duties = {str(key) for key in Duty.objects.filter(organization=cast.first).values_list("pk", flat=True)}
+    assert [any(key in content for key in duties) for content in contents] == [True, False]

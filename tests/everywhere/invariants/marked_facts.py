@@ -1,0 +1,178 @@
+"""A district in which each private fact carries a mark, and the users who may see each mark.
+
+One member stays in the first branch. Another moves to the second branch, which then moves out of the street.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from django.db.models import Model
+
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.orgs.actions.placements import move_organization
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.records.actions.records import submit_record
+from taizhang.domain.records.entry import RecordEntry
+from taizhang.modules.appraisal.actions import sheets, talks
+from taizhang.modules.appraisal.models import TalkNote
+from taizhang.modules.dues.actions.payments import collect_dues
+from taizhang.modules.dues.actions.reliefs import request_relief
+from taizhang.modules.dues.entries import PaymentEntry, ReliefEntry, RollEntry
+from tests.everywhere.authorization import moved_member
+from tests.everywhere.authorization.apps.merges import duplicate
+from tests.everywhere.authorization.moved_member import LATER, get_mover
+from tests.everywhere.authorization.sweeps import build_address, list_reading_routes
+from tests.everywhere.authorization.world import World, world
+from tests.modules.attempts import local_time
+from tests.support.factories import applicants, dues, orgs, registers
+from tests.support.factories.access import grant
+from tests.support.factories.orgs import SEED, id_number
+from tests.support.scenarios.district import actor
+
+
+class Mark(NamedTuple):
+    """A text that stands for a fact, and the parts of the cast who may see it."""
+
+    text: str
+    readers: set[str]
+
+
+BRANCH = {"secretary", "recorder"}
+OFFICES = {"street_officer", "district_officer"}
+NEW_HOME = {"other_secretary", "district_officer", "leader"}  # who reaches the second branch after its move
+PHONE = "12900004417"
+NEW_PHONE = "12900007731"
+MOVER_NUMBER = id_number(471)
+MARKS = {
+    "amount of dues": Mark("397.53", BRANCH | {"member"}),
+    "income": Mark("19876.5", set()),
+    "reason for relief": Mark("减免标记", BRANCH | OFFICES | {"member"}),
+    "comment on a grade": Mark("评语标记", BRANCH | {"member"}),
+    "correction of a grade": Mark("改等标记", BRANCH | {"member"}),
+    "note of a talk": Mark("谈话标记", set()),  # The two people open it with a request that is logged.
+    "whole telephone number": Mark(PHONE, set()),
+    "masked telephone number": Mark(f"****{PHONE[-4:]}", BRANCH | OFFICES | {"leader", "member"}),
+    "address": Mark("住址标记", set()),
+    "sensitive entry": Mark("慰问标记", OFFICES | {"secretary"}),
+    "applicant": Mark("申请标记", OFFICES | {"secretary"}),
+    "occupation after the move": Mark("职业标记", NEW_HOME),
+    "telephone number after the move": Mark(f"****{NEW_PHONE[-4:]}", NEW_HOME),
+    # She has an account, and its administrator tells namesakes apart by the masked number.
+    "identity number after the move": Mark(f"****{MOVER_NUMBER[-4:]}", NEW_HOME | {"system_admin"}),
+    "member of the moved branch": Mark("随迁标记", NEW_HOME | {"audit_admin"}),  # The trail names its subjects.
+    "entry of the moved branch": Mark("迁册标记", NEW_HOME | {"audit_admin"}),
+}
+CARE = """
+register: care
+version: 1
+title: {zh: 慰问名单}
+basis: {document: 慰问通知}
+valid: {from: 2018-01-01, to: 2018-12-31}
+of: organization
+kept_by: [branch]
+key: who
+fields:
+  who: {type: text, required: true, label: {zh: 慰问对象}}
+  visitor: {type: person, label: {zh: 走访党员}}
+measures:
+  all: {label: {zh: 慰问户数}, count: true, figure: care.households}
+"""
+
+
+@dataclass
+class MarkedDistrict:
+    """The world, the address of each reading route at the first branch, and the rows that carry or count marks."""
+
+    world: World
+    addresses: dict[str, str]
+    rows: list[Model]
+
+
+def build_district() -> MarkedDistrict:
+    there = world()
+    grant(there.cast.street_officer, Role.RECORDER, there.cast.street, Reach.OWN)  # All new staff get this role.
+    addresses = {route.name: build_address(there, route, there.cast.first) for route in list_reading_routes()}
+    planters = (_plant_details, _plant_dues, _plant_appraisal, _plant_entries, _plant_applicant, _plant_moves)
+    return MarkedDistrict(there, addresses, [row for plant in planters for row in plant(there)])
+
+
+def _plant_details(there: World) -> Iterator[Model]:
+    changes = {"phone": PHONE, "address": MARKS["address"].text}
+    yield update_person(person=there.cast.member.person, changes=changes, because="补录", by=SEED, allow_fictional=True)
+
+
+def _plant_dues(there: World) -> Iterator[Model]:
+    """Let two members pay, so that no sum is the marked amount, and so that their merge has conflicts."""
+    cast = there.cast
+    by = actor(cast.secretary)
+    second = duplicate(there, cast.first)
+    dues.assessment(second, by=by)
+    yield dues.assessment(cast.member.person, MARKS["income"].text, by)
+    payments = tuple(PaymentEntry(key, by.on) for key in (cast.member.person_id, second.pk))
+    collection = collect_dues(entry=RollEntry(organization_id=cast.first.pk, paid_on=by.on, payments=payments), by=by)
+    yield collection
+    yield collection.payments.filter(person=cast.member.person).latest("pk")
+    month = date(2018, 9, 1)
+    entry = ReliefEntry(
+        person_id=cast.member.person_id,
+        first_month=month,
+        last_month=month,
+        amount=Decimal(1),
+        because=MARKS["reason for relief"].text,
+    )
+    yield request_relief(entry=entry, by=by)
+
+
+def _plant_appraisal(there: World) -> Iterator[Model]:
+    cast = there.cast
+    by = actor(cast.secretary)
+    held = {"organization_id": cast.first.pk, "held_on": by.on}
+    people = {"speaker_id": by.person_id, "person_id": cast.member.person_id}
+    talks.record_talk(entry=talks.TalkEntry(text=MARKS["note of a talk"].text, **held, **people), by=by)
+    note = TalkNote.objects.get(person=cast.member.person)
+    activity = submit_record(entry=RecordEntry(institutions=("L07",), title="民主评议", **held), by=by)
+    sheet = sheets.open_appraisal(activity=activity, year=2017, by=by)
+    lines = {line.person_id: sheets.LineEntry(grade="qualified") for line in sheet.lines.all()}
+    lines[cast.member.person_id] = sheets.LineEntry(grade="qualified", comment=MARKS["comment on a grade"].text)
+    sheets.save_sheet(appraisal=sheet, entries=lines, by=by)
+    sheets.announce_grades(appraisal=sheet, by=by)
+    line = sheet.lines.get(person=cast.member.person)
+    yield sheets.correct_grade(line=line, grade="unqualified", because=MARKS["correction of a grade"].text, by=by)
+    yield from (note, note.activity, activity, sheet)
+
+
+def _plant_entries(there: World) -> Iterator[Model]:
+    """Enter one household in a register that is declared sensitive afterwards, and one in an ordinary register."""
+    cast = there.cast
+    care = registers.register(text=CARE)
+    day = date(2018, 5, 2)
+    yield registers.entry(care, cast.first, day, who=MARKS["sensitive entry"].text, visitor=str(cast.member.person_id))
+    ordinary = registers.register(text=CARE.replace("care", "help").replace("慰问", "帮扶"))
+    yield registers.entry(ordinary, cast.second, day, who=MARKS["entry of the moved branch"].text)
+    registers.register(text=CARE.replace("version: 1", "version: 2\nsensitive: true"))
+
+
+def _plant_applicant(there: World) -> Iterator[Model]:
+    applications = registers.register(text=applicants.DEFINITION)
+    case = registers.entry(applications, there.cast.first, date(2018, 5, 2), name=MARKS["applicant"].text)
+    yield from (case, case.person)
+
+
+def _plant_moves(there: World) -> Iterator[Model]:
+    """Move the member and then her new branch. At last she leaves the district, so a roster may enter her again."""
+    cast = there.cast
+    name = MARKS["member of the moved branch"].text
+    yield orgs.person(cast.second, name=name, joined_on=date(2001, 5, 4))
+    departed = orgs.person(cast.second, name=f"老{name}")
+    end_membership(person=departed, on=date(2018, 3, 1), ground=Ending.MOVED_OUT, because="迁居", by=SEED)
+    moved_member.move(there)
+    move_organization(organization=cast.second, under=cast.unit, on=date(2018, 5, 25), because="调整", by=SEED)
+    by = actor(cast.other_secretary, local_time(f"{LATER} 18:00"))
+    changes = {"job": MARKS["occupation after the move"].text, "phone": NEW_PHONE, "id_number": MOVER_NUMBER}
+    update_person(person=get_mover(there), changes=changes, because="核对", by=by, allow_fictional=True)
+    end_membership(person=get_mover(there), on=LATER, ground=Ending.MOVED_OUT, because="迁居", by=by)

@@ -1,0 +1,220 @@
+"""What waits, waits for something that still exists: every line opens, can be settled, and ends with its subject."""
+
+from copy import deepcopy
+from datetime import date
+from functools import cache, partial
+
+import pytest
+from django.conf import settings as django_settings
+from django.db import transaction
+from django.test import RequestFactory
+
+from taizhang.core.actions import attempt
+from taizhang.core.cache import request_cache
+from taizhang.domain.access.actions.grants import end_grant
+from taizhang.domain.access.models import Account
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.waiting import WANTING_AN_ACT
+from taizhang.domain.orgs.actions.admissions import undo_membership_change
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.merges import merge_people, preview_merge, withdraw_person
+from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations, move_organization
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.years.actions import lock_year, skip_step
+from taizhang.domain.years.models import Step
+from taizhang.kernel.errors import Refused
+from taizhang.web.additions import home_page, read_lines
+from taizhang.web.home.duty_lines import add_duties
+from taizhang.web.home.inbox import LISTED
+from taizhang.web.home.sources.notices import list_messages
+from taizhang.web.ui import clock
+from taizhang.web.ui.desk import desks
+from taizhang.web.ui.pages import Gate, prepare_request
+from tests.everywhere.invariants.waiting_district import TODAY, build_district
+from tests.everywhere.invariants.waiting_matters import APART_FROM_MEMBERS, DUTIES, MATTERS, WHY, WITHOUT_ROW
+from tests.support.factories import orgs
+from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import once_built
+
+pytestmark = pytest.mark.slow
+STAFF = ("secretary", "colleague")
+EVENTS_OF_A_MEMBER = {"member left", "member moved", "move undone", "member merged", "member withdrawn"}
+
+
+class LazyCopy:
+    """A copy of the town, which an action may change. A part is copied when it is first used."""
+
+    def __init__(self, town) -> None:
+        self._town = town
+        self._copies: dict[int, object] = {}
+
+    def __getattr__(self, name: str):
+        return deepcopy(getattr(self._town, name), self._copies)
+
+
+@pytest.fixture
+def town(db, settings, monkeypatch):
+    settings.TODAY = TODAY
+    monkeypatch.setattr("taizhang.web.home.sources.cases.MOST_CASES", 3)  # Each of the street's cases needs a line.
+    return once_built("waiting", build_district)
+
+
+def now():
+    return orgs.SEED.later(clock.now())
+
+
+def dated():
+    return {"on": TODAY, "because": WHY, "by": now()}
+
+
+def leave(*people):
+    for person in people:
+        end_membership(person=person, ground=Ending.MOVED_OUT, **dated())
+
+
+def end_roles(town):
+    for part in STAFF:
+        end_grant(grant=getattr(town, part).person.grants.get(), on=TODAY, by=now())
+
+
+def close_branch(town):
+    for membership in town.first.memberships.on(TODAY):
+        transfer_member(person=membership.person, to=town.joint, **dated())
+    close_organization(organization=town.first, **dated())
+
+
+def move_member(town):
+    transfer_member(person=town.member.person, to=town.new_branch, **dated())
+
+
+def undo_move(town):
+    move_member(town)
+    undo_membership_change(person=town.member.person, **dated())
+
+
+def merge_member(town):
+    survivor = orgs.person(town.first, name=town.member.person.name)
+    merge_people(duplicate=town.member.person, survivor=survivor, because=WHY, by=now())
+
+
+def withdraw_newcomer(town):
+    options = preview_merge(town.newcomer.person, None, now()).options
+    withdraw_person(person=town.newcomer.person, because=WHY, accepted=list(options), by=now())
+
+
+def lock(town):
+    skip_step(office=town.district, step=Step.ASSESS, year=2018, by=now())
+    lock_year(office=town.district, year=2018, by=now())
+
+
+def let_weeks_pass(_town):
+    django_settings.TODAY = date(2019, 2, 5)  # the fixture `settings` restores it
+
+
+# Each event, and the users whose lines end with it.
+EVENTS = {
+    "nothing": (lambda town: None, ()),
+    "expired": (let_weeks_pass, ()),
+    "locked": (lock, ()),
+    "member left": (lambda town: leave(town.member.person), ("member",)),
+    "member moved": (move_member, ()),
+    "move undone": (undo_move, ()),
+    "member merged": (merge_member, ()),
+    "member withdrawn": (withdraw_newcomer, ("newcomer",)),
+    "holders left": (lambda town: leave(town.secretary.person, town.colleague.person), STAFF),
+    "roles ended": (end_roles, STAFF),
+    "branch moved": (lambda town: move_organization(organization=town.first, under=town.new_street, **dated()), ()),
+    "branch merged": (
+        lambda town: merge_organizations(organization=town.first, into=town.joint, **dated()),
+        ("secretary",),
+    ),
+    "branch closed": (close_branch, ("secretary",)),
+    "office merged": (
+        lambda town: merge_organizations(organization=town.street, into=town.new_street, **dated()),
+        ("street_officer",),
+    ),
+}
+
+
+def build_request(town, part):
+    request = RequestFactory().get("/inbox/")
+    request.user = Account.objects.get(pk=getattr(town, part).pk)
+    return prepare_request(request, Gate())
+
+
+@request_cache()
+def find_addresses(town, matter, request) -> set[str]:
+    """Return where the lines of a matter on a user's list lead."""
+    mark = matter.mark.format(town=town)
+    if isinstance(matter.source, Kind):
+        keys = [line.url.split("/")[-2] for line in read_lines(list_messages(request))]
+        return {notice.link for notice in Notice.objects.filter(pk__in=keys, kind=matter.source, link__contains=mark)}
+    source = partial(add_duties, lines=[]) if matter.source == DUTIES else home_page.sources[matter.source][1]
+    lines = [line for desk in desks(request) for line in read_lines(source(request, desk)) if line.section in LISTED]
+    marked = [line for line in lines if mark in line.what + line.note + line.url + line.action_url]
+    return {line.action_url if line.action_url and line.post is None else line.url for line in marked}
+
+
+def settle(town, matter, request, act, by):
+    """Yield what is wrong when a matter is settled, and roll that back."""
+    try:
+        # Turns and audit entries are stored when an action finishes, which it never does within an attempt.
+        with transaction.atomic() if matter.source in ("registers", "matches") else attempt():
+            act(LazyCopy(town), by)
+            if find_addresses(town, matter, request):
+                yield f"{matter}: stays after it was settled"
+            transaction.set_rollback(True)
+    except Refused as refusal:
+        yield f"{matter}: refused with {refusal.code}"
+
+
+def open_pages(town, pages: set[tuple[str, str]]):
+    """Yield what is wrong when some holders open the addresses of their lines."""
+    clients = {holder: browser_of(Account.objects.get(pk=getattr(town, holder).pk)) for holder in sorted(dict(pages))}
+    for holder, address in sorted(pages):
+        if (status := clients[holder].get(address, follow=True).status_code) != 200:
+            yield f"{address}: answers {status} to {holder}"
+
+
+def test_every_source_of_lines_and_every_listed_notice_has_a_row():
+    assert {matter.source for matter in MATTERS} | WITHOUT_ROW == {DUTIES, *home_page.sources, *WANTING_AN_ACT}
+
+
+@pytest.mark.parametrize("event", EVENTS)
+def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(town, event):
+    happen, gone = EVENTS[event]
+    happen(town)
+    request_of = cache(partial(build_request, town))
+    faults = []
+    pages = set()
+    for matter in MATTERS:
+        holder = matter.after.get(event, None if matter.holder in gone else matter.holder)
+        if holder != matter.holder and find_addresses(town, matter, request_of(matter.holder)):
+            faults.append(f"{matter}: stays")
+        if holder is None:
+            continue
+        request = request_of(holder)
+        addresses = find_addresses(town, matter, request)
+        if not addresses:
+            faults.append(f"{matter}: is not listed for {holder}")
+        elif event not in EVENTS_OF_A_MEMBER or matter.source not in APART_FROM_MEMBERS:
+            pages |= {(holder, address) for address in addresses}
+            faults += settle(town, matter, request, matter.answer, request.by) if matter.answer else ()
+    faults += open_pages(town, pages)
+    assert not faults, "\n".join(faults)
+
+
+def test_a_line_ends_when_its_subject_is_withdrawn(town):
+    faults = []
+    for matter in MATTERS:
+        if matter.withdraw:
+            faults += settle(town, matter, build_request(town, matter.holder), matter.withdraw, now())
+    assert not faults, "\n".join(faults)
+
+
+def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(town):
+    matters = {matter.source: matter for matter in MATTERS}
+    transfer_member(person=town.colleague.person, to=town.first, **dated())
+    assert not find_addresses(town, matters["objections"], build_request(town, "colleague"))
+    assert not find_addresses(town, matters["appraisal"], build_request(town, "recorder"))

@@ -1,0 +1,15 @@
+"""Each of twelve lists of an office goes through the procedure of test_office_list.py."""
+
+from itertools import cycle
+
+import pytest
+
+from tests.journeys.browser.test_office_list import follow_two_months
+from tests.support.factories.office_lists import IDS, LISTS
+
+pytestmark = [pytest.mark.browser, pytest.mark.release]
+
+
+@pytest.mark.parametrize(("office", "screen"), list(zip(LISTS, cycle(("page", "phone")))), ids=IDS, indirect=["screen"])
+def test_a_list_becomes_a_register_and_goes_on_next_month(district, live, screen, photograph, settings, office):
+    follow_two_months(district, live, screen, photograph, settings, office)

@@ -1,0 +1,178 @@
+"""An inspector goes where there is no signal: everything is answered there, and arrives when the signal is back."""
+
+from datetime import date, datetime
+from io import BytesIO
+
+import pytest
+from PIL import Image
+from playwright.sync_api import Locator, Page, expect
+
+from taizhang.domain.inspections.models import Conclusion, Observation, Picture, Visit
+from taizhang.domain.inspections.visits.actions.plans import create_plan
+from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
+from tests.support.factories import inspections
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import enter
+from tests.support.scenarios.people import PASSWORD
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+TODAY = date(2018, 5, 18)
+PATIENCE = 30_000  # milliseconds: what is sent waits a moment for more
+BEFORE = SEED.later(datetime(2018, 5, 16, 9, tzinfo=SEED.at.tzinfo))
+
+
+@pytest.fixture
+def visit(district, settings, tmp_path) -> Visit:
+    """A visit of the street to the first branch, today; the officer of the street leads it."""
+    settings.MEDIA_ROOT = tmp_path
+    plan = create_plan(office=district.street, year=2018, subject="组织生活", basis="年度计划", by=BEFORE)
+    made = plan_visit(plan=plan, entry=VisitEntry(district.first, TODAY, "一人", "查看会议记录"), by=BEFORE)
+    inspections.assignment(made, district.street_officer.person)
+    return made
+
+
+def photo() -> dict:
+    content = BytesIO()
+    Image.effect_noise((2400, 400), 40).convert("RGB").save(content, "JPEG")  # wide enough to be scaled down
+    return {"name": "会场.jpg", "mimeType": "image/jpeg", "buffer": content.getvalue()}
+
+
+def ready(phone: Page, live: str) -> None:
+    """The page was opened once where there is a signal."""
+    phone.goto(f"{live}/field/", timeout=PATIENCE)
+    strip(phone, "arrived")
+    phone.evaluate("navigator.serviceWorker.ready")
+
+
+def strip(phone: Page, how: str) -> None:
+    """The line above the page says how things stand."""
+    expect(phone.locator("[data-strip]")).to_have_attribute("data-strip", how, timeout=PATIENCE)
+
+
+def item(phone: Page, code: str) -> Locator:
+    return phone.locator("li", has=phone.locator(".tz-checks-code", has_text=code)).first
+
+
+def sign(phone: Page) -> None:
+    phone.get_by_label("签名人").fill("周建华")
+    box = phone.locator("canvas").bounding_box()
+    phone.mouse.move(box["x"] + 30, box["y"] + 40)
+    phone.mouse.down()
+    phone.mouse.move(box["x"] + 160, box["y"] + 90, steps=5)
+    phone.mouse.up()
+    phone.get_by_role("button", name="保存签名").click()
+    expect(phone.get_by_alt_text("周建华")).to_be_visible()
+
+
+def test_a_visit_is_answered_without_a_signal_and_concluded_when_it_is_back(district, live, phone, visit):
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    phone.context.set_offline(True)
+    phone.reload()  # from the first tap on
+    phone.get_by_role("link", name="汇金").click()
+    item(phone, "K1.1").get_by_text("符合", exact=True).click()
+    item(phone, "K2.1").get_by_text("不符合", exact=True).click()
+    item(phone, "K2.1").locator("textarea").fill("两名到会党员都说不记得")
+    item(phone, "K2.1").locator("[type=file]").set_input_files(photo())
+    expect(item(phone, "K2.1").locator("img")).to_be_visible()
+    phone.locator("canvas").scroll_into_view_if_needed()
+    sign(phone)
+    strip(phone, "offline")
+    assert not Observation.objects.exists()
+
+    address = phone.url
+    another = phone.context.new_page()
+    phone.close()  # whatever happens to the page
+    another.goto(address)
+    expect(item(another, "K2.1").locator("textarea")).to_have_value("两名到会党员都说不记得")
+    expect(item(another, "K2.1").locator("img")).to_be_visible()
+    another.context.set_offline(False)
+    strip(another, "arrived")
+    assert {row.item: row.seen for row in Observation.objects.all()} == {"K1.1": "met", "K2.1": "unmet"}
+    assert {(row.kind, row.item, row.signer) for row in Picture.objects.all()} == {
+        ("photo", "K2.1", ""),
+        ("signature", "", "周建华"),
+    }
+    another.get_by_role("link", name="作出结论").click()
+    another.get_by_role("button", name="作出结论").click()
+    expect(another.locator(".tz-undo")).to_contain_text("已作出结论")
+    assert Conclusion.objects.get().visit_id == visit.pk
+
+
+def test_a_photo_that_is_taken_back_while_it_is_sent_stays_on_no_server(district, live, phone, visit):
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    phone.get_by_role("link", name="汇金").click()
+    phone.context.set_offline(True)
+    place = item(phone, "K1.1")
+    held = []
+    place.locator("[type=file]").set_input_files([photo(), photo()])
+    expect(place.locator("img")).to_have_count(2)
+    phone.route("**/pictures/**", lambda route: route.continue_() if held else held.append(route))
+    with phone.expect_request("**/pictures/**"):
+        phone.context.set_offline(False)  # the first is on its way, the second waits for it
+    for left in (1, 0):
+        place.get_by_role("button", name="撤回").first.click()
+        expect(place.locator("img")).to_have_count(left)
+    held[0].continue_()
+    strip(phone, "arrived")
+    assert [(row.taken_back_at is None, row.sha256) for row in Picture.objects.all()] == [(False, "")]
+
+
+def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(district, live, phone, visit):
+    phone.add_init_script("navigator.storage.persist = undefined; delete AbortSignal.timeout")  # as on iOS 15
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    told = phone.get_by_text("添加到主屏幕")
+    expect(told).to_be_hidden()
+    phone.get_by_role("link", name="汇金").click()
+    phone.context.set_offline(True)
+    item(phone, "K1.1").get_by_text("符合", exact=True).click()
+    strip(phone, "offline")
+    expect(told).to_be_visible()
+    for promised in (True, False):
+        phone.add_init_script(f"navigator.storage.persist = async () => {str(promised).lower()}")
+        phone.reload()
+        strip(phone, "offline")
+        expect(told).to_be_visible(visible=not promised)
+
+
+def test_who_was_signed_out_meanwhile_signs_in_and_loses_nothing(district, live, phone, visit):
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    phone.context.clear_cookies()
+    phone.get_by_role("link", name="汇金").click()
+    item(phone, "K1.1").get_by_text("符合", exact=True).click()
+    strip(phone, "sign-in")
+    phone.get_by_role("link", name="登录").click()
+    phone.fill("input[name=login]", "zhao")
+    phone.fill("input[name=password]", PASSWORD)
+    phone.locator("form:has(input[name=password]) button").click()
+    strip(phone, "arrived")
+    assert Observation.objects.get().item == "K1.1"
+
+
+def test_a_photo_of_200_megabytes_that_cannot_be_made_smaller_is_told_at_once(district, live, phone, visit, tmp_path):
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    phone.get_by_role("link", name="汇金").click()
+    large = tmp_path / "会场.tif"
+    with large.open("wb") as file:
+        file.truncate(200 * 1024 * 1024)
+    item(phone, "K1.1").locator("[type=file]").set_input_files(large)
+    expect(item(phone, "K1.1").get_by_role("alert")).to_contain_text("“会场.tif”超过20", timeout=PATIENCE)
+    assert not Picture.objects.exists()
+
+
+def test_what_two_inspectors_saw_differently_is_settled_by_whoever_leads(district, live, phone, visit):
+    other = inspections.assignment(visit, district.district_officer.person, leads=False)
+    inspections.observation(visit, "K1.1", "unmet", who=other)
+    enter(phone, live, district.street_officer)
+    ready(phone, live)
+    phone.get_by_role("link", name="汇金").click()
+    line = item(phone, "K1.1")
+    expect(line.locator("[data-others]")).to_contain_text("不符合")
+    with phone.expect_response("**/observations", timeout=PATIENCE):  # until a tap is written down, all has arrived
+        line.get_by_text("符合", exact=True).click()
+    strip(phone, "arrived")
+    assert Observation.objects.get(seen="met").replaces == [Observation.objects.get(seen="unmet").pk]

@@ -1,0 +1,1 @@
+"""Installing, serving and upgrading Taizhang, and the commands of its developers."""

@@ -1,0 +1,1 @@
+"""The two promises: old programs keep working, and the data in tests/releases opens."""

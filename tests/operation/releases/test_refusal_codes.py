@@ -1,0 +1,41 @@
+"""Programs keep what earlier releases told them: the codes of refusals, and the limits of calculated numbers."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+import taizhang
+from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.values import describe_values
+from taizhang.packs import REGISTERS
+from tests.operation.releases.refusal_codes import STORED, extract_codes
+
+pytestmark = pytest.mark.slow
+
+
+def test_every_released_code_still_exists_or_is_retired_with_a_reason():
+    released = {code for path in STORED.glob("*.txt") for code in path.read_text().split()}
+    current = extract_codes(path.read_bytes() for path in Path(taizhang.__file__).parent.rglob("*.py"))
+    retired = yaml.safe_load((STORED / "retired.yaml").read_text("utf-8"))
+    explained = {code for code, reason in retired.items() if reason}
+    assert released - current == explained, "Restore the code, or correct tests/releases/refusals/retired.yaml."
+
+
+def test_a_code_is_found_however_it_is_passed_but_not_where_it_is_only_compared():
+    source = b"""
+CODE = "a.constant"
+Refused(rule, code=CODE)
+Refused(rule, code="a.this" if is_this else "a.that")
+Refused(rule, code=f"a.confirm-{key}")
+api_error(409, "a.positional", rule)
+cursor.problem(rule, remedy, code="reason")
+CONFLICTS = frozenset({"a.compared"})
+"""
+    assert extract_codes([source]) == {"a.constant", "a.this", "a.that", "a.confirm-*", "a.positional", "*.reason"}
+
+
+def test_the_schema_of_a_calculated_number_has_its_limits():
+    fields = load_definition(REGISTERS / "volunteer-stations.yaml").logs["activities"].fields
+    number = describe_values(fields)["properties"]["hours"]["anyOf"][0]
+    assert number == {"type": "number", "minimum": -(10**14), "maximum": 10**14}

@@ -1,0 +1,377 @@
+"""The benchmarks are found by their files, and say whether they meet their targets."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from collections import Counter
+from datetime import date
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+
+from bench import __main__ as bench
+from bench import (
+    activity_day,
+    concurrent_users,
+    district_copies,
+    first_start,
+    five_years,
+    http_load,
+    maintenance,
+    pages,
+    report,
+    server_start,
+    theme_day,
+    users,
+)
+from bench.later_parts import HTMX, list_later_parts, read_fields
+from bench.measurements import Figure
+from bench.retired import RETIRED
+from bench.timing import interleaved
+from taizhang.config.postgres_server import SUPERUSER
+from taizhang.domain.orgs.models import Membership, Organization, Placement
+from tests.support import databases
+from tests.support.factories import inspections
+from tests.support.scenarios import people
+from tests.support.scenarios.district import browser_of, district, gathering
+
+pytestmark = pytest.mark.slow
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def test_a_file_with_a_run_is_a_benchmark():
+    assert {"imports", "scoring"} <= set(bench.benchmarks())
+    assert not {"retired", "measurements", "timing", "rosters", "__main__"} & set(bench.benchmarks())
+
+
+@pytest.mark.parametrize(
+    ("earlier", "name"),
+    [
+        ("assess", "scoring"),
+        ("crowd", "concurrent_users"),
+        ("founding", "district_setup"),
+        ("streets", "wall"),
+    ],
+)
+def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, name):
+    started = []
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
+    assert bench.main([earlier, "imports"]) == 0
+    assert started == [name, "imports"]
+
+
+@pytest.mark.parametrize("name", [*RETIRED, "drawing", "interface", "restoring", "backup-restore"])
+def test_a_retired_benchmark_runs_nothing_and_says_where_its_check_is(monkeypatch, capsys, name):
+    monkeypatch.setattr(bench, "alone", lambda name: pytest.fail(f"{name} was run."))
+    assert bench.main([name]) == 0
+    [notice] = capsys.readouterr().err.splitlines()
+    files = re.findall(r"tests/\S+\.py", notice)
+    successors = re.findall(r"dev bench (\w+)", notice)
+    assert "is retired" in notice and files + successors
+    assert all((ROOT / file).exists() for file in files) and set(successors) <= set(bench.benchmarks())
+
+
+@pytest.mark.parametrize("words", [["scoring", "--nation"], ["pages", "--against", "7e724e97"]])
+def test_a_retired_option_is_named_and_its_benchmark_still_runs(monkeypatch, capsys, words):
+    started = []
+    monkeypatch.setenv("BENCH_AGAINST", "")
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
+    assert (bench.main(words), started) == (0, words[:1])
+    assert f"The option {words[1]} is retired" in capsys.readouterr().err
+
+
+def test_a_run_records_its_command_and_durations_and_keeps_the_results_beside_a_failure(monkeypatch, capsys):
+    results = [Figure("a table", 0.5, "s", at_most=1).values()]
+    outputs = {"imports": (-9, ""), "indicators": (0, json.dumps(results))}
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "monotonic", iter([0, 30, 30, 90]).__next__)
+    monkeypatch.setattr(bench, "alone", lambda name, _option: outputs[name])
+    assert bench.main(["--json", "imports", "indicators"]) == 1
+    output, progress = capsys.readouterr()
+    run = json.loads(output)
+    assert (run["benchmarks"], run["failed"]) == ({"indicators": results}, ["imports"])
+    assert "imports took 30 s" in progress and "took 1.5 minutes" in progress
+    page = report.page([run])
+    assert "Measured with `./dev bench --json imports indicators`." in page
+    assert "This benchmark took 60 s of the command's 90 s." in page
+
+
+def test_an_unknown_benchmark_answers_two_and_names_the_known():
+    done = subprocess.run([sys.executable, "-m", "bench", "dance"], cwd=ROOT, capture_output=True, text=True)
+    assert done.returncode == 2
+    assert "dance" in done.stderr and "imports" in done.stderr
+
+
+def test_the_activity_day_can_be_given_its_minutes(monkeypatch):
+    started = []
+    monkeypatch.setenv("BENCH_MINUTES", "5")
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append((name, os.environ["BENCH_MINUTES"])) or (0, ""))
+    assert bench.main(["activity-day", "--minutes"]) == 2
+    assert bench.main(["--minutes", "15", "activity-day"]) == 0
+    assert started == [("activity_day", "15")]
+
+
+def test_the_activity_day_states_its_scale_and_counts_what_is_missing_refused_or_lost(db):
+    record = gathering(district())
+    tally = users.Tally(times=[10, 20], sign_in_times=[10, 20], approvals={str(record.submission_id)})
+    tally.records = {str(record.pk): record.title, str(uuid4()): "never stored"}
+    with tally.counting_failures():
+        raise http_load.Unavailable
+    figures = activity_day.list_figures(tally, 5, 290)
+    assert {figure.what: figure.value for figure in figures if figure.missed} == {
+        "15 minutes scaled to 5: secretaries who recorded": 2,
+        "15 minutes scaled to 5: errors and refused requests": 1,
+    }
+    assert tally.count_lost() == 2
+
+
+def test_only_the_whole_day_and_the_page_of_a_member_must_cost_half():
+    ours = Counter({activity_day.MEMBER: 60, "drafts": 80, "previews": 100})
+    theirs = Counter({activity_day.MEMBER: 100, "drafts": 400, "previews": 100})
+    figures = activity_day.compare_costs(ours, theirs, "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in figures] == [
+        (0.4, False),
+        (0.6, True),
+        (0.2, False),
+        (1, False),
+    ]
+
+
+def test_a_simulated_secretary_finds_the_fields_and_the_absent_members_in_the_real_form(db, settings):
+    cast = district()
+    settings.TODAY = date(2018, 5, 18)
+    page = browser_of(cast.secretary).get(theme_day.FORM, follow=True).content.decode()
+    fields = read_fields(users.RECORD_FORM.search(page)[0])
+    inputs = theme_day.list_inputs(page, fields["chair"][0])
+    assert {entry.name for entry in inputs if entry.kind in {"text", "time"}} <= fields.keys()
+    assert [entry.kind for entry in inputs].count("radio") == theme_day.ABSENT
+
+
+def test_a_user_fetches_what_a_page_loads_by_itself_and_nothing_else():
+    page = """
+        <span data-badge="/inbox/?badge"></span>
+        <div id="screen" hx-get="?a=1&amp;b=2" hx-trigger="load, every 60s" hx-request='{"timeout": 45000}'></div>
+        <span data-wall-part="?part=subjects&amp;rates=1" hidden></span>
+        <div hx-get="/job/" hx-trigger="every 1s"></div>
+        <form><input type="checkbox" name="kinds" value="L05" checked><input type="checkbox" name="kinds" value="L09">
+        <aside hx-post="/preview/"
+               hx-trigger="load, change"></aside><input type="hidden" name="id" value="7"></form>
+    """
+    assert list(list_later_parts(page, "/wall/")) == [
+        ("/wall/?a=1&b=2", None, (*HTMX, "HX-Trigger: screen")),
+        ("/preview/", {"kinds": ["L05"], "id": ["7"]}, HTMX),
+        ("/wall/?part=subjects&rates=1", None, HTMX),
+        ("/inbox/?badge", None, ()),
+    ]
+
+
+@pytest.mark.parametrize("failure", [{"refused": 1}, {"errors": Counter(["reset"])}, {"approvals": {str(uuid4())}}])
+def test_the_times_of_concurrent_users_count_only_if_nothing_is_refused_failed_or_lost(db, failure):
+    assert [figure.value for figure in concurrent_users.list_figures(users.Tally(times=[90, 90]))] == [90, 90]
+    with pytest.raises(RuntimeError, match="did not all succeed"):
+        concurrent_users.list_figures(users.Tally(times=[90, 90], **failure))
+
+
+FAKE_DEV = """#!{python}
+import http.server, pathlib, sys
+home = pathlib.Path("var")
+home.mkdir()
+(home / "demo").touch()
+(home / "demo.incomplete").touch()
+
+class Page(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(statuses.pop(0))
+        self.end_headers()
+
+statuses = [503, 200]
+server = http.server.HTTPServer(("127.0.0.1", int(sys.argv[-1])), Page)
+while statuses:
+    server.handle_request()
+if {completes}:
+    (home / "demo.incomplete").unlink()
+    server.serve_forever()
+"""
+
+
+@pytest.mark.parametrize("completes", [True, False])
+def test_a_first_start_counts_only_once_its_demo_is_complete(tmp_path, monkeypatch, completes):
+    monkeypatch.setattr(first_start, "PAUSE", 0.01)
+    (tmp_path / "dev").write_text(FAKE_DEV.format(python=sys.executable, completes=completes))
+    (tmp_path / "dev").chmod(0o700)
+    if completes:
+        first_start.measure_start(tmp_path)
+        assert not (tmp_path / "var" / "demo.incomplete").exists()
+    else:
+        with pytest.raises(RuntimeError, match="not completed"):
+            first_start.measure_start(tmp_path)
+
+
+def test_a_first_start_is_compared_by_its_first_page_and_its_complete_demo():
+    figures = first_start.compare(first_start.Start(75, 160), first_start.Start(100, 200), "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in figures] == [(0.75, False), (0.8, True)]
+
+
+def test_the_start_of_the_server_is_judged_by_its_median_without_the_first_start():
+    figures = server_start.summarize({server_start.THIS_COMMIT: [30, 7, 8, 20], "a2fd0ab0": [40, 9, 10, 11]})
+    assert [(figure.value, figure.missed) for figure in figures] == [(8, False), (30, False), (0.8, True)]
+
+
+def test_a_figure_says_whether_it_meets_its_target():
+    assert Figure("x", 4.9, "s", at_most=5).missed is False
+    assert Figure("x", 5.1, "s", at_most=5).missed is True
+    assert Figure("x", 9, "×", at_least=10).missed is True
+    assert "MISSED" in str(Figure("x", 9, "×", at_least=10)) and "met" in str(Figure("x", 1, "s", at_most=5))
+
+
+def test_compared_implementations_are_timed_in_turn():
+    turns: list[tuple[str, int]] = []
+    took = interleaved(2, a=lambda n: turns.append(("a", n)), b=lambda n: turns.append(("b", n)))
+    assert turns == [("a", 0), ("b", 0), ("a", 1), ("b", 1)]
+    assert {name: len(each) for name, each in took.items()} == {"a": 2, "b": 2}
+
+
+def test_only_the_slowest_pages_are_repeated_and_only_the_demo_has_a_target():
+    cold = {"/once/": [1900, 100, 120, 130], "/slow/": [1100, 1200, 1150, 1140], "part:/fast/": [300]}
+    cached = {"/once/": [40], "/slow/": [50, *[60] * 18, 80, 80]}
+
+    class Site:
+        def ask(self, verb: str, _username: str, address: str) -> float:
+            return {"first": cold, "visit": cached, "user_cost": {address: [0]}}[verb][address].pop(0)
+
+    measurement = pages.measure(Site(), {address: ("", address) for address in cold}, is_cold_only=False)
+    assert measurement.cold == {"/once/": 120, "/slow/": 1150, "part:/fast/": 300}
+    assert measurement.cached == {"/once/": 40, "/slow/": 80}
+    figures = [*pages.list_figures(measurement, "the demo", 1000), *pages.list_figures(measurement, "ten", None)]
+    assert [figure.missed for figure in figures] == [False, True, False, False]
+
+
+def test_only_a_hash_is_accepted_as_the_earlier_commit(monkeypatch):
+    monkeypatch.setenv("BENCH_AGAINST", "")
+    assert bench.main(["pages", "--against", "../main"]) == 2
+    assert bench.export_options(["--against", "7e724e97", "pages"]) == ["pages"]
+    assert os.environ["BENCH_AGAINST"] == "7e724e97"
+
+
+def test_the_slowest_page_of_the_fifth_year_is_compared_with_whichever_was_slowest():
+    ours = {five_years.NEW_REPORT: 400, "home": 2001}
+    theirs = {five_years.NEW_REPORT: 4000, "home": 900}
+    assert [figure.note for figure in five_years.summarise(ours) if figure.missed] == ["home"]
+    ratios = five_years.compare(ours, theirs, "a2fd0ab0")
+    assert [(figure.value, figure.missed) for figure in ratios] == [(0.1, False), (2001 / 4000, True)]
+
+
+def test_a_backup_and_its_restore_may_each_take_ten_minutes(tmp_path, monkeypatch):
+    def run_python(_home: Path, *words: str | Path) -> str:
+        if "backup" in words:
+            Path(words[words.index("backup") + 1]).write_bytes(bytes(500_000))
+        return "3000000"
+
+    monkeypatch.setenv("TAIZHANG_HOME", str(tmp_path))
+    monkeypatch.setenv("TAIZHANG_KEPT", str(tmp_path))
+    monkeypatch.setattr(maintenance, "copy_folder", lambda *_arguments: None)
+    monkeypatch.setattr(maintenance, "run_python", run_python)
+    monkeypatch.setattr(maintenance, "perf_counter", iter([0, 600, 1000, 1601]).__next__)
+    figures = [(figure.value, figure.missed) for figure in maintenance.run()]
+    assert figures == [(600, False), (601, True), (3, False), (0.5, False)]
+
+
+def recorded_run(day: str, processor: str = "EPYC", **benchmarks: list[Figure]) -> report.Run:
+    results = {name: [figure.values() for figure in figures] for name, figures in benchmarks.items()}
+    return {"day": day, "machine": f"{processor}, {day}", "benchmarks": results}
+
+
+def test_the_report_has_the_latest_result_of_each_target_under_its_machine():
+    first = [Figure("a roster", 4.26, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
+    second = [Figure("a roster", 3, "s", at_most=5), Figure("a baseline", 9, "s")]
+    page = report.page([recorded_run("Monday", imports=first), recorded_run("Friday", imports=second)])
+    assert [line for line in page.splitlines() if line.startswith(("Measured", "Machine", "| a ", "| speed"))] == [
+        "Measured with the benchmark `imports`.",
+        "Machine: EPYC, Monday.",
+        "| speed | at least 10 × | 12 × | Yes |",
+        "Measured with the benchmark `imports`.",
+        "Machine: EPYC, Friday.",
+        "| a roster | at most 5 s | 3 s | Yes |",
+    ]
+
+
+def test_the_report_shows_published_figures_but_no_details_and_no_earlier_commit():
+    figures = [
+        Figure("a large roster", 9, "s", note="rounds 9", is_published=True),
+        Figure("a roster: ratio over commit a2fd0ab0", 0.5, "×", at_most=0.7),
+        Figure("a roster of commit a2fd0ab0", 6, "s", is_published=True),
+        Figure("a detail", 1, "s"),
+    ]
+    page = report.page([recorded_run("Monday", imports=figures)])
+    assert [line for line in page.splitlines() if line.startswith("| a ")] == ["| a large roster |  | 9 s |  |"]
+
+
+def test_every_benchmark_has_a_section_in_the_report():
+    assert set(report.SECTIONS) == set(bench.benchmarks())
+
+
+def test_an_exam_fails_if_an_answer_is_missing_or_differs():
+    phones = [http_load.Phone(0, "a", answers=["A", "B", "C"]), http_load.Phone(0, "b", answers=["A", "B", "C"])]
+    http_load.require_stored(phones, {"a": ["A", "B", "C"], "b": ["A", "B", "C"]})
+    with pytest.raises(RuntimeError, match=r"^2 answers"):
+        http_load.require_stored(phones, {"a": ["A", "D", "C"], "b": ["A", "B"]})
+
+
+def test_another_product_is_compared_with_our_latest_run():
+    earlier = recorded_run("Monday", exams=[Figure("start", 11, "s")])
+    theirs = recorded_run("Friday", compare_django_mcq=[Figure("start", 8, "s")])
+    latest = recorded_run("Sunday", exams=[Figure("start", 9, "s")])
+    page = report.page([earlier, theirs, latest])
+    assert "| start | 9 s | 8 s |" in page.partition("## Comparison with django-mcq")[2]
+
+
+def test_another_product_is_never_compared_with_a_run_on_another_processor():
+    alike = recorded_run("Monday", exams=[Figure("start", 9, "s")])
+    theirs = recorded_run("Friday", compare_django_mcq=[Figure("start", 8, "s")])
+    other = recorded_run("Sunday", "Xeon", exams=[Figure("start", 15, "s")])
+    assert "| start | 9 s | 8 s |" in report.page([alike, theirs, other])
+    with pytest.raises(SystemExit, match="Run exams on the processor"):
+        report.page([theirs, other])
+
+
+def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_the_miss_away(monkeypatch):
+    monkeypatch.setattr(report, "REASONS", {"a roster": "The disk.", "speed": "The moon."})
+    figures = [Figure("a roster", 5.04, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
+    page = report.page([recorded_run("Monday", imports=figures)])
+    assert "| 5.04 s | **No.** The disk. |" in page and "The moon." not in page
+
+
+def test_the_report_does_not_round_a_target_with_two_decimals():
+    page = report.page([recorded_run("Monday", imports=[Figure("growth", 1.1, "×", at_most=1.25)])])
+    assert "| growth | at most 1.25 × | 1.1 × | Yes |" in page
+
+
+def build_results_page() -> str:
+    results = sorted((bench.FOLDER / "results").glob("*.json"))
+    return report.page(json.loads(path.read_text("utf-8")) for path in results)
+
+
+def test_every_target_that_is_missed_has_its_reason():
+    assert report.NO_REASON not in build_results_page()
+
+
+def test_the_page_of_results_has_the_latest_results():
+    assert (bench.FOLDER / "RESULTS.md").read_text("utf-8") == build_results_page()
+
+
+def test_every_row_below_the_top_of_a_district_can_be_copied(own_database):
+    cast = people.assemble()
+    inspections.inspector(cast.district, cast.secretary.person)
+    before = {model: model.objects.count() for model in (Organization, Placement, Membership)}
+    district_copies.multiply(2, databases.server().dsn(SUPERUSER, own_database))
+    assert Organization.objects.count() == 3 * before[Organization] - 2
+    assert Membership.objects.count() == 3 * before[Membership]
+    paths = dict(Placement.objects.values_list("organization_id", "path"))
+    for organization, parent, path in Placement.objects.values_list("organization_id", "parent_id", "path"):
+        assert parent is None or path.startswith(paths[parent]), organization

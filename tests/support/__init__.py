@@ -1,0 +1,1 @@
+"""What tests share: factories, scenarios, pytest plugins and small tools."""

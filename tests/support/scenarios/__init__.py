@@ -1,0 +1,1 @@
+"""The districts that many tests start from."""
