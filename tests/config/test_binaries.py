@@ -8,17 +8,9 @@ import pytest
 from taizhang.config import postgres_binaries
 from taizhang.config.postgres_binaries import NoBinaries, find_binaries, find_client_tools
 from taizhang.config.takeover import take_over
+from tests.config.helpers import SERVER, install
 
-SERVER = ("postgres", "initdb", "pg_dump")
 CLIENT = ("pg_dump",)
-
-
-def install(folder: Path, names: tuple[str, ...], output: str) -> Path:
-    folder.mkdir(parents=True, exist_ok=True)
-    for name in names:
-        (folder / name).write_text(f"#!/bin/sh\necho '{output}'\n")
-        (folder / name).chmod(0o755)
-    return folder
 
 
 @pytest.fixture

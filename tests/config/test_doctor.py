@@ -26,26 +26,16 @@ from taizhang.config.doctor.machine import (
     report_no_data,
     report_unfinished_demo,
 )
-from taizhang.config.doctor.remark import Remark, State
+from taizhang.config.doctor.remark import State
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
 from taizhang.config.schema import append_only_tables
+from tests.config.helpers import told
 from tests.support import databases
 from tests.support.factories import duties, orgs
 
 pytestmark = pytest.mark.slow
 NOW = datetime(2018, 5, 31, 8, tzinfo=UTC)
 PO = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\nmsgid "Ledger"\nmsgstr "台账"\n'
-
-
-def told(found: Remark, *words: str, state: State = State.WRONG) -> None:
-    """The remark has this state, says these words in Chinese, and has a remedy unless all is well."""
-    sentence, remedy = found.said("zh-hans")
-    assert found.state is state, sentence
-    for word in words:
-        assert word in sentence + remedy
-    assert "{" not in sentence + remedy
-    assert remedy or state is not State.WRONG
-    assert found.said("en") != (sentence, remedy)
 
 
 def test_an_old_python():

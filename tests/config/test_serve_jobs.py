@@ -20,7 +20,7 @@ from procrastinate.contrib.django.models import ProcrastinateJob
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
-from tests.config.test_static_files import pretend_collected
+from tests.config.helpers import pretend_collected
 from tests.support import databases
 from tests.support.factories import audit, records
 from tests.support.servers import ENOUGH, reserve_port, wait_until

@@ -15,7 +15,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import Refused
 from taizhang.seeds import burden
 from taizhang.seeds.steps import Step, run_steps, share_stages
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.scenarios.district import district
 
 

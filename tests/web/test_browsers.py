@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 from taizhang.web.ui.browsers import identify_browser
 from taizhang.web.ui.errors import server_error
 from tests.support.scenarios.district import browser_of, enter
-from tests.web.test_templates import TEMPLATES
+from tests.web.helpers import TEMPLATES
 
 pytestmark = pytest.mark.slow
 TOO_OLD = "浏览器版本过低"

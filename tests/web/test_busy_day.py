@@ -19,13 +19,13 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.actions.steps import return_step
 from taizhang.web.ui import clock
+from tests.domain.registers.helpers import send
 from tests.domain.registers.offices import acting, standing
-from tests.domain.registers.test_membership import send
 from tests.support.factories.audit import act
 from tests.support.plugins.statements import write_prepared_call
 from tests.support.response_texts import BADGE
 from tests.support.scenarios.district import actor, browser_of, gathering
-from tests.web.test_cached_counts import ANEW
+from tests.web.cached_counts_helpers import ANEW
 
 pytestmark = pytest.mark.slow
 DAILY = (

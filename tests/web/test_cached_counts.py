@@ -19,15 +19,17 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ui import clock
-from tests.modules.exams.test_holding import sit
+from tests.modules.exams.helpers import sit
 from tests.support.factories import exams
 from tests.support.factories.access import grant
 from tests.support.factories.orgs import FOUNDED, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.response_texts import BADGE
 from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
-from tests.web.registers.test_sealed import HARDSHIP
-from tests.web.test_query_counts import grow
+from tests.web.cached_counts_helpers import ANEW, tables_of
+from tests.web.cached_counts_helpers import caching as caching
+from tests.web.query_counts_helpers import grow
+from tests.web.registers.helpers import HARDSHIP
 
 pytestmark = pytest.mark.slow
 LISTS = ("/people/", "/organizations/", "/ledger/?view=records", "/ledger/?view=duties", "/ledger/",
@@ -38,22 +40,8 @@ LISTS = ("/people/", "/organizations/", "/ledger/?view=records", "/ledger/?view=
          "/people/?q=何", "/wall/?all=1", "/overview/", "/overview/?view=figures", "/overview/?view=month",
          "/settings/?view=staffing", "/elections/")  # fmt: skip
 FIGURES = "/overview/?view=figures"
-ANEW = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")  # identifiers that a form is given each time
-TABLE = re.compile(r'(?:FROM|JOIN) "?([a-z]+_[a-z]+)')
 UNCHANGING = {"assessments_schemeversion"}  # A version that an assessment refers to is never edited.
 LONG_AGO = date(2018, 1, 31)
-
-
-@pytest.fixture
-def caching(settings, request) -> dict:
-    """Settings in which counts are cached, as in an installation; they are in force at first."""
-    counts = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": request.node.name}
-    settings.CACHES = {**settings.CACHES, "counts": counts}
-    return settings.CACHES
-
-
-def tables_of(queries) -> set[str]:
-    return {table for query in queries for table in TABLE.findall(query["sql"])}
 
 
 def test_readers_see_their_own_whoever_came_before_and_whatever_changed(own_database, demo_day, settings, caching):

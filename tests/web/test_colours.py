@@ -9,7 +9,7 @@ from taizhang.domain.reports.typesetting.charts import COLOURS
 from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import BADGES
 from taizhang.web.records import labels as record_labels
-from tests.web.test_contrast import TOKENS, colours
+from tests.web.helpers import TOKENS, colours
 
 PACKAGE = Path(__file__).parents[2] / "taizhang"
 SHEETS = {path.name: path.read_text("utf-8") for path in (PACKAGE / "web/static/css").glob("*.css")}

@@ -1,11 +1,9 @@
 """Letters can be read on what lies below them, in the light and in the dark: WCAG 2.2, 1.4.3 and 1.4.11."""
 
-import re
-from pathlib import Path
-
 import pytest
 
-TOKENS = (Path(__file__).parents[2] / "taizhang/web/static/css/tokens.css").read_text(encoding="utf-8")
+from tests.web.helpers import colours
+
 SOFT = {"green": "green-soft", "amber": "amber-soft", "red": "red-soft", "blue": "blue-soft", "gold": "gold-soft"}
 GROUNDS = ("paper", "card", "sunk")
 PAIRS = [
@@ -19,12 +17,6 @@ PAIRS = [
     *[("ink", ground) for ground in ("bar-rest", *(f"step-{number}" for number in range(5)))],
 ]
 EDGES = [("edge", ground) for ground in ("paper", "card")] + [("bar", "bar-rest"), ("bar", "card")]
-
-
-def colours(mode: str) -> dict[str, str]:
-    block = re.search(rf'\[data-bs-theme="{mode}"\] \{{(.*?)\}}', TOKENS, re.S)
-    assert block is not None
-    return dict(re.findall(r"--tz-([a-z0-9-]+): (#[0-9a-f]{6});", block[1]))
 
 
 def luminance(colour: str) -> float:

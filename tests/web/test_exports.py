@@ -1,8 +1,7 @@
 """A workbook holds what the page shows, and nothing in it runs."""
 
 import tracemalloc
-from dataclasses import dataclass
-from datetime import UTC, date, datetime
+from datetime import date, datetime
 from decimal import Decimal
 from io import BytesIO
 
@@ -15,18 +14,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import Refused
 from taizhang.web.ui.lists.exports import workbook_response, write_workbook
 from taizhang.web.ui.lists.tables import Column, Table
-
-
-@dataclass
-class Row:
-    id: int
-    name: str
-    number: str
-    count: int
-    born: date | None
-    at: datetime
-    share: Decimal
-
+from tests.web.exports_helpers import AT, Row
 
 TABLE = Table(
     (
@@ -40,7 +28,6 @@ TABLE = Table(
     ),
     order=("name", "id"),
 )
-AT = datetime(2018, 5, 31, 8, 30, tzinfo=UTC)
 
 
 def saved(rows) -> list[list[object]]:

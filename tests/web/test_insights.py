@@ -20,7 +20,7 @@ from tests.support.factories import duties
 from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
 from tests.support.scenarios.people import assemble
 from tests.support.snapshots import built_once
-from tests.web.test_cached_counts import caching  # noqa: F401
+from tests.web.cached_counts_helpers import caching  # noqa: F401
 
 pytestmark = pytest.mark.slow
 HTMX = {"HX-Request": "true"}

@@ -8,11 +8,11 @@ from taizhang.config.doctor.address import check_phone_address
 from taizhang.config.doctor.remark import State
 from taizhang.domain.policies.switches import Switch
 from taizhang.web.ballots.slips import render_slips
-from tests.config.test_doctor import told
+from tests.config.helpers import told
 from tests.domain.assessments.reviewed import prepared
 from tests.support.factories import exams, policies, registers, surveys
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.records.test_checkin import begun
+from tests.web.records.helpers import begun
 
 pytestmark = pytest.mark.slow
 OFFICE = "https://taizhang.example.cn"

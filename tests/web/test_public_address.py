@@ -9,10 +9,10 @@ from taizhang.config.doctor.address import check_public_address
 from taizhang.config.doctor.remark import State
 from taizhang.domain.policies.switches import Switch
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
-from tests.config.test_doctor import told
+from tests.config.helpers import told
 from tests.support.factories import policies
 from tests.support.scenarios.district import actor
-from tests.web.records.test_checkin import begun
+from tests.web.records.helpers import begun
 
 PUBLIC = "https://taizhang.example.cn"
 

@@ -21,7 +21,7 @@ from taizhang.domain.registers.models import Entry, LogRow
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web import returned_kinds as kinds
-from tests.web.registers.test_periods import read_inputs
+from tests.web.registers.helpers import read_inputs
 from tests.web.returned import read_return
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]

@@ -18,18 +18,9 @@ from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.web.ui import clock
 from tests.support.site_routes import addresses
 from tests.web.cast import someone
+from tests.web.setup_helpers import ROLES, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-ROLES = ("system_admin", "security_admin", "audit_admin", "district_office")
-NAMES = ("何建", "刘玉", "刘宇", "李佳")
-
-
-def said(officer: bool = True, **changes: str) -> dict[str, str]:
-    form = {"name": "中共二七区委", "short_name": "二七区委", "code": "410103", "founded_on": "2018-01-01"}
-    form |= {f"{role}-name": name for role, name in zip(ROLES if officer else ROLES[:3], NAMES, strict=False)}
-    own = {"username": "system_admin", "password": "绿水青山2018", "again": "绿水青山2018"}
-    form |= {f"system_admin-{name}": value for name, value in own.items()}
-    return {**form, "rules": "national", "setup_code": settings.SETUP_SECRET, **changes}
 
 
 def test_every_page_leads_to_the_set_up_while_nobody_can_sign_in():

@@ -14,10 +14,9 @@ from taizhang.web.ui.assets import COMBINED_SHEET, SCRIPT_MODULES, SCRIPT_SETTIN
 from taizhang.web.ui.gallery import icon_names
 from taizhang.web.ui.subjects import BRANCH_MENU, LEADER_MENU, MEMBER_MENU, OFFICE_MENU
 from taizhang.web.ui.templating import environment
+from tests.web.helpers import TEMPLATES, WEB
 
 pytestmark = pytest.mark.slow
-WEB = Path(__file__).parents[2] / "taizhang" / "web"
-TEMPLATES = sorted(Path(WEB.parent).glob("**/templates/**/*.html"))
 EARLY = {"js/failures.js", "js/start.js", "js/theme-first.js"}
 
 

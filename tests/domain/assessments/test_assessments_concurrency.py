@@ -17,7 +17,7 @@ from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, Q1, answered, by, objected, second, set_up
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.scenarios.people import Cast, assemble
 from tests.support.snapshots import built_once
 

@@ -2,9 +2,7 @@
 
 import json
 import sys
-from argparse import ArgumentParser
 from datetime import UTC, date, datetime
-from importlib import import_module
 
 import pytest
 from pyarrow import BufferReader
@@ -17,36 +15,14 @@ from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Fulfilment
-from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.periods import Period
+from tests.domain.assessments.helpers import MONTH, call
+from tests.domain.assessments.helpers import branches as branches
 from tests.domain.refusals import refused
-from tests.support.factories.duties import actor, claimed, duty, fulfil, pack, pack_file, people, stand
+from tests.support.factories.duties import actor, duty, pack, pack_file
 from tests.support.factories.schemes import FIRST_VERSIONS
-from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-MONTH = FIRST_VERSIONS / "default-month.yaml"
-
-
-def call(name: str, *words: str) -> int:
-    door = import_module(f"taizhang.config.commands.{name}")
-    parser = ArgumentParser()
-    door.arguments(parser)
-    return door.run(parser.parse_args(words)) or 0
-
-
-@pytest.fixture
-@built_once
-def branches(db):
-    """Six branches in a street; the first held its theme day in May, the others did nothing."""
-    pack()
-    street = stand("S", Kind.STREET, stand("D", Kind.DISTRICT))
-    places = [stand(f"B{number}", under=street) for number in range(6)]
-    for place in places:
-        people(place, 5)
-    issue_duties(period=Period.parse("2018-M05"), on=date(2018, 5, 1), by=actor())
-    fulfil(claims=[claimed(duty(places[0]), held_on=date(2018, 5, 16))], by=actor())
-    return places
 
 
 def test_the_scores_of_a_month(branches, capsys):

@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.assessments.actions.review_meetings import close_voting
 from taizhang.domain.assessments.models import ReviewMeeting
 from tests.domain.assessments.reviewed import OFFICER, G, stored_marks, voting
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.scenarios.people import assemble
 
 pytestmark = pytest.mark.slow

@@ -1,21 +1,18 @@
 """A published version of a scheme is never edited, and closed periods keep theirs."""
 
 from datetime import date
-from typing import Any
 
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import SchemeVersion, Stage
 from taizhang.domain.assessments.rules import find_requested_marks
-from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content, load_scheme
 from taizhang.domain.assessments.schemes import find_main_version, find_member_version, find_overlays, load_scheme_file
 from taizhang.kernel.period_kind import Kind
+from tests.domain.assessments.helpers import published, scheme_file
 from tests.domain.refusals import refused
 from tests.support.factories.assessments import assessment
-from tests.support.factories.duties import actor, pack
-from tests.support.factories.schemes import find_file
+from tests.support.factories.duties import pack
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -24,16 +21,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 def rules():
     """The pack whose institutions the schemes weigh."""
     return pack()
-
-
-def scheme_file(name: str = "default-quarter", **changes: Any) -> SchemeFile:
-    """A shipped scheme with some of its heading changed."""
-    return from_content({**load_scheme(find_file(name)).content, **changes})
-
-
-def published(name: str = "default-quarter", **changes: Any) -> SchemeVersion:
-    """A published scheme."""
-    return publish_scheme(scheme_file=scheme_file(name, **changes), by=actor())
 
 
 def test_publishing_keeps_what_the_file_says_and_is_told():

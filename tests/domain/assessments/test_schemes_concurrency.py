@@ -4,7 +4,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content, load_scheme
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.factories.duties import actor, pack
 from tests.support.factories.schemes import FIRST_VERSIONS
 

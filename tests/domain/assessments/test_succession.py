@@ -16,8 +16,8 @@ from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import FULL
+from tests.domain.assessments.helpers import published
 from tests.domain.assessments.quarter import met, result
-from tests.domain.assessments.test_schemes import published
 from tests.domain.refusals import refused
 from tests.support.factories.duties import claimed, pack, pack_file
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from taizhang.domain.burden.actions import register_form, send_form
 from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.burden.rules import QuestionEntry
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.factories import burden, orgs
 from tests.support.factories.burden import BY, DAY
 

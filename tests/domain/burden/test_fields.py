@@ -20,7 +20,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories import burden
 from tests.support.factories.orgs import FOUNDED, SEED
 from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
-from tests.web.test_query_counts import grow
+from tests.web.query_counts_helpers import grow
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")

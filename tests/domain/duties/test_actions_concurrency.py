@@ -1,43 +1,18 @@
 """Two at once, on connections of their own."""
 
-from collections.abc import Callable
 from datetime import date
-from threading import Barrier, Thread
 
 import pytest
-from django.db import connection
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Pack, Waiver
-from taizhang.kernel.errors import Refused
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.factories.duties import MAY, actor, duty, pack, pack_file, stand
 
 pytestmark = pytest.mark.slow
-
-
-def at_once(*acts: Callable[[], object]) -> list[object]:
-    """What acts started at one moment answered, or the codes of their refusals."""
-    start = Barrier(len(acts))
-    heard = []
-
-    def run(act: Callable[[], object]) -> None:
-        start.wait()
-        try:
-            heard.append(act())
-        except Refused as refusal:
-            heard.append(refusal.code)
-        finally:
-            connection.close()
-
-    threads = [Thread(target=run, args=(act,)) for act in acts]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join(30)
-    return heard
 
 
 def test_a_period_issued_by_two_at_once_is_issued_once(own_database):

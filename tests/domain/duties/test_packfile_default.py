@@ -12,25 +12,9 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.quorum import most_allowed
 from taizhang.kernel.workdays import Calendar
 from taizhang.packs import DEFAULT
+from tests.domain.duties.helpers import BRANCH
 
 PACK = load_pack_file(DEFAULT)
-BRANCH = {
-    "category": "A",
-    "level": "S",
-    "kind": "branch",
-    "formal_members": 21,
-    "probationary_members": 1,
-    "members": 22,
-    "voters": 21,
-    "has_committee": True,
-    "committee_members": 3,
-    "group_count": 2,
-    "leading_cadres": 1,
-    "term_ends_within_year": False,
-    "floating_members": 0,
-    "exempt_members": 0,
-    "year": 2018,
-}
 
 
 def applicable(**facts):

@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.duties.packfile.pack import PackFile, load_pack_file
 from taizhang.packs import DEFAULT, SHIPPED
-from tests.domain.duties.test_packfile_default import BRANCH
+from tests.domain.duties.helpers import BRANCH
 
 COMMITTEE = {"level": "W", "kind": "street"}
 

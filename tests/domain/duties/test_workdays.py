@@ -1,31 +1,18 @@
 """When the calendar of working days changes, open duties that move with it follow; what is met or past stays."""
 
-import copy
 from datetime import date, timedelta
 
 import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.actions.issue import issue_duties
-from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.actions.workdays import set_workdays, undo_workdays
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.packfile.pack import build_pack, load_pack_file
 from taizhang.domain.orgs.calendar import DayEntry
-from taizhang.packs import DEFAULT
+from tests.domain.duties.helpers import BEFORE, FIXED, free, publish_moving
 from tests.support.factories import duties
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-FIXED = date(2018, 5, 16)
-BEFORE = duties.actor(at=duties.MOMENT - timedelta(days=12))  # on 8 May
-
-
-def publish_moving(rule: str = "next") -> None:
-    """The default pack, its activity day moved to a working day."""
-    content = copy.deepcopy(dict(load_pack_file(DEFAULT).content))
-    theme = next(each for each in content["institutions"] if each["code"] == "L05")
-    theme["rhythm"]["workday"] = rule
-    publish_pack(pack_file=build_pack(content), by=duties.actor())
 
 
 @pytest.fixture
@@ -34,10 +21,6 @@ def theme_days():
     places = [duties.stand(f"B{n}") for n in range(3)]
     issue_duties(period=duties.MAY, on=duties.MAY.first, by=duties.actor())
     return [Duty.objects.get(organization=each.organization, institution="L05") for each in places]
-
-
-def free(day: date = FIXED, by=BEFORE):
-    return set_workdays(entries=[DayEntry(day, False, "临时放假")], because="调整", source="通知", by=by)
 
 
 def due_days(rows) -> list[date]:

@@ -15,7 +15,7 @@ from taizhang.domain.records.actions.records import revise_record, withdraw_reco
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.kernel.errors import Refused
-from tests.domain.duties.test_workdays import BEFORE, free, publish_moving
+from tests.domain.duties.helpers import BEFORE, free, publish_moving
 from tests.domain.feeds.reading import DAY, events, read, titles
 from tests.support.factories import duties
 from tests.support.factories.feeds import feed

@@ -15,7 +15,7 @@ from taizhang.domain.filling.asked_columns import find_counting_unit
 from taizhang.domain.filling.publishing import list_unfilled_columns
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.domain.filling.test_publishing import download, hand_in, on, open_returns, publish
+from tests.domain.filling.helpers import download, hand_in, on, open_returns, publish
 from tests.domain.refusals import refused
 from tests.support.factories.filling import blank_form, read_rows
 from tests.support.factories.registers import register

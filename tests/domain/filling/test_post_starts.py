@@ -8,7 +8,7 @@ from taizhang.domain.notices.actions.committees import Seat, complete_committee
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.kinds import PostKind
 from tests.domain.filling.clerks import Desk
-from tests.domain.orgs.imports.test_district_county import GIVEN, offered
+from tests.domain.orgs.imports.helpers import GIVEN, offered
 from tests.support.factories.filling import blank_form
 from tests.support.factories.orgs import SEED
 

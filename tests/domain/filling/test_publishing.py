@@ -1,7 +1,7 @@
 """A published form: each organisation's copy, the summary of the copies, versions, and the next month."""
 
 import zipfile
-from datetime import UTC, date, datetime
+from datetime import date
 from io import BytesIO
 from unittest.mock import Mock
 
@@ -10,54 +10,20 @@ import openpyxl
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.burden.actions import reopen_answers, submit_answer
+from taizhang.domain.burden.actions import reopen_answers
 from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.filling import returns as returns_module
-from taizhang.domain.filling.actions import estimate_publication, follow_forms, publish_form, write_returns
-from taizhang.domain.filling.context import Clerk
-from taizhang.domain.filling.publishing import PublicationEntry
-from taizhang.domain.filling.returns import Returns
+from taizhang.domain.filling.actions import estimate_publication, follow_forms
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
+from tests.domain.filling.helpers import BY_UNIT, SUMMARY, download, hand_in, on, open_returns, publish
 from tests.domain.refusals import refused
 from tests.support.factories import burden, orgs
 from tests.support.factories.filling import blank_form, read_rows
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
-TERMS = {"title": "月报表", "document": "二七组〔2018〕10号", "clause": "第二条", "due_on": date(2018, 6, 5)}
-SUMMARY = blank_form(["单位名称", "党员总数", "走访户数"], total="empty", title="2018年5月情况统计表")
-BY_UNIT = {"rows": "children", "source:单位名称": "short_name", "source:走访户数": "typed"}
-
-
-def on(account, month=5, day=31):
-    return actor(account, datetime(2018, month, day, 6, tzinfo=UTC))
-
-
-def publish(town, content=SUMMARY, answers=BY_UNIT, act=publish_form, **terms):
-    desk = Desk(town.district_officer, content, answers)
-    entry = PublicationEntry(**TERMS | {"period": Period.parse("2018-M05")} | terms)
-    return act(run=desk.run, filling=desk.filling, entry=entry, by=desk.clerk.by)
-
-
-def open_returns(account, organization=None, *when):
-    sending = Sending.objects.first()
-    answer = sending.answers.get(organization=organization) if organization else None
-    return Returns(sending, Clerk(on(account, *when), account), answer)
-
-
-def hand_in(account, organization, *texts, when=()):
-    returns = open_returns(account, organization, *when)
-    copy = returns.fill(returns.answer)
-    typed = dict(zip((field.key for field in copy.list_inputs(returns.questions)), texts, strict=True))
-    return submit_answer(answer=returns.answer, typed=typed, copy=copy, by=returns.clerk.by)
-
-
-def download(account, organization=None, *when, **options):
-    returns = open_returns(account, organization, *when)
-    return write_returns(returns=returns, by=returns.clerk.by, **options).content
 
 
 def numbers(content):

@@ -14,24 +14,12 @@ from taizhang.domain.indicators.query import Query, find_earlier, format_days, p
 from taizhang.domain.indicators.table_notes import list_notes
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import move_organization
-from taizhang.domain.orgs.models import Person, Placement
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
-from tests.support.scenarios.district import actor, district, gathering
-
-TODAY = date(2018, 5, 31)
-
-
-@pytest.fixture
-def town(db, settings):
-    """The street has 9, 4 and 3 members in its branches, and the unit 3. Only three people have any details."""
-    settings.TODAY = TODAY
-    cast = district()
-    Person.objects.update(sex=0, born_on=None, education="")
-    Person.objects.filter(account=cast.secretary).update(sex=1, born_on=date(1982, 5, 31), education="大学本科")
-    Person.objects.filter(account=cast.recorder).update(sex=2, born_on=date(1982, 6, 1), education="初中")
-    Person.objects.filter(account=cast.member).update(sex=2, born_on=date(1950, 1, 1), education="研究生")
-    return cast
+from tests.domain.indicators.helpers import TODAY, list_texts
+from tests.domain.indicators.helpers import town as town
+from tests.support.scenarios.district import actor, gathering
 
 
 def build(organization, codes, days="2018-M05", by="", account=None, **options):
@@ -42,10 +30,6 @@ def build(organization, codes, days="2018-M05", by="", account=None, **options):
 
 def read(*arguments, **options):
     return build(*arguments, **options).total.numbers[0]
-
-
-def list_texts(table):
-    return {row.key: [number.text for number in row.numbers] for row in (table.total, *table.rows)}
 
 
 def test_an_age_changes_on_the_birthday(town):

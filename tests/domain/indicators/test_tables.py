@@ -16,8 +16,8 @@ from taizhang.domain.orgs.actions.memberships import end_membership, transfer_me
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
-from tests.domain.indicators.test_calculation import TODAY, list_texts
-from tests.domain.indicators.test_calculation import town as town
+from tests.domain.indicators.helpers import TODAY, list_texts
+from tests.domain.indicators.helpers import town as town
 from tests.support.factories import orgs
 from tests.support.scenarios.district import actor, gathering
 

@@ -8,38 +8,21 @@ import pytest
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import Observation, Visit
-from taizhang.domain.inspections.visits.actions.observations import ObservationEntry, store_observations
+from taizhang.domain.inspections.visits.actions.observations import store_observations
 from taizhang.domain.inspections.visits.observations import find_current_observations, observations_differ
-from taizhang.domain.orgs.models import Person
 from taizhang.kernel.ids import uuid7
+from tests.domain.inspections.helpers import THERE, goes, saw, sent
 from tests.domain.refusals import refused
 from tests.support.factories import duties, inspections
 from tests.support.factories.orgs import person
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-THERE = datetime(2018, 6, 12, 2, tzinfo=UTC)  # ten in the morning, local time
 
 
 @pytest.fixture
 def visit() -> Visit:
     duties.pack()
     return inspections.visit()
-
-
-def goes(visit: Visit, name: str = "赵敏", *, leads: bool = True, at: datetime = THERE) -> Actor:
-    """Somebody who goes on the visit."""
-    who: Person = inspections.assignment(visit, person(name=name), leads=leads).person
-    return Actor(who.name, at, who.pk)
-
-
-def saw(item: str = "K1.1", seen: str = "met", **more) -> ObservationEntry:
-    values = {"id": uuid7(), "words": "", "replaces": (), "device_at": THERE, **more}
-    return ObservationEntry(item=item, seen=seen, **values)
-
-
-def sent(visit: Visit, by: Actor, *entries: ObservationEntry, at: datetime | None = None) -> list[str]:
-    """What becomes of each entry."""
-    return [one.received for one in store_observations(visit=visit, entries=entries, sent_at=at or by.at, by=by)]
 
 
 def stands(visit: Visit) -> dict[str, list[str]]:

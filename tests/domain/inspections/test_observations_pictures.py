@@ -12,8 +12,8 @@ from taizhang.domain.inspections.models import Picture, Visit
 from taizhang.domain.inspections.visits.actions.observations import PictureEntry, store_picture, withdraw_picture
 from taizhang.domain.records.evidence import keep, served
 from taizhang.kernel.ids import uuid7
-from tests.domain.inspections.test_observations import THERE, goes, saw, sent
-from tests.domain.records.test_evidence import lying, picture
+from tests.domain.inspections.helpers import THERE, goes, saw, sent
+from tests.domain.records.helpers import lying, picture
 from tests.domain.refusals import refused
 from tests.support.factories import duties, inspections
 from tests.support.factories.records import Upload, discard

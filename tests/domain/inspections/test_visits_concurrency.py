@@ -3,7 +3,7 @@
 from taizhang.domain.inspections.models import Plan, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.factories import duties
 from tests.support.factories.inspections import JUNE, plan
 from tests.support.factories.orgs import SEED, branch, district, street

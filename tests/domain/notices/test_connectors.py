@@ -9,22 +9,17 @@ from uuid import uuid4
 import pytest
 
 from taizhang.domain.notices.actions.contacts import add_connector, disable_connector, enable_connector, send_test
-from taizhang.domain.notices.connectors import Message, Receipt, opened, targets
+from taizhang.domain.notices.connectors import Receipt, opened, targets
 from taizhang.domain.notices.connectors.targets import Target, target
 from taizhang.domain.notices.models import Connector
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.ids import uuid7
+from tests.domain.notices.helpers import message
 from tests.support.factories import notices
 from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def message(**more) -> Message:
-    values = {"id": uuid7(), "to": "zhou@example.org", "subject": "本周摘要", "text": "三项任务到期", **more}
-    return Message(**values)
 
 
 def test_a_mail_arrives_with_its_identifier(mail):

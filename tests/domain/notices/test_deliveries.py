@@ -1,12 +1,11 @@
 """Handing over: tried again when a channel is away, never lost, never doubled, silent at night unless of safety."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import timedelta
 
 import pytest
 
-from taizhang.domain.notices.actions.contacts import Reach, disable_connector, enable_connector, set_contact
+from taizhang.domain.notices.actions.contacts import disable_connector, enable_connector
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.deliveries import Run, deliver
 from taizhang.domain.notices.kinds import About, Kind
@@ -15,23 +14,12 @@ from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.ids import uuid7
-from tests.support.factories import access, notices, orgs
+from tests.domain.notices.helpers import MORNING, reader, waiting
+from tests.support.factories import notices, orgs
 from tests.support.factories.orgs import SEED, set_day
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-MORNING = datetime(2018, 5, 31, 10, tzinfo=ZoneInfo("Asia/Shanghai"))
 NIGHT = MORNING.replace(hour=23)
-
-
-def reader(connector, text="zhou@example.org"):
-    account = access.account()
-    addresses = {connector.pk: Reach(text)}
-    set_contact(person=account.person, weekday=1, addresses=addresses, by=access.actor(account))
-    return account
-
-
-def waiting(connector, text="zhou@example.org") -> Delivery:
-    return notices.delivery(notices.digest(reader(connector, text).person), connector)
 
 
 def test_sent_once_its_words_are_forgotten(mail):

@@ -8,8 +8,7 @@ from django.db import connection
 
 from taizhang.domain.notices.deliveries import deliver
 from taizhang.domain.notices.models import Delivery, Digest
-from tests.domain.notices.test_deliveries import MORNING, waiting
-from tests.domain.notices.test_digests import made, told
+from tests.domain.notices.helpers import MORNING, made, told, waiting
 from tests.support.factories import access, notices
 
 THREE = 3

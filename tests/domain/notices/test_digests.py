@@ -3,36 +3,22 @@
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 import pytest
 
-from taizhang.core.actor import Channel, system_actor
 from taizhang.domain.access.actions.accounts import close_account
 from taizhang.domain.notices.actions.contacts import Reach, set_contact
-from taizhang.domain.notices.actions.digests import make_digests
 from taizhang.domain.notices.digests import DigestLine, DigestReaders
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Contact, Delivery, Digest, Notice, Round
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.preferences.actions import choose_language
 from taizhang.kernel.errors import N_
+from tests.domain.notices.helpers import MONDAY, made, told
 from tests.support.factories import access, notices, orgs
 from tests.support.factories.orgs import set_day
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-SHANGHAI = ZoneInfo("Asia/Shanghai")
-MONDAY = datetime(2018, 5, 28, 9, 5, tzinfo=SHANGHAI)
-
-
-def made(now=MONDAY, *sources) -> int:
-    return make_digests(now=now, sources=sources, by=system_actor(now, Channel.JOB))
-
-
-def told(account, *, days_ago=1, **more) -> Notice:
-    notice = notices.notice(account.person, **more)
-    Notice.objects.filter(pk=notice.pk).update(at=MONDAY - timedelta(days=days_ago))
-    return notice
 
 
 def owing(person: UUID):

@@ -13,8 +13,7 @@ from taizhang.domain.notices.connectors.webhook import WebhookConnector
 from taizhang.domain.notices.deliveries import Run, deliver
 from taizhang.domain.notices.models import Delivery
 from taizhang.domain.notices.models.delivery import Door
-from tests.domain.notices.test_connectors import message
-from tests.domain.notices.test_deliveries import MORNING, waiting
+from tests.domain.notices.helpers import MORNING, message, waiting
 from tests.support.factories import notices
 from tests.support.factories.orgs import SEED
 

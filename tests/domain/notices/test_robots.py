@@ -12,8 +12,8 @@ from taizhang.domain.notices.deliveries import Run, deliver
 from taizhang.domain.notices.models import Connector, Delivery
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.kernel.errors import Refused
+from tests.domain.notices.helpers import MORNING, waiting
 from tests.domain.notices.sinks import RobotSink, running
-from tests.domain.notices.test_deliveries import MORNING, waiting
 from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -5,27 +5,20 @@ from importlib import import_module
 
 import pytest
 from django.apps import apps
-from django.db.models import QuerySet
 
-from taizhang.domain.access.policy import Reachable, Scope, scope
-from taizhang.domain.access.roles import Permission, Reach
-from taizhang.domain.access.visibility import Visibility
+from taizhang.domain.access.policy import scope
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.fields import set_phone
-from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
+from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.orgs.search import is_private_query, search_organizations, search_people
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.orgs.spelling import search_text, sort_key
+from tests.domain.orgs.helpers import find_members
 from tests.support.factories import orgs
 from tests.support.factories.orgs import DAY
 
 pytestmark = pytest.mark.slow
-
-
-def find_members(*paths: str | Reachable, on: date = DAY) -> QuerySet[Membership]:
-    parts = (Reachable(path, Reach.SUBTREE) if isinstance(path, str) else path for path in paths)
-    visibility = Visibility(Scope(tuple(parts)), on)
-    return visibility.filter_roster(Membership.objects.on(on).placed(on))
 
 
 def search(words: str, *, paths: list, on: date, **options) -> list:

@@ -16,7 +16,7 @@ from taizhang.domain.orgs.terms import get_term_years
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.terms import with_terms
-from tests.domain.registers.test_entries import at
+from tests.domain.registers.helpers import at
 from tests.support.factories.duties import pack, pack_file
 from tests.support.factories.orgs import DAY, SEED, branch, organization, street
 

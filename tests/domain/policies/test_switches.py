@@ -14,7 +14,7 @@ from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.ids import uuid7
-from tests.domain.records.test_evidence import picture
+from tests.domain.records.helpers import picture
 from tests.domain.refusals import refused
 from tests.support.factories import duties, policies, records
 from tests.support.factories.records import EVENING, Upload

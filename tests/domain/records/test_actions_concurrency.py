@@ -1,13 +1,7 @@
 """Several people at once, each on a connection of their own."""
 
-from collections.abc import Callable
-from threading import Barrier, Thread
-from uuid import uuid4
-
 import pytest
-from django.db import connection
 
-from taizhang.core.actor import Actor
 from taizhang.core.audit_trail import find_first_break
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -15,40 +9,12 @@ from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import submit_record
-from taizhang.domain.records.actions.reviews import approve_records, send_back_record
+from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.domain.records.models import Activity
-from taizhang.kernel.errors import Refused
+from tests.domain.records.actions_concurrency_helpers import approval, at_once
 from tests.support.factories import records
-from tests.support.factories.records import NEXT_DAY
 
 pytestmark = pytest.mark.slow
-
-
-def at_once(*acts: Callable[[], object]) -> list[str]:
-    """Do things at the same moment; what each came to, "done" or the code of its refusal."""
-    start = Barrier(len(acts))
-    heard = []
-
-    def one(act: Callable[[], object]) -> None:
-        start.wait()
-        try:
-            act()
-            heard.append("done")
-        except Refused as refused:
-            heard.append(refused.code)
-        finally:
-            connection.close()
-
-    threads = [Thread(target=one, args=(act,)) for act in acts]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join(30)
-    return sorted(heard)
-
-
-def approval(activity: Activity, name: str) -> Callable[[], object]:
-    return lambda: approve_records(submission_ids=[activity.submission_id], by=Actor(name, NEXT_DAY, uuid4()))
 
 
 @pytest.fixture

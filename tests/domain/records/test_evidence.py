@@ -19,12 +19,12 @@ from taizhang.domain.records.evidence.formats import KINDS
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
 from taizhang.kernel.ids import uuid7
+from tests.domain.records.helpers import lying, picture
 from tests.domain.refusals import refused
 from tests.support.factories import records
 from tests.support.factories.records import Upload
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-GPS = 0x8825
 FILES = Path(__file__).with_name("files")
 
 
@@ -33,23 +33,6 @@ def files(settings, tmp_path):
     """A folder of files of this test alone."""
     settings.MEDIA_ROOT = tmp_path
     return tmp_path
-
-
-def lying(folder: Path) -> list[Path]:
-    """Every file in the folder."""
-    return [path for path in folder.rglob("*") if path.is_file()]
-
-
-def picture(form="JPEG", size=(40, 30), exif=True) -> bytes:
-    """A picture as a telephone makes it."""
-    image = Image.new("RGB", size, (180, 30, 30))
-    out = BytesIO()
-    notes = Image.Exif()
-    if exif:
-        notes[0x010F] = "Fictional Phone"
-        notes.get_ifd(GPS)[2] = (34.0, 43.0, 12.5)
-    image.save(out, form, exif=notes)
-    return out.getvalue()
 
 
 def archive(*parts: tuple[str, str | bytes]) -> bytes:

@@ -5,11 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from taizhang.domain.assessments.actions.schemes import publish_scheme
-from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
-from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.points import comparisons as point_comparisons
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.models import PointEntry
@@ -20,7 +17,8 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.queries import find_pending_awards
 from taizhang.domain.reviews.models import Submission
-from tests.support.factories import records, schemes
+from tests.domain.records.helpers import publish_yearly_scheme
+from tests.support.factories import records
 from tests.support.factories.records import NEXT_DAY
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -42,11 +40,6 @@ def count_points():
     assert [*comparisons.approvals(), *point_comparisons.points()] == []
     standing = PointEntry.objects.standing()
     return sum(entry.amount for entry in standing.of_organizations()), standing.exclude(person=None).count()
-
-
-def publish_yearly_scheme():
-    scheme_file = load_scheme(schemes.FOLDER / "default-year.yaml", rules=find_pack_or_first)
-    publish_scheme(scheme_file=scheme_file, by=schemes.OFFICER)
 
 
 def submit_late(branch):

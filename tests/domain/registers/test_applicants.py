@@ -21,8 +21,8 @@ from taizhang.domain.registers.actions.entries import EntryInput, add_entry, cha
 from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
+from tests.domain.orgs.imports.helpers import answer_and_apply
 from tests.domain.orgs.imports.offering import member, offer, workbook
-from tests.domain.orgs.imports.test_namesakes import answer_and_apply
 from tests.domain.registers.offices import acting
 from tests.support.factories.applicants import BORN, DEFINITION, NAME, NUMBER, PHONE
 from tests.support.factories.orgs import DAY, SEED, id_number, person

@@ -10,43 +10,12 @@ from taizhang.domain.registers.explanations import find_missing
 from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.test_entries import state
+from tests.domain.registers.helpers import YARDS, state
 from tests.everywhere.indicators.naive.registers import calculate_measure
 from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.django_db
-YARDS = """\
-register: yards
-version: 1
-title: {zh: 楼院改造}
-basis: {document: 改造办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [street]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 楼院}}
-  grade: {type: choice, label: {zh: 等次}, options: {a: {zh: 甲}, b: {zh: 乙}}}
-  budget: {type: money, label: {zh: 预算（元）}}
-  paid: {type: money, label: {zh: 已付（元）}}
-  owed: {type: money, label: {zh: 未付（元）}, formula: budget - paid}
-  share: {type: decimal, label: {zh: 已付比例（%）}, formula: paid * 100 / budget}
-  bonus: {type: money, label: {zh: 奖补（元）}, formula: budget * ratio(grade) - paid}
-steps:
-  begun: {label: {zh: 开工}}
-  done: {label: {zh: 验收}, requires: paid >= budget and not late(days=30)}
-logs:
-  visits: {label: {zh: 走访}, fields: {people: {type: whole, label: {zh: 人数}}}}
-rates:
-  ratio: [{from: 2018-01-01, rates: {a: 0.5, b: 0.1}}]
-checks:
-  paid: {label: {zh: 付款不超过预算}, refuse_if: paid > budget or total(visits.people) > 100}
-measures:
-  owed: {label: {zh: 未付合计}, sum: owed}
-  least: {label: {zh: 最少未付}, least: budget - paid}
-  opposite: {label: {zh: 负数}, sum: -paid}
-"""
 
 
 def test_an_empty_amount_is_nought_in_sums_as_in_a_spreadsheet():

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.registers.drafting.codes import LONGEST, find_free_code
-from tests.domain.registers.test_definitions import UMBRELLAS
+from tests.domain.registers.helpers import UMBRELLAS
 from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.django_db

@@ -29,7 +29,7 @@ from taizhang.domain.registers.models import (
     Register,
     StepTaken,
 )
-from tests.domain.duties.test_workdays import BEFORE, free, publish_moving
+from tests.domain.duties.helpers import BEFORE, free, publish_moving
 from tests.domain.registers.imports.offering import WELLS, take_in, workbook
 from tests.support.factories import duties, registers
 from tests.support.factories.access import account, actor, grant

@@ -21,8 +21,8 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.returns import find_returned_rows
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import Offices, acting, standing
-from tests.domain.registers.test_entries import state
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.snapshots import once_built

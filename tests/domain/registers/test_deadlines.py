@@ -12,7 +12,7 @@ from taizhang.domain.registers.actions.upkeep import follow_registers
 from taizhang.domain.registers.remarks import list_remarks
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.test_entries import at, state
+from tests.domain.registers.helpers import at, state
 from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.registers import entry, register, step_taken
 

@@ -11,31 +11,11 @@ from taizhang.domain.registers.reader.files import RegisterFileRefused, check_de
 from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
+from tests.domain.registers.helpers import UMBRELLAS
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.slow
-UMBRELLAS = """\
-register: lost-umbrellas
-version: 1
-title: {zh: 失物雨伞}
-basis: {document: 便民服务办法, clause: 第八条}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [street, community]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 雨伞}}
-  worth: {type: money, label: {zh: 价值}}
-  colour: {type: choice, label: {zh: 颜色}, options: {black: {zh: 黑}, other: {zh: 其他}}}
-steps:
-  found: {label: {zh: 拾到}}
-  returned: {label: {zh: 归还}, within: {after: found, days: 30}, closes: true}
-lights:
-  red: {if: late(days=0)}
-measures:
-  returned: {label: {zh: 已归还}, count: true, where: done(returned)}
-"""
 
 
 def problems(text: str) -> list[tuple[int, str, str]]:

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
-from io import BytesIO
 
 import pytest
 
@@ -10,62 +9,22 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.preview import summarize_tables
-from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.drafting.basis import Basis
 from taizhang.domain.registers.drafting.definition import write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.titles import clean_title
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.protected import open_protected
 from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.written import give_out, list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
-from taizhang.kernel.tables.vocabulary import plain_heading
 from tests.domain.registers.converting import RIGHTS, apply_draft, convert, list_values, preview_draft, print_rows
+from tests.domain.registers.helpers import converted
 from tests.domain.registers.imports.offering import workbook
-from tests.support.factories.office_files import OfficeList
 from tests.support.factories.office_lists import PETITIONS
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
-ADDED = ("xu_hao", "section")  # running numbers with gaps, and the lines above the rows
-
-
-def converted(office) -> Register:
-    """Make a register of a list without changing anything in its draft."""
-    file = BytesIO(office.file())
-    file.name = f"{office.name}.xlsx"
-    return convert(file)
-
-
-def say(office: OfficeList, *, next_month: bool = False) -> dict[str, dict[str, str]]:
-    """Return what a list says, by headings without their units."""
-    said = office.said(next_month=next_month)
-    return {name: {plain_heading(head): text for head, text in cells.items()} for name, cells in said.items()}
-
-
-def spoken(register: Register) -> dict[str, dict[str, str]]:
-    """Return the entries of a register as one reads them aloud, by the headings of their columns."""
-    fields = register.definition.typed_fields
-    found = {}
-    for entry in Entry.objects.of(register.code).standing():
-        values = {fields[code].label.zh: entry.values[code] for code in give_out(entry.values) if code not in ADDED}
-        flags = {True: "是", False: "否"}
-        found[entry.name] = {
-            plain_heading(label): flags[value] if isinstance(value, bool) else fields_word(fields, label, value)
-            for label, value in values.items()
-        }
-        found[entry.name] |= {fields[code].label.zh: text for code, text in list_misfits(entry.values).items()}
-        for row in entry.log_rows.filter(removed_at=None):
-            found[entry.name][f"{row.on.month}月"] = str(next(iter(row.values.values())))
-    return found
-
-
-def fields_word(fields, label: str, value) -> str:
-    field = next(each for each in fields.values() if each.label.zh == label)
-    return open_protected(value) if field.type in PROTECTED else field.words(value, "zh-hans")
 
 
 @pytest.mark.parametrize(

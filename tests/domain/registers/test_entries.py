@@ -1,37 +1,24 @@
 """Entries of a register: what may stand in them, their steps with deadlines and reviews, and their numbers."""
 
-from datetime import date, datetime
+from datetime import date
 from decimal import Decimal
-from zoneinfo import ZoneInfo
 
 import pytest
 
-from taizhang.core.actor import Actor, Channel
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entry, remove_entry, restore_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
-from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
+from tests.domain.registers.helpers import at, grade, state
 from tests.support.factories.orgs import DAY, SEED, branch, street
 from tests.support.factories.registers import entry, log_row, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def at(day: date) -> Actor:
-    """Somebody on a day."""
-    return Actor(
-        "周会计", datetime(day.year, day.month, day.day, 9, tzinfo=ZoneInfo("Asia/Shanghai")), None, Channel.WEB
-    )
-
-
-def state(found: Entry, on: date = DAY):
-    return load_states([Entry.objects.select_related("register").get(pk=found.pk)], on)[0]
 
 
 def test_values_are_stored_as_their_kinds_however_they_are_written():
@@ -156,15 +143,6 @@ def test_measures_count_what_was_known_on_a_day():
     now = measure_register(found.code, DAY).values
     assert (now["signed"], now["signed_yuan"], now["planned"], now["key_completion"]) == (1, 1000, 0, Decimal("0.875"))
     assert measure_register(found.code, date(2018, 3, 31)).values["signed"] == 0
-
-
-def grade(centre: Entry) -> None:
-    """Take a centre through its grading: it says its grade, the street checks it, the district decides."""
-    change_entry(entry=centre, values={"self_grade": "A", "street_grade": "A", "payee": "社区"}, by=SEED)
-    for step in ("planned", "built", "in_use", "self_graded", "checked", "graded"):
-        taken = step_taken(centre, step)
-        if not taken.confirmed:
-            confirm_step(step=taken, by=SEED)
 
 
 def test_payments_stay_within_the_subsidy_and_the_months_within_the_plan():

@@ -16,7 +16,7 @@ from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
 from taizhang.packs import REGISTERS
-from tests.domain.registers.test_definitions import UMBRELLAS
+from tests.domain.registers.helpers import UMBRELLAS
 from tests.everywhere.indicators.naive.registers import calculate_measure
 from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.registers import entry, register

@@ -5,20 +5,17 @@ from datetime import date
 from functools import partial
 
 import pytest
-from django.utils.translation import override
 
 from taizhang.core.actions import attempt
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.access.roles import Role
-from taizhang.domain.notices.models import Notice
-from taizhang.domain.notices.queries import write_sentence
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries, add_entry, change_entry, remove_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.step_days import correct_step_day
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import read_notices, state
 from tests.domain.registers.offices import acting, standing
-from tests.domain.registers.test_entries import state
 from tests.support.factories import access, orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
@@ -60,12 +57,6 @@ def hand_over(cast, text=TASKS, **values):
 
 def report(task, percent, by):
     add_log_rows(entry=task, log="months", rows=[LogInput(DAY, {"done": percent})], by=by)
-
-
-def read_notices(account):
-    notices = Notice.objects.filter(person=account.person, link__startswith="/registers/").order_by("pk")
-    with override("zh-hans"):
-        return [write_sentence(notice) for notice in notices]
 
 
 @pytest.mark.parametrize("send_back", [return_step, undo_step])

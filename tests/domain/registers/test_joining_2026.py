@@ -6,36 +6,15 @@ import pytest
 
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.actions.adoption import adopt_supplied_register
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.adoption_plan import find_adoption
-from taizhang.domain.registers.models import Deadline, Entry, Register
+from taizhang.domain.registers.models import Deadline
 from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.test_entries import at, state
-from tests.domain.registers.test_membership import take
-from tests.support.factories.orgs import organization, person, street
+from tests.domain.registers.helpers import CODE, LONG_AGO, TODAY, at, case, publish, state, take
 from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-CODE = "joining-the-party"
 REVISED = date(2026, 5, 11)
-TODAY = date(2026, 12, 16)
-LONG_AGO = date(2026, 3, 2)
-
-
-def publish(on: date) -> Register:
-    return register(text=find_supplied(on)[CODE].text)
-
-
-def case(of: Register, until: str, on: date = LONG_AGO, kind: Kind = Kind.BRANCH) -> Entry:
-    """A case that was begun in 2024, and whose last step was taken on a day."""
-    home = organization(kind, street())
-    order = of.definition.order
-    mentors = [person(home).name, person(home).name]
-    values = {"name": "刘新", "born_on": "1995-03-04", "contacts": mentors, "sponsors": mentors}
-    steps = {**dict.fromkeys(order[: order.index(until)], date(2024, 3, 4)), until: on}
-    return take_over_entries(register=of, entries=[EntryHistory(EntryInput(home, values), steps)], by=at(TODAY))[0]
 
 
 def test_the_supplied_version_is_that_of_the_day():

@@ -19,27 +19,14 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
+from tests.domain.registers.helpers import ADMITTED, admit, at, send, state, take, take_all
 from tests.domain.registers.offices import acting, standing
-from tests.domain.registers.test_entries import at, state
 from tests.support.factories.orgs import DAY, SEED, branch, person
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-ADMITTED = date(2019, 6, 20)
 JUNE = date(2018, 6, 20)
-
-
-def take(found: Entry, code: str, on: date) -> None:
-    """Take a step with its papers, and confirm it if it needs that."""
-    step = take_step(entry=found, step=code, on=on, words="存支部档案", by=at(on))
-    if not step.confirmed:
-        confirm_step(step=step, by=at(on))
-
-
-def take_all(found: Entry, until: str, on: date) -> None:
-    while until not in state(found, on).taken:
-        take(found, state(found, on).next_steps[0].code, on)
 
 
 def applicant(born_on: str = "1995-03-04", text: str = "") -> Entry:
@@ -47,13 +34,6 @@ def applicant(born_on: str = "1995-03-04", text: str = "") -> Entry:
     mentors = [person(home).name, person(home).name]
     values = {"name": "刘新", "born_on": born_on, "contacts": mentors, "sponsors": mentors}
     return entry(register("joining-the-party", text=text), home, **values)
-
-
-def admit(found: Entry) -> Entry:
-    take_all(found, "contacts_named", date(2018, 6, 1))
-    take_all(found, "pre_examined", date(2019, 6, 3))
-    take_all(found, "interviewed", ADMITTED)
-    return found
 
 
 @built_once
@@ -149,15 +129,6 @@ def test_a_cancelled_membership_ends():
     take(found, "cancelled", date(2020, 3, 1))
     assert Membership.objects.get(person__name="刘新").ends_on == date(2020, 2, 29)
     assert Membership.objects.get(person__name="刘新").ending == "left_party"
-
-
-def send(cast, **values) -> Entry:
-    """A letter for a member of the first branch, which asks for its confirmation."""
-    values = {"name": "2018-01", "member": str(cast.member.person_id), "to": "接收支部", **values}
-    letter = entry(register("transfers"), cast.first, **values)
-    for step in ("letter", "received"):
-        take_step(entry=letter, step=step, on=DAY, by=acting(cast.secretary))
-    return letter
 
 
 def home(cast, on: date = JUNE) -> list:

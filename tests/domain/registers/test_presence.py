@@ -5,27 +5,17 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.actions.certificates import count_hours, find_certificate, issue_certificate
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row
 from taizhang.domain.registers.measures import measure_register
-from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.models import LogRow
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import activity, station
 from tests.support.factories.orgs import DAY, SEED, branch, person
-from tests.support.factories.registers import entry, keeper_above, register
+from tests.support.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def station(near: Person, name: str = "建中街志愿者服务站") -> Entry:
-    return entry(register("volunteer-stations"), keeper_above(near), name=name)
-
-
-def activity(of: Entry, who: list[Person], begins: str = "9:00", ends: str = "11:30", on: date = DAY) -> LogRow:
-    values = {"what": "清洁家园", "begins": begins, "ends": ends, "volunteers": 10, "served": 50}
-    given = LogInput(on, {**values, "members": [str(each.pk) for each in who]})
-    return add_log_rows(entry=of, log="activities", rows=[given], by=SEED)[0]
 
 
 def test_hours_are_calculated_and_the_same_time_counts_once():

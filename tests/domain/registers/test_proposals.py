@@ -11,9 +11,9 @@ from taizhang.domain.registers.actions.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps import confirm_step
 from taizhang.domain.registers.protected import open_protected
 from taizhang.domain.reviews.models import Submission
+from tests.domain.registers.helpers import state
 from tests.domain.registers.imports.offering import WELLS, workbook
 from tests.domain.registers.offices import acting
-from tests.domain.registers.test_entries import state
 from tests.support.factories.orgs import SEED, person
 from tests.support.factories.registers import entry, register, step_taken
 

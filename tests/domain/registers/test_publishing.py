@@ -11,49 +11,16 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.test_repetition import listing
+from tests.domain.registers.helpers import COUNTED, GOODS, listing, second, values_of
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-GOODS = """\
-register: goods
-version: 1
-title: {zh: 防汛物资}
-basis: {document: 防汛办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [street]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 物资名称}}
-  count: {type: text, label: {zh: 库存}}
-  kind: {type: choice, label: {zh: 种类}, options: {o1: {zh: 沙袋}, o2: {zh: 水泵}}}
-  checked: {type: flag, label: {zh: 已检查}}
-logs:
-  issued: {label: {zh: 发放}, fields: {amount: {type: text, label: {zh: 数额}}}}
-"""
-
-
-def second(*changes: tuple[str, str]) -> str:
-    text = GOODS.replace("version: 1", "version: 2")
-    for old, new in changes:
-        assert old in text
-        text = text.replace(old, new)
-    return text
 
 
 def kept(**values: Any) -> Entry:
     found = Register.objects.first() or register(text=GOODS)
     return entry(found, Entry.objects.first() and Entry.objects.first().organization, **values)
-
-
-def values_of(made: Entry) -> dict[str, Any]:
-    made.refresh_from_db()
-    return made.values
-
-
-COUNTED = ("count: {type: text", "count: {type: decimal")
 
 
 def test_values_that_a_new_version_cannot_hold_are_named_and_nothing_changes():

@@ -12,41 +12,11 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import HEAD, HUGE, PRODUCTS, tower
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 
 pytestmark = pytest.mark.slow
-HEAD = """\
-register: towers
-version: 1
-title: {zh: 层层相加}
-basis: {document: 办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [street]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 名称}}
-  a0: {type: decimal, label: {zh: 第0层}}
-"""
-PRODUCTS = f"""{HEAD}\
-  b: {{type: decimal, label: {{zh: 单价}}}}
-  product: {{type: money, label: {{zh: 总价}}, formula: a0 * b}}
-  half: {{type: money, label: {{zh: 半价}}, formula: product / 2}}
-measures:
-  all: {{label: {{zh: 合计}}, sum: half, figure: goods.stock}}
-  most: {{label: {{zh: 最大}}, greatest: a0 * b}}
-"""
-HUGE = "99999999999999"
-
-
-def tower(formula: str, floors: int = 50) -> str:
-    """A register in which each field is calculated from the one before."""
-    lines = (
-        f"  a{n}: {{type: money, label: {{zh: 第{n}层}}, formula: '{formula.replace('X', f'a{n - 1}')}'}}\n"
-        for n in range(1, floors + 1)
-    )
-    return f"{HEAD}{''.join(lines)}measures:\n  top: {{label: {{zh: 顶层}}, sum: a{floors}}}\n"
 
 
 def list_problems(text: str) -> list[tuple[int, str, str]]:

@@ -5,30 +5,12 @@ import pytest
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.repetition import find_hints, find_repeated_fields
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.test_definitions import UMBRELLAS
+from tests.domain.registers.helpers import UMBRELLAS, listing
 from tests.support.factories import burden
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.django_db
-
-
-def listing(code: str, title: str, *labels: str) -> str:
-    """A register of things with these columns, recognised by the first."""
-    first, *others = labels
-    fields = "".join(f"  f{place}: {{type: text, label: {{zh: {label}}}}}\n" for place, label in enumerate(others))
-    return f"""\
-register: {code}
-version: 1
-title: {{zh: {title}}}
-basis: {{document: 某办法}}
-valid: {{from: 2018-01-01, to: 2018-12-31}}
-of: organization
-kept_by: [street, branch]
-key: name
-fields:
-  name: {{type: text, required: true, label: {{zh: {first}}}}}
-{fields}"""
 
 
 def hints(text: str) -> list[str]:

@@ -17,7 +17,7 @@ from taizhang.domain.registers.models import Entry, Turn
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.orgs.imports import offering
-from tests.domain.orgs.imports.test_endings import apply
+from tests.domain.orgs.imports.helpers import apply
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry, register, step_taken

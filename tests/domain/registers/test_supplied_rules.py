@@ -17,8 +17,7 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
-from tests.domain.registers.test_definitions import UMBRELLAS
-from tests.domain.registers.test_entries import at, grade, state
+from tests.domain.registers.helpers import UMBRELLAS, at, grade, state
 from tests.support.factories.orgs import DAY, SEED, branch, district, organization, person, street
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor

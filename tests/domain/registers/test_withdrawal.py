@@ -19,8 +19,7 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 from tests.domain.refusals import refused
-from tests.domain.registers.test_definitions import UMBRELLAS
-from tests.domain.registers.test_publishing import COUNTED, GOODS, second, values_of
+from tests.domain.registers.helpers import COUNTED, GOODS, UMBRELLAS, second, values_of
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 

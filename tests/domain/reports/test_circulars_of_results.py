@@ -16,7 +16,7 @@ from taizhang.domain.reports.schedule import list_periods
 from taizhang.domain.reports.wording import parse_paragraphs
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments import quarter
-from tests.domain.reports.test_yearly import read, write
+from tests.domain.reports.helpers import read, write
 from tests.support.factories import assessments, inspections, orgs
 from tests.support.factories.reports import hand
 from tests.support.snapshots import built_once

@@ -12,7 +12,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.actions.reports import approve_report, refresh_numbers, sign_report
 from taizhang.domain.reports.points.demands import list_demands
 from taizhang.domain.reports.typesetting.document import Table, plain_text, unpack_document
-from tests.domain.reports.test_yearly import read, write
+from tests.domain.reports.helpers import read, write
 from tests.support.factories import duties, inspections, orgs
 from tests.support.factories.orgs import SEED
 from tests.support.factories.reports import hand

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.core.actions import action
 from taizhang.domain.reports.models import Report
-from tests.domain.duties.test_actions_concurrency import at_once
+from tests.domain.duties.actions_concurrency_helpers import at_once
 from tests.support.factories import records
 from tests.support.factories import reports as make
 

@@ -4,44 +4,23 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from taizhang.domain.assessments.models import Stage
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.orgs.names import placement
-from taizhang.domain.reports.actions.reports import approve_report, draft_report, sign_report
+from taizhang.domain.reports.actions.reports import approve_report, sign_report
 from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.domain.reports.files import count_changed_numbers
-from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.schedule import list_periods
 from taizhang.domain.reports.typesetting.document import unpack_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.domain.assessments.quarter import scheme as small_scheme
+from tests.domain.reports.helpers import JANUARY, publish, read, write
 from tests.domain.reports.texts import list_texts
-from tests.support.factories import assessments, duties, inspections, orgs, registers
+from tests.support.factories import duties, inspections, orgs, registers
 from tests.support.factories.reports import hand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DECEMBER = datetime(2018, 12, 16, 2, tzinfo=UTC)
-JANUARY = datetime(2019, 1, 8, 2, tzinfo=UTC)
-
-
-def write(office, kind: str = "yearly-report", period: str = "2018", at: datetime = JANUARY) -> Report:
-    return draft_report(kind=kind, office=office, period=Period.parse(period), by=hand(at=at))
-
-
-def read(report: Report) -> str:
-    return "".join(list_texts(unpack_document(report.content)))
-
-
-def publish(period: str, *branches, **scheme) -> None:
-    """Let the district publish a period in which some branches got the best grade."""
-    assessment = assessments.assessment(
-        scheme=small_scheme(**scheme), period=period, stage=Stage.PUBLISHED, published_at=JANUARY
-    )
-    for branch in branches:
-        assessments.result(assessment, branch, path=placement(branch, orgs.DAY).path)
 
 
 def test_the_year_is_counted_at_its_end_and_what_did_not_occur_is_not_printed():

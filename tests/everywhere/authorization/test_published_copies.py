@@ -17,7 +17,7 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
-from tests.domain.filling.test_publishing import BY_UNIT, SUMMARY, TERMS, download, hand_in, publish
+from tests.domain.filling.helpers import BY_UNIT, SUMMARY, TERMS, download, hand_in, publish
 from tests.support.factories import orgs, policies
 from tests.support.factories.filling import blank_form, read_rows
 from tests.support.factories.orgs import DAY, SEED

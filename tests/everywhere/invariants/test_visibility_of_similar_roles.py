@@ -3,8 +3,8 @@
 import pytest
 
 from tests.domain.archives.conftest import as_text as as_text
-from tests.everywhere.invariants.test_visibility import SIMILAR, list_wrong
-from tests.everywhere.invariants.test_visibility import district as district
+from tests.everywhere.invariants.visibility_helpers import SIMILAR, list_wrong
+from tests.everywhere.invariants.visibility_helpers import district as district
 
 pytestmark = pytest.mark.release
 

@@ -7,8 +7,8 @@ from django.test import Client
 
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.records.models import Activity, Draft
+from tests.everywhere.refusals.helpers import business_pages
 from tests.everywhere.refusals.speech import everything, is_said_in_chinese
-from tests.everywhere.refusals.test_personal_data import business_pages
 from tests.support.scenarios.district import browser_of, gathering, seen_lately
 
 pytestmark = pytest.mark.slow

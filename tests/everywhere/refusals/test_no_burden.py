@@ -21,7 +21,7 @@ from taizhang.domain.records.entry import BallotEntry, Dues, RecordEntry
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Attendance, Evidence
 from taizhang.kernel.ids import uuid7
-from tests.domain.records.test_evidence import picture
+from tests.domain.records.helpers import picture
 from tests.everywhere.refusals.speech import refused_in_chinese
 from tests.support.factories import burden, duties
 from tests.support.factories.records import Upload

@@ -15,7 +15,7 @@ from taizhang.domain.records.actions.reviews import recall_record, send_back_rec
 from taizhang.domain.records.models import Activity, Attendance
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.domain.records.test_actions_concurrency import approval, at_once
+from tests.domain.records.actions_concurrency_helpers import approval, at_once
 from tests.domain.refusals import refused
 from tests.support.factories import records
 from tests.support.factories.duties import actor

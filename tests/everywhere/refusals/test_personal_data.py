@@ -2,13 +2,11 @@
 
 import io
 import json
-import re
 import zipfile
 from datetime import date
 
 import pytest
 from django.conf import settings
-from django.urls import URLPattern, get_resolver
 
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
@@ -26,6 +24,7 @@ from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.kernel.identity import mask_numbers
 from tests.domain.orgs.imports.offering import member, offer, workbook
 from tests.domain.refusals import refused
+from tests.everywhere.refusals.helpers import business_pages
 from tests.everywhere.refusals.speech import refused_in_chinese
 from tests.support.factories.orgs import id_number
 from tests.support.scenarios.district import actor, browser_of, gathering
@@ -97,30 +96,6 @@ def test_an_identity_number_in_a_wrong_column_is_not_repeated_by_the_import(cast
     assert REAL not in kept
     lying = b"".join(path.read_bytes() for path in settings.MEDIA_ROOT.rglob("*.json"))
     assert REAL.encode() not in lying
-
-
-def business_pages() -> list[str]:
-    """The addresses of pages that need no identifier, without those open to everybody signed in."""
-    open_to_all = re.compile(
-        r"^(accounts|audit|grants|roles|demo|setup|language|gallery|healthz|static|me/|records/<"
-        r"|cases/(new|receipt|summary)|samples/mine|retention|notices|help|site-map|api/v1/(me|openapi)"
-        r"|connectors|keys/|recoveries/|inbox/|home/clock/"  # the work of administrators: no record of anybody
-        r"|exams/mine/|dues/mine/|dues/bands/$"  # one's own, and the public rules of dues
-        r"|draws/|reports/verification|certificates/"  # whether something is genuine, anybody may check
-        r"|panel/|vote/|exam/)"  # open to whoever holds a code, signed in or not: without one it shows nothing
-    )
-    found = []
-
-    def walk(patterns, start: str) -> None:
-        for one in patterns:
-            address = start + str(one.pattern)
-            if not isinstance(one, URLPattern):
-                walk(one.url_patterns, address)
-            elif address and not open_to_all.match(address) and not re.search(r"[<^(]", address):
-                found.append(f"/{address}")
-
-    walk(get_resolver().url_patterns, "")
-    return found
 
 
 @pytest.mark.parametrize("admin", ADMINS)

@@ -9,9 +9,9 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.registers.models import Entry
+from tests.domain.registers.helpers import admit, take_all
 from tests.domain.registers.offices import Offices
-from tests.domain.registers.test_membership import admit, take_all
-from tests.journeys.browser.test_registers import confirm, press
+from tests.journeys.browser.helpers import confirm, press
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import enter
 

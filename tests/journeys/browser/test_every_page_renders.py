@@ -13,8 +13,8 @@ from taizhang.web.api.routes import ENDPOINTS
 from tests.everywhere.authorization.world import world
 from tests.journeys.browser.pages import every_page
 from tests.journeys.browser.personal_pages import furnish
-from tests.web.languages.test_reading import NOUNS
-from tests.web.test_query_counts import pages
+from tests.web.languages.helpers import NOUNS
+from tests.web.query_counts_helpers import pages
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FEWEST_PAGES = 100

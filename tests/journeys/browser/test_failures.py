@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.wording import wording_as_text
-from tests.journeys.browser.test_report_editor import draft_april
+from tests.journeys.browser.helpers import draft_april
 from tests.support.scenarios.district import enter
 from tests.support.scenarios.people import PASSWORD
 from tests.web import shown

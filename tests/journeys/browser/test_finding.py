@@ -3,15 +3,14 @@
 from datetime import date
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page
 
 from taizhang.domain.inspections.models import Finding, FindingState
+from tests.journeys.browser.finding_helpers import accept, look_again, put_right, raise_finding
 from tests.support.factories.inspections import assignment, observation, visited
 from tests.support.scenarios.district import enter
-from tests.web.axe import violations
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-WRONG = "两次党员大会没有写明表决结果"
 
 
 @pytest.fixture
@@ -22,10 +21,6 @@ def visit(district):
     observation(made, "K2.1", "met")
     observation(made, "K2.2", "unmet")
     return made
-
-
-def press(screen: Page, name: str) -> None:
-    screen.get_by_role("button", name=name, exact=True).first.click()
 
 
 def test_a_finding_until_it_holds(district, visit, live: str, screen: Page, photograph, settings):
@@ -44,50 +39,3 @@ def test_a_finding_until_it_holds(district, visit, live: str, screen: Page, phot
     assert found.rectification.recheck.holds
     assert found.rectification.submission.submitted_by_name == "周建华"
     assert found.rectification.submission.decided_by_name == "孙丽"
-
-
-def raise_finding(screen: Page, live: str, visit, photograph) -> str:
-    """What was not met stands on the page of the visit; the office writes what is to be put right, and by when."""
-    screen.goto(f"{live}/visits/{visit.pk}/")
-    screen.get_by_role("link", name="需要整改的问题").click()
-    screen.get_by_label("存在问题").fill(WRONG)
-    assert violations(screen) == []
-    photograph("finding-raising")
-    press(screen, "登记所选问题")
-    expect(screen.get_by_role("heading", name=WRONG)).to_be_visible()
-    photograph("finding-raised")
-    return screen.url
-
-
-def put_right(screen: Page, live: str, photograph) -> None:
-    """The secretary meets it on the first page, says in a sentence what will be done, and hands it in."""
-    screen.locator("main").get_by_role("link", name=WRONG).first.click()
-    screen.get_by_label("整改措施").fill("当场记下表决票数，补记两次会议")
-    screen.get_by_label("整改责任人").select_option(label="周建华")
-    press(screen, "保存")
-    expect(screen.get_by_text("整改是否已完成？")).to_be_visible()
-    screen.get_by_label("整改情况").first.fill("两次会议已补记")
-    photograph("finding-under-way")
-    press(screen, "提交")
-    expect(screen.get_by_text("待验收", exact=True).first).to_be_visible()
-    expect(screen.get_by_role("button", name="验收销号")).to_have_count(0)
-
-
-def accept(screen: Page, live: str, photograph) -> None:
-    """The first page of the office says that something waits; another person accepts it."""
-    screen.get_by_role("link", name="1项整改待验收", exact=True).click()
-    screen.locator("#list tbody a").first.click()
-    photograph("finding-handed-in")
-    screen.get_by_label("验收意见").fill("看了会议记录，票数清楚")
-    press(screen, "验收销号")
-    expect(screen.get_by_text("已销号", exact=True).first).to_be_visible()
-
-
-def look_again(screen: Page, live: str, address: str, photograph) -> None:
-    screen.goto(address)
-    screen.get_by_label("保持良好").check()
-    photograph("finding-again")
-    press(screen, "保存")
-    expect(screen.get_by_text("回头看：保持良好")).to_be_visible()
-    assert violations(screen) == []
-    photograph("finding-holds")

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.duties.models import Duty
+from tests.journeys.browser.helpers import sign_in
 from tests.support.plugins.ready_pages import wait_until_ready
 from tests.support.scenarios.district import enter
-from tests.support.scenarios.people import PASSWORD
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MOST_INPUTS = 12  # typed or tapped beyond what is prefilled
@@ -26,16 +26,6 @@ class Hand:
     def type(self, target: Locator, text: str) -> None:
         self.count += 1
         target.fill(text)
-
-
-def sign_in(screen: Page, site: str, username: str) -> None:
-    """Sign in through the page, as somebody else than before."""
-    screen.context.clear_cookies()
-    screen.goto(f"{site}/accounts/login/")
-    screen.fill("input[name=login]", username)
-    screen.fill("input[name=password]", PASSWORD)
-    screen.locator("form:has(input[name=password]) button").click()
-    screen.wait_for_url(f"{site}/")
 
 
 def kind(screen: Page, code: str) -> Locator:

@@ -3,28 +3,18 @@
 from datetime import date
 
 import pytest
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import expect
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from tests.domain.registers.test_logs import TEXT
-from tests.journeys.browser.test_registers import press
+from tests.domain.registers.logs_helpers import TEXT
+from tests.journeys.browser.helpers import paste, press
 from tests.support.factories.access import account, grant
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import actor, enter
-from tests.web.registers.test_periods import APRIL, month, projects
+from tests.web.registers.helpers import APRIL, month, projects
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-PASTE = """(cell, text) => {
-  const clipboardData = new DataTransfer();
-  clipboardData.setData("text/plain", text);
-  cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-}"""
-
-
-def paste(cell: Locator, text: str) -> None:
-    cell.evaluate(PASTE, text)
 
 
 def test_an_office_pastes_the_month_of_all_its_projects(district, live, screen, photograph):

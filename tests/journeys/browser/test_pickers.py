@@ -5,11 +5,11 @@ from playwright.sync_api import expect
 
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.models import Entry
-from tests.journeys.browser.test_registers import press
+from tests.journeys.browser.helpers import press
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import enter
-from tests.web.registers.test_pickers import FIELDS
+from tests.web.registers.helpers import FIELDS
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -7,16 +7,12 @@ import pytest
 from openpyxl import Workbook
 from playwright.sync_api import Page, expect
 
-from taizhang.domain.access.models import Account
 from taizhang.domain.registers.models import Entry
+from tests.journeys.browser.helpers import confirm, press
 from tests.support.factories.registers import entry, log_row, register, step_taken
 from tests.support.scenarios.district import enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-
-def press(screen: Page, name: str) -> None:
-    screen.get_by_role("button", name=name, exact=True).first.click()
 
 
 def workbook(*rows) -> dict[str, object]:
@@ -35,14 +31,6 @@ def take(screen: Page, live: str, found: Entry, step: str, on: date) -> None:
     screen.locator(".tz-step-form").get_by_label("办理日期", exact=True).first.fill(on.isoformat())
     screen.locator(".tz-step-form > button", has_text=step).click()
     expect(screen.locator(".tz-step-menu > summary", has_text=step)).to_be_visible()
-
-
-def confirm(screen: Page, live: str, found: Entry, above: Account, below: Account) -> None:
-    """Confirm the waiting step as the office above, and go on as the one below."""
-    enter(screen, live, above)
-    screen.goto(f"{live}/registers/entries/{found.pk}/")
-    press(screen, "通过")
-    enter(screen, live, below)
 
 
 def test_an_office_makes_a_register_of_its_workbook_once_it_names_the_basis(district, live, screen, photograph):

@@ -3,11 +3,10 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.wording import wording_as_text
-from taizhang.kernel.periods import Period
-from tests.support.scenarios.district import actor, enter
+from tests.journeys.browser.helpers import draft_april
+from tests.support.scenarios.district import enter
 from tests.web.axe import violations
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -42,11 +41,6 @@ def add_to_first_problem(page: Page, characters: str) -> None:
     problem.click()
     problem.evaluate("element => getSelection().collapse(element, element.childNodes.length)")
     compose(page, "pinyin", characters)
-
-
-def draft_april(district):
-    by = actor(district.street_officer)
-    return draft_report(kind="monthly-report", office=district.street, period=Period.parse("2018-M04"), by=by)
 
 
 def test_an_author_types_in_the_report_itself(district, live: str, page: Page):

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from taizhang.domain.registers.models import Entry
-from tests.journeys.browser.test_logs import paste
+from tests.journeys.browser.helpers import paste
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import enter
 

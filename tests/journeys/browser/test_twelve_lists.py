@@ -4,7 +4,7 @@ from itertools import cycle
 
 import pytest
 
-from tests.journeys.browser.test_office_list import follow_two_months
+from tests.journeys.browser.office_list_helpers import follow_two_months
 from tests.support.factories.office_lists import IDS, LISTS
 
 pytestmark = [pytest.mark.browser, pytest.mark.release]

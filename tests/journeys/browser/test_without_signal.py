@@ -1,24 +1,20 @@
 """An inspector goes where there is no signal: everything is answered there, and arrives when the signal is back."""
 
-from datetime import date, datetime
-from io import BytesIO
+from datetime import date
 
 import pytest
-from PIL import Image
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from taizhang.domain.inspections.models import Conclusion, Observation, Picture, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
+from tests.journeys.browser.helpers import BEFORE, PATIENCE, item, photo, ready, strip
 from tests.support.factories import inspections
-from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import enter
 from tests.support.scenarios.people import PASSWORD
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 TODAY = date(2018, 5, 18)
-PATIENCE = 30_000  # milliseconds: what is sent waits a moment for more
-BEFORE = SEED.later(datetime(2018, 5, 16, 9, tzinfo=SEED.at.tzinfo))
 
 
 @pytest.fixture
@@ -29,28 +25,6 @@ def visit(district, settings, tmp_path) -> Visit:
     made = plan_visit(plan=plan, entry=VisitEntry(district.first, TODAY, "一人", "查看会议记录"), by=BEFORE)
     inspections.assignment(made, district.street_officer.person)
     return made
-
-
-def photo() -> dict:
-    content = BytesIO()
-    Image.effect_noise((2400, 400), 40).convert("RGB").save(content, "JPEG")  # wide enough to be scaled down
-    return {"name": "会场.jpg", "mimeType": "image/jpeg", "buffer": content.getvalue()}
-
-
-def ready(phone: Page, live: str) -> None:
-    """The page was opened once where there is a signal."""
-    phone.goto(f"{live}/field/", timeout=PATIENCE)
-    strip(phone, "arrived")
-    phone.evaluate("navigator.serviceWorker.ready")
-
-
-def strip(phone: Page, how: str) -> None:
-    """The line above the page says how things stand."""
-    expect(phone.locator("[data-strip]")).to_have_attribute("data-strip", how, timeout=PATIENCE)
-
-
-def item(phone: Page, code: str) -> Locator:
-    return phone.locator("li", has=phone.locator(".tz-checks-code", has_text=code)).first
 
 
 def sign(phone: Page) -> None:

@@ -6,12 +6,7 @@ from taizhang.kernel.filling.addresses import list_blanks
 from taizhang.kernel.filling.layout import outline_form
 from taizhang.kernel.filling.structure import Blank
 from taizhang.kernel.tables.cells import Sheet
-from taizhang.kernel.tables.corrections import name_column
-from tests.kernel.filling.test_layout import outline, spell_columns, with_and_without_borders
-
-
-def spell_cells(sheet):
-    return " ".join(f"{name_column(slot.column)}{slot.row}={'/'.join(slot.parts)}" for slot in sheet.cells)
+from tests.kernel.filling.helpers import outline, spell_cells, spell_columns, with_and_without_borders
 
 
 @with_and_without_borders

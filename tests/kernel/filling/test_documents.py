@@ -15,7 +15,7 @@ from taizhang.kernel.filling.documents.writing import fill_document
 from taizhang.kernel.filling.files import read_form_file, require_writable, write_form_files
 from taizhang.kernel.filling.layout import outline_form
 from taizhang.kernel.filling.structure import Replacement, SheetChanges
-from tests.kernel.filling.test_cells import spell_cells
+from tests.kernel.filling.helpers import spell_cells
 from tests.kernel.word.word_files import cell, paragraph, run, table, write_word
 from tests.support.factories.word_forms import blank_document, read_paragraphs, read_tables
 

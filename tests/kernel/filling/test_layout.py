@@ -9,6 +9,7 @@ from taizhang.kernel.filling.layout import identify_layout, is_placeholder, outl
 from taizhang.kernel.filling.structure import Blank
 from taizhang.kernel.tables.cells import Sheet
 from tests.kernel.filling.drawing import draw
+from tests.kernel.filling.helpers import outline, spell_columns, with_and_without_borders
 
 LETTERS = {"title": "T", "heading": "H", "data": "D", "section": "S", "total": "+", "left-out": "x"}
 BRANCHES = """
@@ -23,19 +24,10 @@ BRANCHES = """
     |合计|<|=SUM(C7:C8)|||
     注：请如实填写。
 """
-with_and_without_borders = pytest.mark.parametrize("boxed", [True, False])
-
-
-def outline(drawing, answers=None, **options):
-    return outline_form(draw(drawing.replace(" // ", "\n"), **options), answers or {})[0]
 
 
 def spell_roles(sheet):
     return "".join(LETTERS.get(sheet.roles.get(row), ".") for row in range(1, max(sheet.roles) + 1))
-
-
-def spell_columns(table):
-    return " ".join("/".join(slot.parts) for slot in table.columns)
 
 
 @with_and_without_borders

@@ -4,7 +4,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import (
@@ -23,22 +22,8 @@ from taizhang.kernel.scoring import (
 from taizhang.kernel.scoring.changing import Gain, Lift, OpenItem, Way
 from taizhang.kernel.scoring.comparing import Quartiles, quartiles, since
 from taizhang.kernel.scoring.telling import way
+from tests.kernel.scoring.helpers import NAME, Q1, Q2, Table
 from tests.kernel.scoring.strategies import YEAR, facts, trees
-
-Q1 = Period.parse("2018-Q1")
-Q2 = Period.parse("2018-Q2")
-NAME = Label("指标", "indicator")
-
-
-class Table:
-    """Facts given as {(measure, period code) or measure: (numerator, denominator)}."""
-
-    def __init__(self, given):
-        self.given = given
-
-    def read(self, measure, period):
-        found = self.given.get((measure, str(period)), self.given.get(measure))
-        return None if found is None else Measure(*found)
 
 
 def rate(measure):

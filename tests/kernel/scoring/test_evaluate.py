@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 
-from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import (
@@ -24,20 +23,10 @@ from taizhang.kernel.scoring import (
     shown,
 )
 from taizhang.kernel.scoring.nodes import as_of
+from tests.kernel.scoring.evaluate_helpers import Table
 
 Y2018 = Period.of_year(2018)
 NAME = Label("指标", "indicator")
-
-
-class Table:
-    """Facts given as {measure: (numerator, denominator) or None} for the year, or {(measure, period code): …}."""
-
-    def __init__(self, given):
-        self.given = given
-
-    def read(self, measure, period):
-        found = self.given.get((measure, str(period)), self.given.get(measure))
-        return None if found is None else Measure(*found)
 
 
 def rate(measure="a", **rest):

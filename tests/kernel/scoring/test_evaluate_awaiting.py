@@ -4,7 +4,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByRate, Label, Mean, Outcome, Weighted, awaiting, evaluate
 from taizhang.kernel.scoring.telling import sentence
-from tests.kernel.scoring.test_evaluate import Table
+from tests.kernel.scoring.evaluate_helpers import Table
 
 QUARTER = Period.parse("2018-Q2")
 JUNE = Period.parse("2018-M06")

@@ -10,7 +10,7 @@ from taizhang.kernel.scoring import POINT, Adjusted, ByCount, ByRate, ByVotes, L
 from taizhang.kernel.scoring.comparing import pair_parts
 from taizhang.kernel.scoring.telling import summarize
 from tests.kernel.scoring import strategies
-from tests.kernel.scoring.test_comparing import NAME, Q1, Q2, Table
+from tests.kernel.scoring.helpers import NAME, Q1, Q2, Table
 
 LEDGER = ByRate("ledger", Label("台账", "Ledger"), "ledger")
 VISIT = ByRate("visit", Label("走访", "Visit"), "visit")

@@ -5,7 +5,7 @@ import pytest
 from taizhang.kernel.tables.closing_totals import list_rows_after_total
 from taizhang.kernel.tables.corrections import correct_sheets
 from taizhang.kernel.tables.sheets import outline_tables
-from tests.kernel.tables.test_corrections import make_sheet
+from tests.kernel.tables.helpers import make_sheet
 
 HEADS = ["日期", "摘要", "金额（元）"]
 MARCH = [["2018-03-05", "订阅报刊", 500], ["2018-03-20", "制作展板", 300]]

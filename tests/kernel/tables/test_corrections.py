@@ -6,15 +6,12 @@ from copy import deepcopy
 import pytest
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.tables.cells import Merged, Sheet, filled
+from taizhang.kernel.tables.cells import Merged, filled
 from taizhang.kernel.tables.corrections import Role, correct_sheets, make_key, name_column
 from taizhang.kernel.tables.memory import recall_corrections, remember_corrections
-from taizhang.kernel.tables.sheets import find_lost_cells, find_tables, list_skipped_tables, outline_tables
-from taizhang.kernel.tables.vocabulary import Item
+from taizhang.kernel.tables.sheets import find_lost_cells, list_skipped_tables, outline_tables
+from tests.kernel.tables.helpers import COLUMNS, HEADS, YARDS, both_ways, by_words, make_sheet, values
 
-COLUMNS = (Item("name", "楼院"), Item("budget", "预算"), Item("households", "户数"))
-HEADS = ["楼院", "预算"]
-YARDS = [["甲院", 100], ["乙院", 200], ["丙院", 50]]
 NAMES = ["甲院", "乙院", "丙院"]
 STRAY_ROWS = (
     [],
@@ -27,22 +24,6 @@ STRAY_ROWS = (
     ["楼院", "户数"],
     HEADS,
 )
-
-
-def by_words(sheets):
-    return find_tables(sheets, COLUMNS, (("name",),), ("name",))
-
-
-both_ways = pytest.mark.parametrize("read", [by_words, outline_tables])
-
-
-def make_sheet(*rows, name="", **more):
-    width = max(map(len, rows))
-    return Sheet(name, [[*row, *[""] * (width - len(row))] for row in rows], **more)
-
-
-def values(*tables):
-    return [list(entry.cells.values()) for table in tables for entry in table.entries]
 
 
 @both_ways

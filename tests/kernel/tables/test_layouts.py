@@ -7,7 +7,7 @@ import pytest
 from taizhang.kernel.tables.cells import Merged, Percent
 from taizhang.kernel.tables.sheets import find_tables, outline_tables
 from taizhang.kernel.tables.vocabulary import Item
-from tests.kernel.tables.test_corrections import HEADS, YARDS, both_ways, by_words, make_sheet, values
+from tests.kernel.tables.helpers import HEADS, YARDS, both_ways, by_words, make_sheet, values
 
 
 def outline(*rows, merged=()):

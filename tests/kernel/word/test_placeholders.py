@@ -1,7 +1,6 @@
 """The placeholders of a Word form are filled with text, and nothing else changes."""
 
 from io import BytesIO
-from zipfile import ZipFile
 
 import pytest
 from docx import Document
@@ -11,6 +10,7 @@ from docx.oxml.ns import nsdecls
 from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.word.placeholders import MOST_PLACEHOLDERS, fill_placeholders, list_placeholders
+from tests.kernel.word.helpers import unpack
 
 BOX = f"""<w:pict {nsdecls("w")} xmlns:v="urn:schemas-microsoft-com:vml"><v:shape><v:textbox><w:txbxContent><w:p>
 <w:sdt><w:sdtPr><w:dataBinding/></w:sdtPr><w:sdtContent><w:r><w:t>｛｛框｝｝</w:t></w:r></w:sdtContent></w:sdt>
@@ -28,11 +28,6 @@ def write(*paragraphs: str) -> bytes:
     for text in paragraphs:
         document.add_paragraph(text)
     return save(document)
-
-
-def unpack(content: bytes) -> dict[str, bytes]:
-    with ZipFile(BytesIO(content)) as archive:
-        return {name: archive.read(name) for name in archive.namelist()}
 
 
 def test_a_placeholder_is_filled_wherever_word_splits_it():

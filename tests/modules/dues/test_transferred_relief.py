@@ -16,8 +16,8 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.kinds import Kind as OrganizationKind
 from taizhang.modules.dues.actions.reliefs import reopen_relief
 from taizhang.modules.dues.models import Relief
+from tests.modules.dues.helpers import ask, decide
 from tests.modules.dues.steps import BY, acting_on, may
-from tests.modules.dues.test_reliefs import ask, decide
 from tests.support.factories import dues, orgs
 from tests.support.scenarios.district import browser_of
 

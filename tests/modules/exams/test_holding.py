@@ -16,12 +16,12 @@ from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.exams.actions.exams import correct_key, withdraw_exam
 from taizhang.modules.exams.actions.sheets import SheetEntry, enter_sheets
-from taizhang.modules.exams.answering import begin_sitting, hand_in, list_questions, save_answer
 from taizhang.modules.exams.measures import count_checked_members, find_checked_members
 from taizhang.modules.exams.models import Exam, Paper, Purpose, Sitting
 from taizhang.modules.exams.results import calculate_result, calculate_totals
 from taizhang.modules.exams.rolls import find_audience
 from taizhang.web.ui import clock
+from tests.modules.exams.helpers import sit
 from tests.support.factories import exams, orgs
 from tests.support.scenarios.district import MOMENT, actor, browser_of
 
@@ -44,14 +44,6 @@ def read(account, address: str, data=None) -> str:
     english = {"Accept-Language": "en"}
     send = browser.get if data is None else browser.post
     return send(address, data, follow=True, headers=english).text
-
-
-def sit(exam: Exam, person_id, position: int, answer: list) -> None:
-    moment = {"device": "phone", "now": MOMENT}
-    begin_sitting(exam=exam, person_id=person_id, **moment)
-    sitting = exam.sittings.get(person=person_id)
-    save_answer(sitting=sitting, asked=list_questions(sitting)[position - 1], answer=answer, **moment)
-    hand_in(sitting=exam.sittings.get(person=person_id), **moment)
 
 
 def marks_of(account) -> Decimal:

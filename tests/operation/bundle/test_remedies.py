@@ -18,7 +18,7 @@ from taizhang.config.postgres_binaries import NoBinaries, find_binaries, find_cl
 from taizhang.domain.assessments.engine.spark import start_local_session
 from taizhang.kernel.bundle import MARK, RUNTIME
 from taizhang.kernel.errors import Refused
-from tests.config.test_binaries import SERVER, install
+from tests.config.helpers import SERVER, install
 
 
 def unpack(top: Path, major: int) -> Path:

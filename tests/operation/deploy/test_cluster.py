@@ -11,9 +11,8 @@ import yaml
 
 from taizhang.config.database import database_settings
 from taizhang.core.witness_files import find_witness_file
+from tests.operation.deploy.helpers import ANALYZE, PROGRAM, read_page
 from tests.operation.deploy.sites import DEPLOY, MAIN_FILE, NGINX
-from tests.operation.deploy.test_guides import read_page
-from tests.operation.deploy.test_units import ANALYZE, PROGRAM
 from tests.support import programs
 from tests.support.servers import reserve_port, wait_until
 

@@ -8,11 +8,11 @@ from importlib import import_module
 import pytest
 
 from taizhang.config import cli
+from tests.operation.deploy.helpers import DOCS, read_page
 from tests.operation.deploy.sites import DEPLOY
 from tests.update_messages import CATALOGUE
 
 pytestmark = pytest.mark.slow
-DOCS = DEPLOY.parent / "docs"
 CHINESE = "operations.zh-CN.md"
 GUIDES = ["operations.md", CHINESE]
 # A command at the start of a line of code or between backticks, after any variables, and up to its end.
@@ -25,11 +25,6 @@ FOREIGN_QUOTES = {
     "重定向的次数过多",
     "要求",
 }
-
-
-def read_page(name: str) -> str:
-    """Return a page of docs/operating, with each continued command on one line."""
-    return (DOCS / "operating" / name).read_text("utf-8").replace("\\\n", "")
 
 
 def list_pages(guide: str) -> list[str]:

@@ -16,8 +16,8 @@ from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.queries import find_case_by_receipt
 from taizhang.modules.exams.actions.sheets import issue_slips
 from tests.domain.assessments.reviewed import voting
+from tests.operation.deploy.helpers import PUBLISHED
 from tests.operation.deploy.sites import Proxy, Visitor, read_example_settings
-from tests.operation.deploy.test_published_routes import PUBLISHED
 from tests.support import databases
 from tests.support.factories import ballots, exams, registers, surveys
 from tests.support.factories.orgs import SEED

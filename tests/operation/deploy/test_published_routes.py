@@ -1,5 +1,6 @@
 """Each route that the phones' site could publish has a decision. test_nginx.py checks that nginx follows them."""
 
+from tests.operation.deploy.helpers import PUBLISHED
 from tests.support.site_routes import addresses
 
 PREFIXES = (
@@ -14,15 +15,6 @@ PREFIXES = (
     "language/",
     "static/",
 )
-PUBLISHED = {
-    *("ballots:code", "ballots:casting", "ballots:thanks"),
-    *("reviewing:panel", "reviewing:casting", "reviewing:thanks"),
-    *("surveys:answering", "surveys:wishing"),
-    *("exams:entrance", "exams:answering", "exams:sitting", "exams:leaving"),
-    *("case_new", "case_summary", "case_receipt", "case_receipt_rating", "case_receipt_reopening"),
-    *("registers:certificate_search", "registers:certificate"),
-    *("help:topic", "language"),
-}
 # These need no sign-in either, but are for staff.
 WITHHELD = {
     *("setup", "demo_sign_in", "outside_sign_in", "outside_callback", "outside_wecom_domain_file"),

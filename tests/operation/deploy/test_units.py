@@ -12,12 +12,11 @@ import pytest
 
 from taizhang.config import cli
 from taizhang.config.postgres_server import socket_folder
+from tests.operation.deploy.helpers import ANALYZE, PROGRAM
 from tests.operation.deploy.sites import DEPLOY, read_example_settings
 from tests.support import programs
 
 pytestmark = pytest.mark.slow
-ANALYZE = "/usr/bin/systemd-analyze"
-PROGRAM = "/opt/taizhang/taizhang"
 SERVICES = ["taizhang.service", "taizhang-backup.service"]
 DAY = 24 * 3600  # seconds
 

@@ -13,8 +13,8 @@ import pytest
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.domain.notices.connectors import opening
 from taizhang.domain.notices.deliveries import Run, deliver
+from tests.domain.notices.helpers import MORNING, waiting
 from tests.domain.notices.sinks import HookSink, running
-from tests.domain.notices.test_deliveries import MORNING, waiting
 from tests.support import databases
 from tests.support.factories import notices
 from tests.support.scenarios.district import district

@@ -23,7 +23,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity
 from taizhang.modules.experts.actions import ConsultationEntry, ask_panel
 from tests.domain.inspections.supervision import by
-from tests.domain.records.test_evidence import picture
+from tests.domain.records.helpers import picture
 from tests.support.factories import (
     appraisal,
     assignments,

@@ -15,7 +15,7 @@ from schemathesis.checks import CHECKS
 from taizhang.config.wsgi import application
 from taizhang.web.api.endpoint import Endpoint
 from tests.web.api.everything import Everything
-from tests.web.api.test_openapi_schema import (
+from tests.web.api.openapi_schema_helpers import (
     ALL,
     ROOMS,
     build_body,
@@ -24,8 +24,8 @@ from tests.web.api.test_openapi_schema import (
     calls,
     operations,
 )
-from tests.web.api.test_openapi_schema import one_transaction as one_transaction
-from tests.web.api.test_openapi_schema import there as there
+from tests.web.api.openapi_schema_helpers import one_transaction as one_transaction
+from tests.web.api.openapi_schema_helpers import there as there
 
 pytestmark = pytest.mark.release
 EACH = 4  # examples of every call, allowed and forbidden

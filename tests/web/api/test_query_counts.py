@@ -12,19 +12,13 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Attendance
 from tests.domain.inspections.supervision import handed_in
 from tests.support.scenarios.district import actor, gathering
-from tests.web.api.programs import Program, new
+from tests.web.api.helpers import asked
+from tests.web.api.programs import new
 from tests.web.api.reported import drafted
 
 pytestmark = pytest.mark.slow
 BUDGET = 15
 DRAFT_BUDGET = 23  # An unsigned report is calculated again, to say how many of its numbers have changed.
-
-
-def asked(program: Program, where: str) -> int:
-    program.get(where)
-    with CaptureQueriesContext(connection) as queries:
-        assert program.get(where).status_code == 200, where
-    return len(queries)
 
 
 @pytest.fixture

@@ -9,11 +9,11 @@ from taizhang.domain.inspections.models import Observation, Picture, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.domain.inspections.visits.observations import find_current_observations
-from tests.domain.records.test_evidence import picture
+from tests.domain.records.helpers import picture
 from tests.support.factories import inspections
 from tests.support.factories.orgs import SEED
+from tests.web.api.helpers import asked
 from tests.web.api.programs import TODAY, Program, new, problem
-from tests.web.api.test_query_counts import asked
 
 pytestmark = pytest.mark.slow
 NOW = "2018-05-18T02:00:00Z"

@@ -17,7 +17,7 @@ from tests.support.factories import applicants, registers
 from tests.support.factories.orgs import SEED
 from tests.support.response_texts import read_text
 from tests.support.scenarios.district import gathering
-from tests.web.archives.test_views import builds as builds
+from tests.web.archives.helpers import builds as builds
 
 pytestmark = pytest.mark.slow
 BOOK = "/organizations/HJ1/book.docx"

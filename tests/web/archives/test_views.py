@@ -6,25 +6,13 @@ from zipfile import ZipFile
 
 import pytest
 
-from taizhang.domain.archives import building
 from taizhang.domain.archives.models import Archive
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from tests.support.factories.orgs import SEED
+from tests.web.archives.helpers import builds as builds
 
 pytestmark = pytest.mark.slow
 PAGE = "/organizations/HJ1/archives/"
-
-
-@pytest.fixture
-def builds(settings, tmp_path, monkeypatch) -> list[building.Build]:
-    """The requests that pages make in January 2019; the test runs them, in place of a thread."""
-    settings.MEDIA_ROOT = tmp_path
-    settings.TODAY = date(2019, 1, 8)
-    waiting = []
-    monkeypatch.setattr(
-        "taizhang.web.archives.views.build_in_background", lambda *asked: waiting.append(building.prepare_build(*asked))
-    )
-    return waiting
 
 
 def test_a_secretary_archives_the_year_that_has_ended_and_only_she_downloads_it(signed_in, builds):

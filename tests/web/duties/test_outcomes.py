@@ -22,8 +22,8 @@ from taizhang.kernel.periods import Period
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.support.snapshots import built_once
-from tests.web.duties.ledger.test_grid import count_rows
-from tests.web.duties.test_timeliness import TODAY, hold_meetings, morning
+from tests.web.duties.helpers import TODAY, hold_meetings, morning
+from tests.web.duties.ledger.helpers import count_rows
 
 pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)

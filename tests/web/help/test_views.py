@@ -10,13 +10,9 @@ from taizhang.domain.preferences.models import Tour
 from taizhang.web.help.topics import load_posts, load_topics
 from tests.support.factories import preferences
 from tests.support.scenarios.district import browser_of
+from tests.web.help.helpers import PARTS
 
 pytestmark = pytest.mark.slow
-PARTS = {
-    "secretary": "secretary", "recorder": "recorder", "office": "street_officer", "district_office": "district_officer",
-    "leader": "leader", "member": "member", "system_admin": "system_admin", "security_admin": "security_admin",
-    "audit_admin": "audit_admin",
-}  # fmt: skip
 OFFER = "data-tour-start"
 
 

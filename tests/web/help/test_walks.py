@@ -10,7 +10,7 @@ from taizhang.web.help.topics import load_posts
 from tests.journeys.browser.loading import omit_badge
 from tests.support.scenarios.district import enter
 from tests.web.axe import violations
-from tests.web.help.test_views import PARTS
+from tests.web.help.helpers import PARTS
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 LEAF = re.compile(rb"/Type\s*/Page\b(?!s)")

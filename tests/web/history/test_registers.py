@@ -10,8 +10,7 @@ from taizhang.domain.registers.actions.entries import EntryInput, add_entries, c
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, log_row, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_sealed import HARDSHIP, history
-from tests.web.registers.test_views import said
+from tests.web.registers.helpers import HARDSHIP, history, said
 
 pytestmark = pytest.mark.django_db
 CHANGE = re.compile(r"<li>([^<]*)：<del>([^<]*)</del>.*?<ins>([^<]*)</ins>")

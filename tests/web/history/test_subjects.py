@@ -30,6 +30,7 @@ from taizhang.web.history.entries import effective_day, list_items_on
 from taizhang.web.history.subjects import OWNER_KINDS, REGISTERS, SUBJECT_KINDS
 from tests.support.factories import burden, inspections
 from tests.support.scenarios.district import MOMENT, actor, gathering
+from tests.web.history.helpers import read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 20)
@@ -86,12 +87,6 @@ TOLD_ELSEWHERE = {
 
 def of(key, kind: str = "", **query: str) -> str:
     return f"/history/?subject={key}&kind={kind}" + "".join(f"&{name}={value}" for name, value in query.items())
-
-
-def read(client, address: str) -> str:
-    response = client.get(address)
-    assert response.status_code == 200, address
-    return response.content.decode()
 
 
 def test_every_kind_names_a_model_a_column_and_a_kind_that_exist():

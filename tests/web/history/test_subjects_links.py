@@ -8,7 +8,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.actions import discard_form
 from taizhang.domain.orgs.models import Organization
 from tests.support.factories import access, burden, feeds, inspections, notices, policies
-from tests.web.history.test_subjects import read
+from tests.web.history.helpers import read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

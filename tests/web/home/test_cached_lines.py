@@ -12,7 +12,7 @@ from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.scenarios.district import actor, browser_of, district, gathering
-from tests.web.test_cached_counts import caching, tables_of  # noqa: F401
+from tests.web.cached_counts_helpers import caching, tables_of  # noqa: F401
 
 pytestmark = pytest.mark.slow
 UNAUDITED = (

@@ -11,6 +11,7 @@ from taizhang.domain.indicators import layouts
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.supplied import EMPTY, TABLES, find_supplied
 from tests.web.indicators.gatherings import life as life
+from tests.web.indicators.helpers import find_link
 from tests.web.indicators.reading import open_page, read_sheet, read_table
 
 pytestmark = pytest.mark.slow
@@ -30,10 +31,6 @@ BAD = {
     "i=members&table=life": "只能指定其中一种",
     "table=nothing": "nothing",
 }
-
-
-def find_link(page: str, words: str) -> str:
-    return unescape(re.findall(rf'<a [^>]*?href="(/[^"]+)"[^>]*>{words}<', page)[-1])
 
 
 def test_every_supplied_table_shows_all_its_indicators_to_an_office(life, signed_in):

@@ -16,9 +16,8 @@ from taizhang.web.indicators.lookups import Inquiry
 from taizhang.web.indicators.views import VIEW
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.web.indicators.gatherings import life as life
+from tests.web.indicators.helpers import find_link, run_count
 from tests.web.indicators.reading import add_up_rows, open_page, read_sheet, read_table
-from tests.web.indicators.test_page import find_link
-from tests.web.indicators.test_programs import run_count
 
 pytestmark = pytest.mark.slow
 QUERY = "i=gatherings.held&organization=410103010005&period=2018&by=branches&columns=month"

@@ -1,25 +1,18 @@
 """The API and the command give the numbers of the page, and the manual lists the whole catalogue."""
 
 import json
-from argparse import ArgumentParser
 
 import pytest
 
-from taizhang.config.commands import count
 from taizhang.domain.access.roles import Permission
 from taizhang.kernel.errors import Refused
 from tests.web.api.programs import Program, key_of, problem
 from tests.web.indicators.gatherings import life as life
+from tests.web.indicators.helpers import run_count
 from tests.web.indicators.reading import list_api_rows, read_table
 
 pytestmark = pytest.mark.slow
 QUERY = "i=members&i=gatherings.attendance&by=branches&period=2018-M05"
-
-
-def run_count(words: str) -> None:
-    parser = ArgumentParser()
-    count.arguments(parser)
-    count.run(parser.parse_args(words.split()))
 
 
 def test_the_page_the_api_and_the_command_agree(life, signed_in, capsys):

@@ -14,8 +14,9 @@ from tests.journeys.browser.pages import doors
 from tests.journeys.browser.personal_pages import furnish
 from tests.support.scenarios.district import browser_of
 from tests.web.languages import TAGS
+from tests.web.languages.helpers import NOUNS
 from tests.web.languages.reading import WIDE, names, read, without
-from tests.web.test_query_counts import pages
+from tests.web.query_counts_helpers import pages
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 # Signs of the product that are the same in every language.
@@ -42,13 +43,6 @@ LITERAL = [
 TYPED = re.compile(r"休|上班|按周")
 APART = {"/gallery/"}  # made of invented rows, for those who build; not served outside of development
 ALONE = {"/field/"}  # without the site around it: what works without a signal cannot ask for another language
-NOUNS = (
-    *("records:record", "duties:duty", "reviews:review", "points:entry", "person", "history"),
-    *("inspections:plan", "inspections:visit", "rounds:round", "rounds:draw", "recounts:visit", "oddities:oddity"),
-    *("findings:finding", "findings:letter", "form", "form_answer", "form_answers", "my_case", "notices:circular"),
-    *("scores:tree", "scores:assessment", "scores:objection", "scores:result", "reviewing:meeting", "reports:report"),
-    *("schemes:version", "packs:institution", "packs:checklist", "policies:switch", "experts:consultation"),
-)
 READ_EVERYWHERE = ("zh-hant", "en")  # Traditional Chinese is converted from simplified, so it has the same faults.
 SENTENCE = re.compile(r"[A-Za-z]{2,}(?:,? [A-Za-z]{2,}){2,}")  # three words that nobody translated
 

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.orgs.models import Membership
-from tests.web.test_query_counts import assert_asked_no_more_often, grow
+from tests.web.query_counts_helpers import assert_asked_no_more_often, grow
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODES = {"district_officer": ("410103", "410103010005"), "street_officer": ("410103010", "HJ1")}

@@ -7,7 +7,7 @@ from taizhang.domain.records.entry import Absence
 from taizhang.domain.records.models import Activity, Attendance
 from tests.support.scenarios.district import browser_of, gathering
 from tests.web.editing.tabs import Tab
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
 

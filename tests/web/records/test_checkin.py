@@ -14,23 +14,15 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.records.views.drafts import SIGNER
 from tests.support.factories import policies
 from tests.support.scenarios.district import actor
+from tests.web.records.helpers import TYPED, begun
 
 pytestmark = pytest.mark.slow
-TYPED = {"organization": "HJ1", "title": "主题党日", "held_on": "2018-05-16", "institutions": ["L05"]}
 NEW = "/records/new/?organization=HJ1"
 
 
 @pytest.fixture
 def switched_on(cast):
     return policies.legal_basis(Switch.CHECK_IN, actor(cast.district_officer))
-
-
-def begun(client, key=None) -> str:
-    """A gathering that is being recorded; the address of its code's page."""
-    key = key or uuid7()
-    answer = client.post(f"/records/drafts/{key}/check-in/", TYPED | {"id": str(key)})
-    assert answer.status_code == 303, answer.content.decode()
-    return answer.headers["Location"]
 
 
 def token(client, address: str) -> str:

@@ -8,43 +8,20 @@ from django.urls import reverse
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.queries import calculate_light, calculate_lights_of, list_current_duties
 from taizhang.domain.inspections.findings.actions import findings
-from taizhang.domain.inspections.findings.actions.false_records import name_false_records
-from taizhang.domain.inspections.models import Shortfall
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.actions.doubts import DoubtAnswer
-from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.measures import Light
 from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
-from tests.web.records.test_form import typed
+from tests.web.records.helpers import TODAY, approve, find_false, typed
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
-TODAY = MOMENT.date()
-
-
-def approve(cast, record):
-    answer = DoubtAnswer("已电话核实。", accepts_all_kinds=True)
-    approve_records(submission_ids=[record.submission_id], answer=answer, by=actor(cast.street_officer))
-    record.refresh_from_db()
-    return record
 
 
 def read_light(cast):
     line = calculate_lights_of([cast.first.pk], TODAY)[cast.first.pk]
     assert line == calculate_light(list_current_duties(cast.first.pk, TODAY), TODAY)
     return line
-
-
-def find_false(cast, record):
-    seen = {"came_to_light": "records", "seen_on": TODAY, "seen_by": "区委组织部", "account": "走访党员时发现"}
-    source = findings.FindingSource(organization=cast.first, office=cast.street, **seen)
-    entry = findings.FindingEntry(
-        words="活动未开展", due_on=date(2018, 6, 30), institution="L05", shortfall=Shortfall.NOT_TRUE
-    )
-    finding = findings.raise_reported_finding(entry=entry, sighting=source, by=actor(cast.street_officer))
-    name_false_records(finding=finding, record_ids=[record.pk], by=actor(cast.street_officer))
-    return finding
 
 
 def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in, cast):

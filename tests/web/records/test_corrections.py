@@ -29,7 +29,7 @@ from taizhang.kernel.ids import uuid7
 from tests.support.factories import orgs
 from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
 from tests.web.api.programs import new, program_of
-from tests.web.records.test_completion import approve, find_false
+from tests.web.records.helpers import approve, find_false
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 TAB = "/reviews/?kind=corrections"

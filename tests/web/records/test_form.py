@@ -14,27 +14,9 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import duties
 from tests.support.scenarios.district import gathering
+from tests.web.records.helpers import NEW, opened, typed
 
 pytestmark = pytest.mark.slow
-NEW = "/records/new/?organization=HJ1"
-
-
-def typed(key=None, **changes):
-    """What the secretary sends of a theme day at which everyone was."""
-    values = {
-        "id": str(key or uuid7()),
-        "organization": "HJ1",
-        "institutions": ["L05"],
-        "title": "学习党的十九大精神",
-        "held_on": "2018-05-16",
-        "topics": "学习报告\n研究楼道灯",
-    }
-    return {**values, **changes}
-
-
-def opened(client, address=NEW):
-    """The form, after the redirect that gives it its identifier."""
-    return client.get(address, follow=True)
 
 
 def test_a_secretary_records_a_gathering(signed_in, cast):

@@ -6,7 +6,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
 from tests.support.scenarios.district import gathering
-from tests.web.records.test_form import NEW, opened, typed
+from tests.web.records.helpers import NEW, opened, typed
 
 pytestmark = pytest.mark.slow
 SAID = "当天已由李小川登记"

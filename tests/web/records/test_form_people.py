@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.models import Activity
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
 from tests.support.scenarios.district import actor, gathering
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GUESTS = "张华（街道党工委书记）\n居民代表5人\n\n  张华（街道党工委书记）"

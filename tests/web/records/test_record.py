@@ -14,7 +14,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, Evidence
 from tests.support.scenarios.district import actor, browser_of, gathering
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
 

@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.reviews import send_back_record
 from tests.support.factories import duties
 from tests.support.scenarios.district import actor, gathering
-from tests.web.records.test_form import typed
+from tests.web.records.helpers import typed
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 

@@ -13,7 +13,7 @@ from taizhang.domain.records.queries import calculate_digests
 from taizhang.domain.reports.figures import SOURCES
 from tests.support.scenarios.district import gathering
 from tests.web.api.programs import new, program_of
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)

@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import find_current_duties
 from tests.support.scenarios.district import gathering
-from tests.web.records.test_form import NEW, typed
+from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
 WENT = "已送五里堡街道审核"

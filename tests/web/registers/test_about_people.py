@@ -9,7 +9,7 @@ from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of, district
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HONOURS = (REGISTERS / "honours.yaml").read_text("utf-8")

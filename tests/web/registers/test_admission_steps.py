@@ -31,16 +31,16 @@ from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting, standing
-from tests.domain.registers.test_entries import state
 from tests.support.factories import access, orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_every_job import User
-from tests.web.registers.test_every_job import only_register_lines as only_register_lines
-from tests.web.registers.test_views import at
+from tests.web.registers.every_job_helpers import User
+from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
+from tests.web.registers.helpers import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"

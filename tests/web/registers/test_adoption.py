@@ -3,7 +3,6 @@
 from argparse import Namespace
 from datetime import date
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 
@@ -16,27 +15,16 @@ from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.drafting.step_revisions import StepInput
 from taizhang.domain.registers.drafting.upgrades import write_upgrade
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.supplied import load_versions
 from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_revisions import SITES, STEPS
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import SITES, STEPS, at, parse, read_earlier
 
 pytestmark = pytest.mark.slow
-EARLIER = Path(__file__).parent / "earlier"
 TARGETS = "annual-targets"
 APARTMENTS = "talent-apartments"
-
-
-def read_earlier(code: str) -> str:
-    return (EARLIER / f"{code}.yaml").read_text("utf-8")
-
-
-def parse(text: str):
-    return parse_definition(text.encode(), "register")
 
 
 @pytest.mark.django_db

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from taizhang.domain.registers.models import Entry
-from tests.domain.registers.test_calculation import YARDS
+from tests.domain.registers.helpers import YARDS
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 

@@ -14,7 +14,7 @@ from tests.support.factories.applicants import BORN, DEFINITION, NAME, NUMBER
 from tests.support.factories.orgs import SEED, person
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JOINING = "joining-the-party"

@@ -16,7 +16,7 @@ from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.doubts import read_confirmation
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, list_names, said, text_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -49,14 +49,6 @@ lights:
 measures:
   costs: {label: {zh: 总造价（元）}, sum: cost}
 """
-
-
-def text_of(page: str) -> str:
-    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
-
-
-def list_names(page: str) -> list[str]:
-    return re.findall(r">(\w桥)</a>", page)
 
 
 def spend(bridge: Entry, month: int, aim: int, paid: int) -> None:

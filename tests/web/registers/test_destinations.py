@@ -1,9 +1,6 @@
 """A workbook finds its register by its columns; its preview shows what changes, and can add a column."""
 
-import re
-
 import pytest
-from lxml import html
 
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
@@ -14,7 +11,7 @@ from tests.domain.registers.imports.offering import WELLS
 from tests.support.factories.orgs import SEED, organization
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, workbook
+from tests.web.registers.helpers import at, drop, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["序号", "机井名称", "造价（万元）", "工程状态"]
@@ -25,16 +22,6 @@ ROWS = [[number, f"{number}号井", 21000, "乙"] for number in range(1, 16)]
 def officer(town):
     register(text=WELLS)
     return browser_of(town.district_officer)
-
-
-def drop(client, *rows, name: str = "六月.xlsx"):
-    file = workbook(*rows)
-    file.name = name
-    return client.post(at("recognition"), {"file": file}, follow=True)
-
-
-def read(response) -> str:
-    return re.sub(r"\s+", " ", html.fromstring(response.content.decode()).xpath("//main")[0].text_content())
 
 
 def last_run() -> ImportRun:

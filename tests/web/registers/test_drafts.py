@@ -14,7 +14,7 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.written import find_misfit
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, said, workbook
+from tests.web.registers.helpers import at, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -9,10 +9,10 @@ from openpyxl import load_workbook
 
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.registers.models import Certificate, Entry
-from tests.domain.registers.test_presence import activity, station
+from tests.domain.registers.helpers import activity, station
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

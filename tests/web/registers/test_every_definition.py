@@ -10,7 +10,7 @@ from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, 
 from tests.support.factories.entry_values import TRICKY
 from tests.support.factories.register_lists import column, own_list, rows
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 # What lists, filters, templates, models and queries call their own things.

@@ -5,11 +5,9 @@ day of the first step is corrected.
 """
 
 from datetime import timedelta
-from urllib.parse import urldefrag
 
 import pytest
 from django.conf import settings as django_settings
-from lxml import html
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kinds import Kind
@@ -17,12 +15,12 @@ from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.step_order import find_end
 from taizhang.packs import REGISTERS
-from taizhang.web.additions import home_page
 from tests.support.factories import access, orgs
 from tests.support.factories.registers import register
-from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
-from tests.web.registers.test_views import at
+from tests.web.registers.every_job_helpers import User
+from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
+from tests.web.registers.helpers import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -54,54 +52,8 @@ def staff(town):
     }
 
 
-@pytest.fixture(autouse=True)
-def only_register_lines(monkeypatch):
-    """Leave out the sources of the to-do list that cannot name an entry; each is prepared again for every day."""
-    for name in home_page.sources.keys() - {"registers", "messages", "reviews"}:
-        monkeypatch.setitem(home_page.sources, name, (home_page.sources[name][0], lambda *_arguments: ()))
-
-
-class User:
-    """A browser, and the page that it shows."""
-
-    def __init__(self, account) -> None:
-        self.client = browser_of(account)
-
-    def open(self, address):
-        self.address = urldefrag(address).url
-        response = self.client.get(self.address)
-        assert response.status_code == 200, address
-        self.page = html.fromstring(response.text)
-        return self
-
-    def list_tasks(self, address):
-        return self.open("/inbox/").page.xpath(
-            "//li[contains(@class, 'tz-task')][.//a[contains(@href, $a)]]", a=address
-        )
-
-    def open_task(self, address, words):
-        tasks = [task for task in self.list_tasks(address) if words in task.text_content()]
-        assert len(tasks) == 1, f"{len(tasks)} lines say {words}"
-        return self.open(tasks[0].xpath(".//a/@href")[0])
-
-    def send(self, action, values, step=""):
-        """Fill in a form of the page, which must have an input for each value."""
-        forms = self.page.xpath("//main//form[@method='post']")
-        forms = [form for form in forms if (form.action or self.address).startswith(action)]
-        forms = [form for form in forms if not step or form.fields["step"] == step]
-        assert forms, f"The page has no form for {action} {step}"
-        assert set(values) <= set(forms[0].inputs.keys())
-        response = self.client.post(forms[0].action or self.address, dict(forms[0].form_values()) | values)
-        assert response.status_code == 303, (step, list_errors(response))
-
-
 def name_task(step):
     return (step.task or step.label).zh
-
-
-def list_errors(response):
-    errors = html.fromstring(response.text).xpath("//*[@role='alert' or contains(@class, 'error')]")
-    return [" ".join(error.text_content().split()) for error in errors]
 
 
 class Job:

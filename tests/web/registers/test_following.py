@@ -29,9 +29,8 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, Turn
 from taizhang.kernel.errors import Refused
 from tests.domain.orgs.imports import offering
+from tests.domain.registers.helpers import at, state, take
 from tests.domain.registers.offices import standing
-from tests.domain.registers.test_entries import at, state
-from tests.domain.registers.test_membership import take
 from tests.support.factories.orgs import DAY, SEED, branch, person
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of

@@ -7,8 +7,7 @@ from lxml import html
 
 from tests.domain.registers.offices import Offices
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_periods import read_inputs
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

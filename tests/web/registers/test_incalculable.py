@@ -9,7 +9,7 @@ from taizhang.domain.registers.measures import find_counted_entries, measure_reg
 from taizhang.domain.registers.models import Entry, LogRow, Register
 from taizhang.domain.registers.report_fields import list_measures
 from taizhang.domain.reports.figures import figures
-from tests.domain.registers.test_publishing import GOODS
+from tests.domain.registers.helpers import GOODS
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import browser_of

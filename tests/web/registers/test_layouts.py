@@ -9,8 +9,7 @@ from taizhang.domain.registers.models import Entry, Layout
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, workbook
-from tests.web.registers.test_workbooks import downloaded, offered
+from tests.web.registers.helpers import at, downloaded, offered, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YARDS = """

@@ -17,10 +17,7 @@ from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import program_of
-from tests.web.registers.test_attention import list_names, text_of
-from tests.web.registers.test_periods import fill, read_inputs
-from tests.web.registers.test_views import at, said
-from tests.web.registers.test_workbooks import downloaded, offered
+from tests.web.registers.helpers import at, downloaded, fill, list_names, offered, read_inputs, said, text_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

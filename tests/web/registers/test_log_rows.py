@@ -7,17 +7,16 @@ import pytest
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.models import Certificate, LogRow
+from tests.domain.registers.helpers import activity
 from tests.domain.registers.imports.offering import WELLS
+from tests.domain.registers.logs_helpers import TEXT
 from tests.domain.registers.offices import Offices, acting
-from tests.domain.registers.test_logs import TEXT
-from tests.domain.registers.test_presence import activity
 from tests.support.factories.access import account, grant
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_periods import read_inputs
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

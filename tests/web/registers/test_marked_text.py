@@ -15,8 +15,7 @@ from taizhang.domain.registers.written import store_cell
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.register_lists import column, own_list, rows, write_list
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_round_trips import PAGES, look, take_out
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import PAGES, at, look, take_out
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIELDS = {

@@ -29,8 +29,8 @@ from tests.support.factories.orgs import DAY
 from tests.support.factories.step_meetings import MATTERS, proposed_matter
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.registers.test_papers import download
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, said
+from tests.web.registers.papers_helpers import download
 
 pytestmark = pytest.mark.slow
 HELD = date(2018, 5, 10)

@@ -23,13 +23,13 @@ from taizhang.domain.registers.word_forms.catalogue import BuiltForm
 from taizhang.domain.registers.word_forms.documents import BLANK, write_documents
 from taizhang.domain.registers.word_forms.plan import plan_documents
 from tests.domain.refusals import refused
-from tests.domain.registers.test_entries import at, state
-from tests.kernel.word.test_placeholders import unpack
+from tests.domain.registers.helpers import at, state
+from tests.kernel.word.helpers import unpack
 from tests.support.factories.dues import overpayment
 from tests.support.factories.orgs import DAY, SEED, organization, person, street
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_papers import download, read
+from tests.web.registers.papers_helpers import download, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2026, 12, 16)

@@ -5,9 +5,17 @@ import pytest
 from tests.support.factories.registers import as_imported, entry
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_periods import read_inputs
-from tests.web.registers.test_types import MOBILE, NUMBER, PHONE, find_in_clear, list_reveals, publish
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import (
+    MOBILE,
+    NUMBER,
+    PHONE,
+    at,
+    find_in_clear,
+    list_reveals,
+    publish,
+    read_inputs,
+    said,
+)
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIELDS = (

@@ -2,10 +2,8 @@
 
 from base64 import b64decode
 from datetime import date
-from io import BytesIO
 
 import pytest
-from docx import Document
 
 from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row
@@ -14,12 +12,13 @@ from taizhang.domain.registers.actions.steps import confirm_step, take_step
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from tests.domain.registers.offices import acting, standing
-from tests.kernel.word.test_placeholders import unpack
+from tests.kernel.word.helpers import unpack
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import at
+from tests.web.registers.papers_helpers import download, read
 
 pytestmark = pytest.mark.slow
 GRANTS = """
@@ -65,16 +64,6 @@ def grant(town) -> Entry:
     change_entry(entry=asked, values={"cost": "3万元"}, by=acting(town.street_officer))
     take_step(entry=asked, step="granted", on=date(2018, 5, 9), by=acting(town.street_officer))
     return asked
-
-
-def read(content: bytes) -> str:
-    word = Document(BytesIO(content))
-    rows = ("|".join(cell.text for cell in row.cells) for table in word.tables for row in table.rows)
-    return "\n".join([*(paragraph.text for paragraph in word.paragraphs), *rows])
-
-
-def download(browser, of: Entry, form: str = "entry", **query: str) -> str:
-    return read(browser.get(at("document", of.pk), {"download": form, **query}).content)
 
 
 def test_the_printout_has_the_calculation_the_people_and_only_confirmed_totals(town, grant):

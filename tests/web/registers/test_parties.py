@@ -14,8 +14,7 @@ from tests.support.factories.orgs import DAY, NOW, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_periods import fill
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import at, fill
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TEXT = """

@@ -16,7 +16,7 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.reports.figures import figures
-from tests.domain.registers.test_reader_limits import HUGE, PRODUCTS, tower
+from tests.domain.registers.helpers import HUGE, PRODUCTS, tower
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of

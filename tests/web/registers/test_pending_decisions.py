@@ -5,8 +5,7 @@ from lxml import html
 
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_step_forms import TEXT
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import TEXT, at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

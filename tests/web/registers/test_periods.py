@@ -1,56 +1,25 @@
 """One table with a row for each open entry and one period to fill in, typed or pasted."""
 
 import re
-from datetime import date
 from html import unescape
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.registers import period_table
-from tests.domain.registers.test_logs import TEXT
-from tests.support.factories.orgs import SEED
+from tests.domain.registers.logs_helpers import TEXT
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import APRIL, CODE, MAY, at, fill, month, projects, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-APRIL = date(2018, 4, 1)
-MAY = date(2018, 5, 1)
-CODE = "investment-projects"
-
-
-def read_inputs(page: str) -> dict:
-    """What a browser without scripts sends of a page."""
-    sent: dict = {}
-    for name, value, rest in re.findall(r'<input[^>]*? name="([^"]+)"[^>]*? value="([^"]*)"([^>]*)>', page):
-        if "disabled" not in rest:
-            sent.setdefault(name, []).append(unescape(value))
-    return sent | {name: unescape(text) for name, text in re.findall(r'<textarea[^>]* name="(\w+)"[^>]*>([^<]*)', page)}
-
-
-def projects(town, *names: str) -> list[Entry]:
-    given = [EntryInput(town.street, {"name": name, "tier": "district", "investment": 10**8}, APRIL) for name in names]
-    return add_entries(register=register(), entries=given, by=SEED)
-
-
-def month(on: date = MAY) -> dict[str, list[str]]:
-    rows = LogRow.objects.standing().filter(on=on)
-    return {row.entry.name: [row.values.get("planned"), row.values.get("actual")] for row in rows}
 
 
 @pytest.fixture
 def street(town):
     return browser_of(town.street_officer)
-
-
-def fill(client, cells: dict, *, code: str = CODE, log: str = "progress", query: str = ""):
-    shown = read_inputs(said(client.get(at("periods", code, log) + query)))
-    return client.post(at("period_filling", code, log) + query, shown | cells)
 
 
 def test_the_table_is_a_tab_of_the_register_with_the_period_before_beside_each_cell(town, street):

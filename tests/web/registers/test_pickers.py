@@ -8,15 +8,9 @@ from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import FIELDS, at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-FIELDS = (
-    "branch: {type: organization, among: {within: own, kinds: [branch]}, label: {zh: 支部}}",
-    "mentors: {type: people, among: {standing: formal}, label: {zh: 联系人}}",
-    "guest: {type: person, among: {within: district}, label: {zh: 来宾}}",
-    "earlier: {type: entry, register: trial, label: {zh: 前案}}",
-)
 
 
 def open_pickers(account):

@@ -10,15 +10,14 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.written import give_out
+from tests.domain.registers.imports.helpers import CODE, COUNTY, JOINED, list_days
 from tests.domain.registers.imports.offering import take_in, workbook
-from tests.domain.registers.imports.test_applicants import CODE, COUNTY, JOINED, list_days
 from tests.support.factories.orgs import DAY, SEED, branch, id_number, person
 from tests.support.factories.registers import register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.registers.test_every_job import User
-from tests.web.registers.test_views import at
-from tests.web.registers.test_workbooks import downloaded
+from tests.web.registers.every_job_helpers import User
+from tests.web.registers.helpers import at, downloaded
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BUTTON = 'name="probationer"'

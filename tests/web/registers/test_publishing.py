@@ -6,8 +6,7 @@ import pytest
 
 from taizhang.config.commands import register_publish, register_withdraw
 from taizhang.domain.registers.models import Register
-from tests.domain.registers.test_definitions import UMBRELLAS
-from tests.domain.registers.test_publishing import GOODS
+from tests.domain.registers.helpers import GOODS, UMBRELLAS
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 

@@ -14,7 +14,7 @@ from taizhang.web.ui.merging import build_data
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
 from tests.web.editing.tabs import Tab
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import at
 
 CODE = "building-sites"
 DAY = "new-rate-ratio-from"

@@ -8,47 +8,15 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
 from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import browser_of
-from tests.web.editing.tabs import Tab
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import SITES, STEPS, at, latest, open_settings, save_previewed
 
 pytestmark = pytest.mark.slow
-SITES = """
-register: sites
-version: 1
-title: {zh: 建筑工地}
-basis: {document: 工地管理办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [district, street]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 工地名称}}
-  due: {type: day, label: {zh: 完工期限}}
-"""
-STEPS = "steps: {begun: {label: {zh: 开工}}, done: {label: {zh: 验收}, within: {after: begun, days: 30}, closes: true}}"
-
-
-def open_settings(town) -> Tab:
-    return Tab(browser_of(town.district_officer), at("settings", "sites"), "title")
-
-
-def save_previewed(tab: Tab, changes):
-    """Saves changes that concern entries; the tab keeps their preview."""
-    assert tab.save(changes).status_code == 200, tab.page.xpath("string(//*[@role='alert'])")
-    saved = tab.save({"confirmed": tab.page.xpath("//button[@name='confirmed']/@value")})
-    assert saved.status_code == 303
-    return saved
-
-
-def latest():
-    return Register.objects.filter(code="sites").first().definition
 
 
 def list_owed() -> list[date]:

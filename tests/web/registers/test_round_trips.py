@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.models import ImportRun, Organization, Person, Placement
+from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition
@@ -29,10 +29,9 @@ from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import PAGES, at, look, take_out
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-PAGES = {"workbook": 2, "entries": 1}  # that give a register out, and their rows above the first entry
 
 
 @pytest.fixture
@@ -61,20 +60,6 @@ def _let_people_go(town) -> None:
     for act, entry in zip(acts, Entry.objects.of("transfers").order_by("serial")[:2], strict=True):
         if entry.values["member"] not in readers:  # whose roles would end with it
             act(person=Person.objects.get(pk=entry.values["member"]), on=DAY, by=SEED)
-
-
-def look(path: Path, code: str, of: Organization, by=SEED) -> ImportRun:
-    """What a workbook would do, sent for an organisation."""
-    answers = {"register": code, "organization": of.code}
-    return import_runs.look(run=ImportRun(kind="register", answers=answers), path=path, where=WholeTree(), by=by).run
-
-
-def take_out(browser, code: str, path: Path, page: str = "workbook") -> bool:
-    """Whether somebody may download a register, as its workbook or list, which is then in the file."""
-    answer = browser.get(at(page, code) + "?format=xlsx")
-    if answer.status_code == 200:
-        path.write_bytes(answer.getvalue())
-    return answer.status_code == 200
 
 
 def test_every_register_comes_back_without_a_change_whoever_took_it_out(town, registers, tmp_path):

@@ -41,32 +41,9 @@ from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_views import at, said, workbook
+from tests.web.registers.helpers import HARDSHIP, at, history, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-HARDSHIP = """
-register: hardship
-version: 1
-title: {zh: 困难帮扶}
-basis: {document: 帮扶办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [branch]
-sensitive: true
-key: name
-columns: [name, need]
-fields:
-  name: {type: text, required: true, label: {zh: 帮扶对象}}
-  need: {type: money, label: {zh: 所需资金}}
-  helper: {type: person, label: {zh: 帮扶人}}
-steps:
-  found: {label: {zh: 发现}}
-  helped: {label: {zh: 帮扶}, within: {after: found, months: 1}}
-logs:
-  grants: {label: {zh: 补助}, fields: {amount: {type: money, label: {zh: 金额}}}}
-measures:
-  needed: {label: {zh: 共需资金}, sum: need}
-"""
 OURS = "刘新"
 THEIRS = "刘远山"
 LIST = "/registers/hardship/"
@@ -108,10 +85,6 @@ def read(response) -> str:
 
 def looks(of: Entry) -> int:
     return AuditEntry.objects.telling(of.pk).filter(verb=LOOK).count()
-
-
-def history(of: Entry) -> str:
-    return f"{reverse('history')}?subject={of.pk}&kind=entry"
 
 
 def addresses(of: Entry) -> list[str]:

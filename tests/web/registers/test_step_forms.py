@@ -17,34 +17,9 @@ from tests.support.factories.orgs import SEED, person
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import TEXT, at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-TEXT = """
-register: halls
-version: 1
-title: {zh: 活动室}
-add_label: {zh: 申报活动室}
-basis: {document: 活动室建设办法}
-valid: {from: 2018-01-01, to: 2018-12-31}
-of: organization
-kept_by: [street]
-key: name
-fields:
-  name: {type: text, required: true, label: {zh: 名称}}
-  area: {type: whole, required_from: built, label: {zh: 面积}}
-  words: {type: text, required_from: opened, label: {zh: 开放安排}}
-  verdict: {type: text, required_from: graded, filled_by: district, label: {zh: 评定意见}}
-stages:
-  building: {label: {zh: 建设}, steps: [planned, built, opened]}
-  grading: {label: {zh: 评定}, steps: [accepted, graded]}
-steps:
-  planned: {label: {zh: 立项}}
-  built: {label: {zh: 建成}}
-  opened: {label: {zh: 启用}, within: {after: built, days: 30}}
-  accepted: {label: {zh: 验收}, filled_by: district, within: {after: built, days: 30}}
-  graded: {label: {zh: 定级}, filled_by: district, review: district, closes: true}
-"""
 NEW = "/registers/halls/new/"
 VALUES = {"name": "汇金活动室", "area": 80, "words": "每天"}
 

@@ -20,8 +20,7 @@ from taizhang.web.ui.merging import build_data
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of, read_to_do
-from tests.web.registers.test_revisions import SITES, latest, open_settings, save_previewed
-from tests.web.registers.test_views import at
+from tests.web.registers.helpers import SITES, at, latest, open_settings, save_previewed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PROCEDURE = """\

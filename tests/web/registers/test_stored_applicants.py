@@ -31,12 +31,11 @@ from taizhang.domain.registers.supplied import load_versions
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.kernel.ids import uuid7
-from tests.domain.registers.test_entries import at as actor_on
+from tests.domain.registers.helpers import at as actor_on
 from tests.support.factories.orgs import DAY, SEED, person
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_adoption import parse, read_earlier
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, parse, read_earlier, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"

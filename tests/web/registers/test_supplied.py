@@ -16,9 +16,7 @@ from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import SEED, id_number, person
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_sealed import HARDSHIP
-from tests.web.registers.test_views import at, said
-from tests.web.registers.test_workbooks import downloaded, offered
+from tests.web.registers.helpers import HARDSHIP, at, downloaded, offered, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SUPPLIED = sorted(REGISTERS.glob("*.yaml"))

@@ -30,7 +30,7 @@ from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.registers.test_papers import download
+from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/registers/transfers/"

@@ -3,13 +3,11 @@
 from io import BytesIO
 
 import pytest
-from django.apps import apps
 from openpyxl import load_workbook
 
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.protected import open_protected
 from taizhang.domain.registers.quantities import list_added
@@ -22,17 +20,14 @@ from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import MOBILE, NUMBER, PHONE, at, find_in_clear, list_reveals, publish, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CARD = "card: {type: identity, required: true, label: {zh: 身份证号}}"
-PHONE = "phone: {type: phone, label: {zh: 联系电话}}"
 SHARE = "share: {type: percent, label: {zh: 进度}}"
 SEALED = "sensitive: true\n"
 CALLS = "logs: {calls: {label: {zh: 回访}, every: month, fields: {phone: {type: phone, label: {zh: 回访电话}}}}}\n"
-NUMBER = "999999194603100016"
 MASKED = "999***********0016"
-MOBILE = "12900000031"
 LOOKS_ALIKE = "999999194606010016"
 
 
@@ -44,20 +39,6 @@ def files(settings, tmp_path):
 @pytest.fixture
 def officer(town):
     return browser_of(town.street_officer)
-
-
-def publish(*fields, **more):
-    return publish_register(definition=define(*fields, **more), by=SEED)
-
-
-def find_in_clear(*numbers: str) -> list[str]:
-    """The tables in which one of some numbers can be read."""
-    tables = {model.__name__: repr(list(model._base_manager.values())) for model in apps.get_models()}
-    return [name for name, rows in tables.items() if any(number in rows for number in numbers)]
-
-
-def list_reveals() -> list[dict]:
-    return [row.details for row in apps.get_model("audit", "AuditEntry").objects.filter(verb="people.reveal")]
 
 
 def test_numbers_are_stored_encrypted_and_shown_masked_everywhere(town, officer):

@@ -6,35 +6,16 @@ from io import BytesIO
 import pytest
 from django.urls import reverse
 from lxml import html
-from openpyxl import Workbook, load_workbook
+from openpyxl import load_workbook
 
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry
 from tests.support.factories.registers import entry, log_row, register, step_taken
 from tests.support.scenarios.district import browser_of
+from tests.web.registers.helpers import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def at(name: str, *keys) -> str:
-    return reverse(f"registers:{name}", args=keys)
-
-
-def said(response, status: int = 200) -> str:
-    assert response.status_code == status, response.status_code
-    return response.content.decode().split("<main")[1]
-
-
-def workbook(*rows) -> BytesIO:
-    book = Workbook()
-    file = BytesIO()
-    for row in rows:
-        book.active.append(row)
-    book.save(file)
-    file.seek(0)
-    file.name = "社区阵地.xlsx"
-    return file
 
 
 @pytest.fixture

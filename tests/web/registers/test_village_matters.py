@@ -12,12 +12,12 @@ from taizhang.domain.registers.actions.recording import StepInput, record_steps
 from taizhang.domain.registers.meetings.choices import RecordChoice, find_records, list_candidates, propose_candidate
 from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.kernel.errors import Refused
+from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting
-from tests.domain.registers.test_entries import state
-from tests.kernel.word.test_placeholders import unpack
+from tests.kernel.word.helpers import unpack
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_papers import download
+from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -13,12 +13,11 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.owners import describe_turns
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
-from tests.domain.registers.test_handovers import read_notices
+from tests.domain.registers.helpers import read_notices
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.registers.test_periods import read_inputs
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, read_inputs, said
 
 
 def test_each_office_has_its_deadlines_only_the_district_accepts_and_a_relapse_is_red(town):

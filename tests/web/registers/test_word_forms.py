@@ -24,12 +24,12 @@ from taizhang.domain.registers.word_forms.catalogue import LARGEST_FORM, list_fo
 from taizhang.domain.registers.word_forms.documents import BLANK, EntryChoice, fill_word_form
 from taizhang.domain.reports.models import Template
 from taizhang.kernel.errors import Refused
-from tests.kernel.word.test_placeholders import unpack
+from tests.kernel.word.helpers import unpack
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import as_imported, entry, register, step_taken, word_file, word_form
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
-from tests.web.registers.test_views import at, said
+from tests.web.registers.helpers import at, said
 
 pytestmark = pytest.mark.slow
 AID = """

@@ -14,7 +14,7 @@ from taizhang.kernel.tables.limits import MOST_ROWS
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.registers.test_views import at, said, workbook
+from tests.web.registers.helpers import at, downloaded, offered, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -22,19 +22,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 @pytest.fixture
 def officer(town):
     return browser_of(town.district_officer)
-
-
-def downloaded(response) -> BytesIO:
-    file = BytesIO(b"".join(response.streaming_content))
-    file.name = "台账.xlsx"
-    return file
-
-
-def offered(officer, code: str, file: BytesIO, organization) -> ImportRun:
-    """Upload a workbook, and return what it would do."""
-    answer = officer.post(at("upload", code), {"file": file, "organization": organization.code})
-    assert answer.status_code == 303, answer.content.decode()
-    return ImportRun.objects.latest("offered_at")
 
 
 def test_an_office_gets_its_list_back_with_its_own_headings_order_and_units(town, officer):

@@ -9,8 +9,7 @@ from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import PAY
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.test_destinations import drop, read
-from tests.web.registers.test_views import at, workbook
+from tests.web.registers.helpers import at, drop, read, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ROWS = [["姓名", "村名", "实发（元）", "发放方式"], ["周明", "青槐村", 1200, "转账"]]

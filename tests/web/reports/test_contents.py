@@ -13,7 +13,7 @@ from taizhang.domain.reports.typesetting.document import Table, plain_text, unpa
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.periods import Period
 from tests.support.scenarios.district import actor, browser_of, gathering
-from tests.web.reports.test_editor import list_printed
+from tests.web.reports.helpers import list_printed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

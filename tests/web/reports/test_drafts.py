@@ -15,7 +15,7 @@ from taizhang.web.reports.views import reports as views
 from tests.support.factories import orgs
 from tests.support.factories.reports import hand
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.reports.test_moves import move, read
+from tests.web.reports.helpers import move, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHANGED = "日，此后已有变化"

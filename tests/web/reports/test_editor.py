@@ -1,6 +1,5 @@
 """The text of a draft is typed in its sheet; without scripts, in a form that names the numbers."""
 
-import html
 import re
 from dataclasses import replace
 from datetime import date
@@ -11,7 +10,6 @@ from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.reports.documents import report_wording
-from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
 from taizhang.domain.reports.wording import wording_as_text
 from taizhang.kernel.periods import Period
 from taizhang.packs import REGISTERS
@@ -19,22 +17,9 @@ from taizhang.web.reports.field_names import list_field_names, list_named_fields
 from tests.support.factories import duties
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
+from tests.web.reports.helpers import list_printed, read_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def list_printed(report) -> list[str]:
-    report.refresh_from_db()
-    return [block.text for block in unpack_document(report.content).blocks if isinstance(block, Paragraph)]
-
-
-def read_form(page: str) -> dict[str, str]:
-    patterns = {
-        "title": r'name="title" value="(.*?)"',
-        "shown": r'name="shown" value="(.*?)"',
-        "text": r"<textarea.*?>(.*?)</",
-    }
-    return {name: html.unescape(re.search(pattern, page, re.DOTALL)[1]) for name, pattern in patterns.items()}
 
 
 def test_no_two_fields_have_one_name(town):

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.issuing import issue_period, settle_begun_periods
 from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.kernel.periods import Period
-from tests.domain.reports.test_yearly import JANUARY, publish, read, write
+from tests.domain.reports.helpers import JANUARY, publish, read, write
 from tests.domain.reports.texts import list_texts
 from tests.support.factories import duties, orgs
 from tests.support.scenarios.district import browser_of

@@ -32,7 +32,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories import access, dues, orgs
 from tests.support.factories.reports import hand
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
-from tests.web.reports.test_editor import list_printed, read_form
+from tests.web.reports.helpers import list_printed, read_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL_DAY = date(2018, 4, 16)

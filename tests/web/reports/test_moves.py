@@ -9,19 +9,9 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.reports.states import ReportState
 from tests.support.factories import access, orgs
 from tests.support.scenarios.district import browser_of
+from tests.web.reports.helpers import move, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def read(account, address: str) -> str:
-    return browser_of(account).get(address).content.decode()
-
-
-def move(account, report, name: str, **data) -> str:
-    """Post a move; return the page that follows."""
-    response = browser_of(account).post(f"/reports/{report.pk}/{name}/", data, follow=True)
-    report.refresh_from_db()
-    return response.content.decode()
 
 
 def list_notices(account) -> list[str]:

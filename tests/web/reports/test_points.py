@@ -26,7 +26,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories.duties import judgement
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.support.snapshots import built_once, once_built
-from tests.web.reports.test_editor import list_printed
+from tests.web.reports.helpers import list_printed
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY_31 = datetime(2018, 5, 31, 2, tzinfo=UTC)

@@ -15,7 +15,7 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.kernel.periods import Period
 from tests.support.factories import cases
 from tests.support.scenarios.district import actor
-from tests.web.cases.samples.test_second_looks import approve, judge
+from tests.web.cases.samples.helpers import approve, judge
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOTHING = "暂无待办事项"

@@ -20,6 +20,7 @@ from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Mean, Scheme, We
 from taizhang.kernel.scoring.grading import Judged, gradable, grade, vetoed
 from tests.domain.assessments.engine import duck
 from tests.domain.assessments.engine.drawn import case, drawn_facts
+from tests.domain.assessments.engine.helpers import told
 from tests.kernel.scoring.strategies import INSTITUTIONS, with_fair_rules
 
 pytestmark = pytest.mark.slow
@@ -45,15 +46,6 @@ def plainly(scheme, drawn, fact_table, period):
     return [
         (units, whole, each.index, each.rank, each.size)
         for units, whole, each in zip(marks, complete, graded, strict=True)
-    ]
-
-
-def told(scores):
-    """The same of what came as columns."""
-    columns = (scores.units, scores.complete, scores.grade, scores.rank, scores.size)
-    rows = zip(*(column.tolist() for column in columns), strict=True)
-    return [
-        (None if units < 0 else units, whole, grade, rank or None, size) for units, whole, grade, rank, size in rows
     ]
 
 

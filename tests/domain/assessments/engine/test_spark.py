@@ -8,9 +8,9 @@ from taizhang.domain.assessments import engine
 from taizhang.domain.assessments.engine import spark
 from taizhang.domain.assessments.facts.table import write_parquet
 from tests.domain.assessments.engine.drawn import case, drawn_facts
-from tests.domain.assessments.engine.test_batch import told
-from tests.domain.assessments.test_explanations import MONTH, call
-from tests.domain.assessments.test_explanations import branches as branches
+from tests.domain.assessments.engine.helpers import told
+from tests.domain.assessments.helpers import MONTH, call
+from tests.domain.assessments.helpers import branches as branches
 
 pytest.importorskip("pyspark", reason="Spark is an extra, which ./dev test --release installs.")
 pytestmark = pytest.mark.release

@@ -1,18 +1,16 @@
 """The schemes that are shipped: each says where it was read, and comes to what was worked out by hand beside it."""
 
 import json
-from pathlib import Path
 
 import pytest
 
-import taizhang
 from taizhang.domain.assessments.schemefile.example import check_example, find_example
 from taizhang.domain.assessments.schemefile.file import check_scheme, load_scheme, parse_scheme, write_scheme
 from taizhang.kernel.scoring import walk
+from tests.domain.assessments.schemefile.helpers import FOLDER
 from tests.support.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
 
 pytestmark = pytest.mark.slow
-FOLDER = Path(taizhang.__file__).parent / "packs" / "schemes"
 SCHEMES = sorted(path for path in FOLDER.glob("*.yaml") if not path.name.endswith(".example.yaml"))
 REAL = [path for path in SCHEMES if path.stem not in DEFAULT_SCHEMES]
 

@@ -7,8 +7,8 @@ import pytest
 from taizhang.domain.orgs.actions.import_runs import apply_import
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Membership, Person
+from tests.domain.orgs.imports.helpers import FIRST, HEADS, PEOPLE, answered, found_huaihe, seen
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
-from tests.domain.orgs.imports.test_roster_layouts import FIRST, HEADS, PEOPLE, answered, found_huaihe, seen
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED, id_number
 

@@ -20,8 +20,8 @@ from taizhang.kernel.origins import Origin
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
 from taizhang.kernel.tables.sheets import outline_tables
+from tests.domain.orgs.imports.helpers import corrections, sent_back
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, sheet, workbook
-from tests.domain.orgs.imports.test_runs_corrections import corrections, sent_back
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED, id_number
 

@@ -5,21 +5,17 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.domain.access.policy import roles
-from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.posts import end_post
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Placement, Post
-from tests.domain.orgs.imports.offering import sheet
+from tests.domain.orgs.imports.helpers import GIVEN, offered
 from tests.support.factories.orgs import DAY, SEED, id_number, organization
 from tests.support.scenarios.people import Cast, assemble
 from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
-GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 HEADS = ["姓名", "身份证号码", "入党时间", "转正时间"]
 
 
@@ -42,13 +38,6 @@ def found_county() -> Cast:
 @pytest.fixture
 def cast(db):
     return found_county()
-
-
-def offered(files: dict[str, list[list[str]]], **answers: str):
-    """The preview of some workbooks, after answers if there are any."""
-    file = pack_files([(f"{name}.xlsx", sheet(rows, name="Sheet1")) for name, rows in files.items()])
-    seen = import_runs.preview(kind="district", file=file, name="表", **GIVEN)
-    return import_runs.answer(run=seen.run, answers=answers, **GIVEN) if answers else seen
 
 
 def branches(seen) -> dict[str, str]:

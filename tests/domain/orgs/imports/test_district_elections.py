@@ -8,7 +8,7 @@ from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
-from tests.domain.orgs.imports.test_district_lists import offered, told
+from tests.domain.orgs.imports.district_lists_helpers import offered, told
 from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]

@@ -1,7 +1,6 @@
 """Lists of organisations and of posts in the layouts that offices keep, and what is said of what cannot be."""
 
 import io
-from collections.abc import Sequence
 
 import openpyxl
 import pytest
@@ -10,21 +9,14 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import workbooks
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
+from tests.domain.orgs.imports.district_lists_helpers import GIVEN, offered, told
 from tests.domain.orgs.imports.offering import sheet
-from tests.support.factories.orgs import DAY, SEED, id_number
+from tests.support.factories.orgs import DAY, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
-GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
-
-
-def offered(*rows: Sequence[str], answers: dict[str, str] | None = None):
-    """The preview of one workbook, with answers if there are any."""
-    seen = import_runs.preview(kind="district", file=pack_files([("表.xlsx", sheet(rows))]), name="表.xlsx", **GIVEN)
-    return import_runs.answer(run=seen.run, answers=answers, **GIVEN) if answers else seen
 
 
 def founded(seen) -> dict[str, tuple[str, str]]:
@@ -33,11 +25,6 @@ def founded(seen) -> dict[str, tuple[str, str]]:
     import_runs.apply_in_transaction(run=seen.run, **GIVEN)
     names = dict(Placement.objects.values_list("organization_id", "name"))
     return {new.name: (new.organization.code, names[new.parent_id]) for new in Placement.objects.exclude(pk__in=known)}
-
-
-def told(seen) -> list[tuple[int, str, str]]:
-    """What is wrong: row, heading and the beginning of the sentence."""
-    return [(fault["row"], fault["column"], fault["message"][:24]) for fault in seen.run.refused]
 
 
 def test_who_stands_above_follows_from_a_cell_a_line_or_the_name():

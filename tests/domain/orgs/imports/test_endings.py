@@ -13,6 +13,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import ImportRun, Person, Post
 from taizhang.domain.orgs.models.person import Ending
+from tests.domain.orgs.imports.helpers import apply
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, workbook
 from tests.support.factories import access, orgs
 from tests.support.factories.orgs import DAY, SEED, id_number
@@ -28,10 +29,6 @@ def known(cast) -> Person:
 
 def answer(run: ImportRun, answers: dict[str, str]) -> ImportRun:
     return import_runs.answer(run=run, answers=answers, where=WholeTree(), by=SEED, fictional=True).run
-
-
-def apply(run: ImportRun) -> ImportRun:
-    return import_runs.apply_in_transaction(run=run, where=WholeTree(), by=SEED, fictional=True)
 
 
 @pytest.mark.parametrize(

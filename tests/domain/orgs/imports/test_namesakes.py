@@ -7,25 +7,17 @@ import pytest
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import Reachable
 from taizhang.domain.access.roles import Reach
-from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
-from taizhang.domain.orgs.models import ImportRun, Person
+from taizhang.domain.orgs.models import Person
+from tests.domain.orgs.imports.helpers import answer_and_apply
 from tests.domain.orgs.imports.offering import member, offer, sheet, workbook
 from tests.support.factories import access, orgs
 from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.usefixtures("files"), pytest.mark.slow]
 ROW = member(1)
-
-
-def answer_and_apply(run: ImportRun, answer: str) -> ImportRun:
-    [question] = run.questions
-    given = {"where": WholeTree(), "by": SEED, "fictional": True}
-    answered = import_runs.answer(run=run, answers={question["key"]: answer}, **given).run
-    return import_runs.apply_in_transaction(run=answered, **given)
 
 
 @pytest.mark.parametrize("is_member", [True, False], ids=["registered by hand", "named at the set-up"])

@@ -1,37 +1,18 @@
 """Rosters as offices keep them: each file of `files/` is one way of keeping the same members."""
 
 from datetime import date
-from pathlib import Path
 
 import pytest
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.orgs.models import ImportRun
+from tests.domain.orgs.imports.helpers import FIRST, HEADS, PEOPLE, answered, found_huaihe, seen
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
-from tests.support.factories.orgs import SEED, id_number, organization
 
 pytestmark = [pytest.mark.usefixtures("huaihe"), pytest.mark.slow]
-FILES = Path(__file__).parent / "files"
-FIRST = "淮河社区第一支部"
-SECOND = "淮河社区第二支部"
-
-
-def found_huaihe(cast) -> None:
-    """The two branches that the files are about."""
-    for number, name in enumerate((FIRST, SECOND), start=1):
-        organization(Kind.BRANCH, under=cast.community, name=f"中共{name}委员会", short_name=name, code=f"HH-0{number}")
 
 
 @pytest.fixture
 def huaihe(cast):
     found_huaihe(cast)
-
-
-def seen(name: str):
-    with (FILES / name).open("rb") as file:
-        return offer(file, name=name)
 
 
 @pytest.mark.parametrize(
@@ -85,14 +66,6 @@ def test_the_short_names_of_ethnic_groups_are_read():
 def test_what_was_left_out_or_concluded_is_said(name, words):
     (note,) = seen(name).notes
     assert words in note
-
-
-HEADS = ["姓名", "公民身份号码", "入党日期"]
-PEOPLE = [[f"赵{sign}", id_number(serial), "2001-07-01"] for serial, sign in enumerate("甲乙丙", start=40)]
-
-
-def answered(run: ImportRun, **answers: str):
-    return import_runs.answer(run=run, answers=answers, where=WholeTree(), by=SEED, fictional=True)
 
 
 def test_a_branch_by_another_name_is_the_same_branch_or_asked_about():

@@ -6,19 +6,12 @@ import openpyxl
 import pytest
 
 from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports import workbooks
 from taizhang.domain.orgs.imports.cells import WholeTree
+from tests.domain.orgs.imports.helpers import corrections, sent_back
 from tests.domain.orgs.imports.offering import BORN, TITLES, divisions, member, numbers, offer, sheet, workbook
 from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
-
-
-def corrections(run) -> io.BytesIO:
-    file = io.BytesIO()
-    workbooks.corrections(run, file)
-    file.seek(0)
-    return file
 
 
 def test_every_row_comes_back_with_what_is_wrong_beside_it():
@@ -81,16 +74,6 @@ def test_corrections_of_a_list_with_a_title_stand_beside_its_rows():
     run = offer(sheet([["区划表"], heads, ["410103099000", "", "410103000000", "街道"]]), "divisions").run
     rows = list(openpyxl.load_workbook(corrections(run)).active.values)
     assert rows[1][-2] == "错误说明" and "needs a name" in rows[2][-2]
-
-
-def sent_back(run, change) -> io.BytesIO:
-    """The corrections of a run after somebody has worked in their first sheet."""
-    book = openpyxl.load_workbook(corrections(run))
-    change(book.worksheets[0])
-    again = io.BytesIO()
-    book.save(again)
-    again.seek(0)
-    return again
 
 
 def test_sound_rows_that_were_deleted_from_the_corrections_are_not_lost():

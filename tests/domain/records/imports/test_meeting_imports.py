@@ -20,7 +20,7 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, RollKind
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.domain.records.test_points_follow import publish_yearly_scheme
+from tests.domain.records.helpers import publish_yearly_scheme
 from tests.support.factories.meeting_lists import meeting, offer, take
 from tests.support.scenarios.district import actor, gathering
 

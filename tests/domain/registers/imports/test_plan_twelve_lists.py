@@ -8,7 +8,7 @@ import pytest
 
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
-from tests.domain.registers.test_drafts import converted, say, spoken
+from tests.domain.registers.helpers import converted, say, spoken
 from tests.support.factories.office_lists import IDS, LISTS
 from tests.support.factories.orgs import SEED
 

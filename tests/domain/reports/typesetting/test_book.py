@@ -7,26 +7,11 @@ import docx
 import pypdfium2 as pdfium
 import pytest
 
-from taizhang.domain.reports.typesetting.book import Book, Chapter, Grid, Section, Sheet, Text
 from taizhang.domain.reports.typesetting.formats import typeset_book
+from tests.domain.reports.typesetting.helpers import TYPED, build_book
 
 pytestmark = pytest.mark.slow
 DAY = date(2019, 1, 8)
-TYPED = "<w:b/>#pagebreak()$x$&amp;"
-
-
-def build_book() -> Book:
-    """Build a book whose sheets have so many lengths that each kind of row meets the end of a page."""
-    head = ((("时间", "5月16日"), ("地点", TYPED)),)
-    sheets = (
-        Sheet(f"第{n}号", (*head, (("内容", "\n".join(["学习党章" * 30] * (n % 5) + ["末段"])),)), ("主持人", "记录人"))
-        for n in range(1, 41)
-    )
-    chapters = (
-        Chapter("会议记录", (Section("党课"), *sheets)),
-        Chapter("党费", (Text("单位：元", is_note=True), Grid(("姓名", "金额"), (("王师傅", "40.00"),), (1, 1)))),
-    )
-    return Book("党支部工作手册", "一支部", "2018年", (("支部书记", "周建华"),), ("请妥善保管",), chapters)
 
 
 def test_the_contents_name_the_right_pages_and_no_signature_stands_without_text():

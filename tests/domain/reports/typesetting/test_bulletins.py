@@ -17,8 +17,8 @@ from taizhang.domain.reports.typesetting.document import (
 from taizhang.domain.reports.typesetting.measurements import measure_pdf
 from taizhang.domain.reports.typesetting.pdf import to_pdf
 from taizhang.domain.reports.typesetting.word import to_docx
+from tests.domain.reports.typesetting.helpers import words_and_fonts
 from tests.domain.reports.typesetting.papers import paper
-from tests.domain.reports.typesetting.test_document import words_and_fonts
 
 pytestmark = pytest.mark.slow
 RATE = Number("69.0%", "rate")

@@ -4,7 +4,6 @@ import os
 import subprocess
 import sys
 import time
-from ctypes import create_string_buffer
 from datetime import date
 from io import BytesIO
 from types import SimpleNamespace
@@ -29,27 +28,11 @@ from taizhang.domain.reports.typesetting.pdf import (
     to_pdf,
 )
 from taizhang.domain.reports.typesetting.word import to_docx
+from tests.domain.reports.typesetting.helpers import words_and_fonts
 from tests.domain.reports.typesetting.papers import RARE, paper
 from tests.support import programs
 
 pytestmark = pytest.mark.slow
-
-
-def words_and_fonts(file: bytes) -> tuple[list[str], dict[str, set[str]]]:
-    """The words of each page, and for each Chinese sign the fonts that draw it."""
-    pages: list[str] = []
-    fonts: dict[str, set[str]] = {}
-    with pdfium.PdfDocument(BytesIO(file)) as document:
-        for leaf in document:
-            text = leaf.get_textpage()
-            pages.append(text.get_text_range())
-            for place in range(text.count_chars()):
-                sign = chr(raw.FPDFText_GetUnicode(text, place))
-                if "一" <= sign <= "鿿":
-                    name = create_string_buffer(100)
-                    raw.FPDFText_GetFontInfo(text, place, name, 100, None)
-                    fonts.setdefault(sign, set()).add(name.value.decode())
-    return pages, fonts
 
 
 @pytest.mark.parametrize("form", Form)

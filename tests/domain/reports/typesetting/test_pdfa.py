@@ -10,8 +10,8 @@ import pytest
 from taizhang.domain.reports.typesetting.book_pdf import book_to_pdf
 from taizhang.domain.reports.typesetting.document import Form, Paragraph
 from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf, to_pdf
+from tests.domain.reports.typesetting.helpers import build_book
 from tests.domain.reports.typesetting.papers import paper
-from tests.domain.reports.typesetting.test_book import build_book
 from tests.support.pdfa import find_violations
 
 pytestmark = pytest.mark.slow

@@ -9,7 +9,7 @@ from taizhang.domain.inspections.models import Conclusion, Inspector, Picture, P
 from taizhang.domain.inspections.visits.actions.observations import PictureEntry, store_picture
 from taizhang.domain.orgs.models import CalendarChange, Organization
 from taizhang.kernel.ids import uuid7
-from tests.domain.records.test_evidence import picture as photo
+from tests.domain.records.helpers import picture as photo
 from tests.everywhere.authorization.matrix import rows
 from tests.everywhere.authorization.nouns import code
 from tests.everywhere.authorization.world import DAY, MOMENT, World

@@ -6,7 +6,7 @@ from django.test import Client
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Role
-from tests.web.access.outside.test_signing_in import LOGIN, PASSWORD, go, is_refused, linked, services, wang  # noqa: F401
+from tests.web.access.outside.signing_in_helpers import LOGIN, PASSWORD, go, is_refused, linked, services, wang  # noqa: F401
 from tests.web.cast import hold
 
 

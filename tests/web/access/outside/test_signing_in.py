@@ -3,15 +3,11 @@
 import logging
 import subprocess
 import sys
-from collections.abc import Iterator
 from datetime import timedelta
-from http.server import ThreadingHTTPServer
 from io import BytesIO
-from threading import Thread
 
 import openpyxl
 import pytest
-import requests
 from allauth.socialaccount.models import SocialAccount, SocialApp, SocialToken
 from django.contrib.sessions.models import Session
 from django.test import Client
@@ -21,57 +17,42 @@ from playwright.sync_api import expect
 from taizhang.config.doctor.outside import check_outside_services
 from taizhang.config.environment import check_environment
 from taizhang.config.messages import InstallationError
-from taizhang.config.outside_services import VARIABLES, read_outside_services, read_wecom_domain_code
+from taizhang.config.outside_services import read_outside_services, read_wecom_domain_code
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access import comparisons, retention
 from taizhang.domain.access.actions.accounts import close_account, reopen_account
-from taizhang.domain.access.actions.links import hash_identity, link_identity
 from taizhang.domain.access.actions.recoveries import issue_code
 from taizhang.domain.access.models import Account
 from taizhang.domain.notices.models import Notice
 from taizhang.web.access.outside import pending, views
-from taizhang.web.access.outside.providers import dingtalk, feishu, oidc, wecom
-from taizhang.web.access.receivers import actor_for
+from taizhang.web.access.outside.providers import oidc
 from tests.support.factories import orgs
 from tests.support.factories.access import app_code, second_factor
-from tests.web.access.outside.imitations import APP, COMPANY, SECRET, Handler, Services, signing_key
+from tests.web.access.outside.imitations import SECRET, signing_key
+from tests.web.access.outside.signing_in_helpers import (
+    KEYS,
+    LINKS,
+    LOGIN,
+    PASSWORD,
+    begin,
+    confirm,
+    go,
+    is_refused,
+    who,
+)
+from tests.web.access.outside.signing_in_helpers import linked as linked
+from tests.web.access.outside.signing_in_helpers import services as services
+from tests.web.access.outside.signing_in_helpers import wang as wang
 from tests.web.axe import violations
 from tests.web.cast import browser_of, plant, someone
 
 pytestmark = pytest.mark.slow
-KEYS = ("wecom", "dingtalk", "feishu", "oidc")
-PASSWORD = "绿水青山2018"
-LINKS = "/accounts/outside/"
 FIRST = "/accounts/outside/first/"
-LOGIN = "/accounts/login/"
 FAILED = "暂时无法确认"
 BASIC = "client_secret_basic"
 POST = "client_secret_post"
 PUBLIC_APP = "Mozilla/5.0 wxwork/4.1.20 MicroMessenger/7.0.1"
 PRIVATE_APP = "Mozilla/5.0 wxworklocal/3.3.0 wxwork/4.0.0 MicroMessenger/7.0.1"
-
-
-@pytest.fixture
-def services(settings, monkeypatch) -> Iterator[Services]:
-    """All four, configured through the environment and answering on this machine."""
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    server.services = Services(url := f"http://127.0.0.1:{server.server_port}")
-    for module in (wecom, dingtalk, feishu):
-        monkeypatch.setattr(module, "API", f"{url}/{module.Provider.id}")
-        monkeypatch.setattr(module.Provider, "authorize_url", f"{url}/{module.Provider.id}/login")
-    monkeypatch.setattr(feishu, "TOKEN_URL_V3", f"{url}/feishu/oauth/v3/token")
-    monkeypatch.setattr(wecom, "IN_APP_URL", f"{url}/wecom/login")
-    for names in VARIABLES.values():
-        for part, value in {"company": COMPANY, "client_id": APP, "secret": SECRET}.items():
-            monkeypatch.setenv(names[part], value)
-    monkeypatch.setenv("TAIZHANG_OIDC_ISSUER", f"{url}/oidc")
-    monkeypatch.setenv("no_proxy", "127.0.0.1")
-    settings.SOCIALACCOUNT_PROVIDERS = read_outside_services()
-    wecom.fetch_token.cache_clear()
-    Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
-    yield server.services
-    server.shutdown()
-    server.server_close()
 
 
 @pytest.fixture
@@ -84,44 +65,6 @@ def configure(services, settings, monkeypatch):
         settings.SOCIALACCOUNT_PROVIDERS = read_outside_services()
 
     return set_variables
-
-
-@pytest.fixture
-def wang(tree):
-    return someone("wang", "王芳", password=PASSWORD)
-
-
-@pytest.fixture
-def linked(wang, services):
-    for key in KEYS:
-        company = f"{services.url}/oidc" if key == "oidc" else COMPANY
-        uid = hash_identity(company, "wangfang" if key == "wecom" else "WangFang")
-        link_identity(account=wang, service=key, uid=uid, by=actor_for(wang))
-    return wang
-
-
-def confirm(leaving) -> str:
-    """Open the service's page, and return the address to which it sends the browser back."""
-    address = leaving.headers["Refresh"].removeprefix("0; url=")
-    return requests.get(address, allow_redirects=False, timeout=5).headers["Location"]
-
-
-def begin(client: Client, key: str, **data: str) -> str:
-    return confirm(client.post(f"{LINKS}{key}/sign-in/", data))
-
-
-def go(key: str, client: Client | None = None, **data: str):
-    client = client or Client()
-    return client.get(begin(client, key, **data), follow=True)
-
-
-def who(client: Client) -> str | None:
-    account = Account.objects.filter(pk=client.session.get("_auth_user_id")).first()
-    return account and account.username
-
-
-def is_refused(response, words: str) -> bool:
-    return who(response.client) is None and response.request["PATH_INFO"] == LOGIN and words in response.text
 
 
 @pytest.mark.parametrize("key", KEYS)

@@ -8,7 +8,7 @@ from taizhang.domain.orgs.actions.placements import merge_organizations, rename_
 from tests.domain.assessments.reviewed import called, prepared
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
-from tests.web.assessments.review_meetings.test_views import at, main, said
+from tests.web.assessments.review_meetings.helpers import at, main, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -21,21 +21,10 @@ from taizhang.web.ui.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
 from tests.support.factories import access, orgs
 from tests.support.scenarios.district import browser_of
+from tests.web.assessments.review_meetings.helpers import at, main, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
-
-
-def at(name: str, *keys) -> str:
-    return reverse(f"reviewing:{name}", args=keys)
-
-
-def said(response) -> str:
-    return response.content.decode()
-
-
-def main(response) -> str:
-    return said(response).split("<main")[1]
 
 
 def ballot(review, who: str, *grades):

@@ -8,17 +8,12 @@ from taizhang.domain.assessments.actions.marks import MarkEntry, give_marks
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Objection, Override, Stage, Use
 from tests.support.factories import policies
 from tests.support.scenarios.district import actor, browser_of
+from tests.web.assessments.scores.helpers import read
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
 
 pytestmark = pytest.mark.slow
 CLOSING = "/scores/closing/"
 WORDS = {"node": "visit", "text": "走访那天活动室正在维修，请核对4月18日的记录。"}
-
-
-def read(client, address: str) -> str:
-    answer = client.get(address)
-    assert answer.status_code == 200, answer.status_code
-    return answer.content.decode()
 
 
 @pytest.fixture

@@ -12,8 +12,8 @@ from taizhang.kernel.periods import Period
 from tests.support.factories.duties import actor
 from tests.support.scenarios.district import actor as officer
 from tests.support.scenarios.district import browser_of
+from tests.web.assessments.scores.helpers import read
 from tests.web.assessments.scores.quarter import CLOSED
-from tests.web.assessments.scores.test_cycle import read
 
 pytestmark = pytest.mark.slow
 DUTY = re.compile(r"/duties/([0-9a-f-]{36})/")

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Assessment
 from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
-from tests.domain.assessments.schemefile.test_file_shipped import FOLDER
+from tests.domain.assessments.schemefile.helpers import FOLDER
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
 

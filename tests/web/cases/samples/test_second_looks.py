@@ -3,21 +3,10 @@
 import pytest
 
 from taizhang.domain.cases.models import SecondLook
-from taizhang.domain.records.actions.reviews import approve_records
-from tests.support.scenarios.district import actor, gathering
+from tests.web.cases.samples.helpers import approve, judge
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LINE = "1条存疑记录待复核"
-
-
-def approve(cast, by, *, doubted=True, **changes):
-    record = gathering(cast, topics=() if doubted else ("学习党章",), **changes)
-    approve_records(submission_ids=[record.submission_id], by=actor(by))
-    return record
-
-
-def judge(browser, record, verdict, because=""):
-    return browser.post(f"/samples/waiting/{record.pk}/verdict/", {"verdict": verdict, "round": 1, "because": because})
 
 
 def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_is_withdrawn(signed_in, cast):

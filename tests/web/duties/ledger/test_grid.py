@@ -17,6 +17,7 @@ from taizhang.web.duties.ledger.grid import grid
 from taizhang.web.duties.ledger.grid.cells import describe_cell
 from taizhang.web.duties.ledger.grid.marks import Mark
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.web.duties.ledger.helpers import count_rows
 
 pytestmark = pytest.mark.slow
 
@@ -39,12 +40,6 @@ def read_cells(client, query="?institution=L05") -> dict[str, list[tuple[str, st
     )
     cell = r'<td[^>]*>(?:<(?:a href="([^"]*)"|span)[^>]*>)?([^<]*)<'
     return {code: [(sign, unescape(url)) for url, sign in re.findall(cell, cells)] for code, cells in rows}
-
-
-def count_rows(client, address) -> int:
-    if address.startswith("/duties/"):
-        return int(client.get(address).status_code == 200)
-    return int(re.search(r'tz-tools-count">\D*(\d+)', client.get(address).content.decode())[1])
 
 
 def test_each_month_has_its_mark_and_opens_its_duty(office, cast):

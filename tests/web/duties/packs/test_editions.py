@@ -17,8 +17,7 @@ from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.supplied import find_demo_document, load_supplied
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES, SHIPPED
-from tests.domain.registers.test_entries import at
-from tests.domain.registers.test_joining_2026 import LONG_AGO, case, publish
+from tests.domain.registers.helpers import LONG_AGO, at, case, publish
 from tests.support.factories.duties import pack, pack_file
 from tests.support.factories.orgs import branch
 from tests.support.factories.registers import register

@@ -4,7 +4,6 @@ import re
 from datetime import date
 
 import pytest
-from django.urls import reverse
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.inspections.models import Finding, FindingState, Recheck
@@ -15,24 +14,14 @@ from taizhang.kernel.ids import uuid7
 from tests.support.factories import inspections, orgs
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.cast import hold, someone
+from tests.web.inspections.findings.helpers import UNTIL, at, form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-UNTIL = "2018-06-30"
 SINCE = date(2018, 5, 30)
-
-
-def at(name: str, *keys) -> str:
-    return reverse(f"findings:{name}", args=keys)
 
 
 def said(response) -> str:
     return response.content.decode()
-
-
-def form(item: str = "K2-1", **more) -> dict:
-    """What is typed to make an item a finding."""
-    told = {"words": "三次党员大会没有表决记录", "due_on": UNTIL, "shortfall": "not-kept", "severity": "minor"}
-    return {f"{item}-{name}": value for name, value in (told | more).items()}
 
 
 def raised(office, visit) -> Finding:

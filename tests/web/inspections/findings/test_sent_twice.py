@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.inspections.models import Finding, Letter
 from taizhang.kernel.ids import uuid7
 from tests.support.factories.inspections import finding, signer
-from tests.web.inspections.findings.test_findings import at, form
+from tests.web.inspections.findings.helpers import at, form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

@@ -23,7 +23,7 @@ from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.factories.dues import assessment
 from tests.support.factories.orgs import exemption
 from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
-from tests.web.test_cached_counts import tables_of
+from tests.web.cached_counts_helpers import tables_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PHONE = "13912345678"

@@ -11,19 +11,9 @@ from taizhang.domain.orgs.models import CalendarDay
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, gathering
+from tests.web.records.calendar.helpers import cell, read
 
 pytestmark = pytest.mark.slow
-
-
-def read(client, address: str = "/calendar/") -> str:
-    response = client.get(address)
-    assert response.status_code == 200, response.status_code
-    return response.content.decode()
-
-
-def cell(page: str, day: str) -> str:
-    """The cell of one day."""
-    return next(part for part in page.split("<td")[1:] if f'datetime="{day}"' in part)
 
 
 def test_a_duty_stands_on_the_day_it_is_due(signed_in, cast):

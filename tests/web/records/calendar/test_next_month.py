@@ -10,7 +10,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories import duties
 from tests.support.factories.records import gathering_plan
 from tests.support.scenarios.district import seen_lately
-from tests.web.records.calendar.test_calendar import cell, read
+from tests.web.records.calendar.helpers import cell, read
 
 pytestmark = pytest.mark.slow
 JUNE = Period.parse("2018-M06")

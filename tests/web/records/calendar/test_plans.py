@@ -14,7 +14,7 @@ from taizhang.kernel.ids import uuid7
 from tests.support.factories import duties, feeds
 from tests.support.factories.records import gathering_plan
 from tests.support.scenarios.district import MOMENT, gathering
-from tests.web.records.calendar.test_calendar import cell, read
+from tests.web.records.calendar.helpers import cell, read
 
 pytestmark = pytest.mark.slow
 NEW = "/calendar/plans/new/?organization=HJ1"

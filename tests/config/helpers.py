@@ -1,0 +1,39 @@
+"""Constants and steps that several test files share."""
+
+import json
+from pathlib import Path
+
+from django.contrib.staticfiles.finders import get_finders
+
+from taizhang.config.doctor.remark import Remark, State
+from taizhang.config.static_files import MANIFEST, STAMP, current_static_state
+
+SERVER = ("postgres", "initdb", "pg_dump")
+
+
+def install(folder: Path, names: tuple[str, ...], output: str) -> Path:
+    folder.mkdir(parents=True, exist_ok=True)
+    for name in names:
+        (folder / name).write_text(f"#!/bin/sh\necho '{output}'\n")
+        (folder / name).chmod(0o755)
+    return folder
+
+
+def told(found: Remark, *words: str, state: State = State.WRONG) -> None:
+    """The remark has this state, says these words in Chinese, and has a remedy unless all is well."""
+    sentence, remedy = found.said("zh-hans")
+    assert found.state is state, sentence
+    for word in words:
+        assert word in sentence + remedy
+    assert "{" not in sentence + remedy
+    assert remedy or state is not State.WRONG
+    assert found.said("en") != (sentence, remedy)
+
+
+def pretend_collected(home: Path) -> None:
+    """Save the seconds of collecting: let one empty file stand for all static files."""
+    paths = {name: "empty" for finder in get_finders() for name, _storage in finder.list([])}
+    (home / "static").mkdir()
+    (home / "static" / "empty").touch()
+    (home / MANIFEST).write_text(json.dumps({"version": "1.1", "paths": paths}))
+    (home / STAMP).write_text(current_static_state())
