@@ -62,7 +62,6 @@ pytest_plugins = [
     "tests.support.plugins.file_readers",
     "tests.support.plugins.repeatable",
     "tests.support.plugins.selection",
-    "tests.support.plugins.shortcuts",
     "tests.support.plugins.action_writes",  # after the plugin that it imports
 ]
 PAGE_FOLDERS = (
