@@ -145,16 +145,16 @@ def spoken(register: Register) -> dict[str, dict[str, str]]:
     """Return the entries of a register as one reads them aloud, by the headings of their columns."""
     fields = register.definition.typed_fields
     found = {}
-    for row in Entry.objects.of(register.code).standing():
-        values = {fields[code].label.zh: row.values[code] for code in give_out(row.values) if code not in ADDED}
+    for stored in Entry.objects.of(register.code).standing():
+        values = {fields[code].label.zh: stored.values[code] for code in give_out(stored.values) if code not in ADDED}
         flags = {True: "是", False: "否"}
-        found[row.name] = {
+        found[stored.name] = {
             plain_heading(label): flags[value] if isinstance(value, bool) else fields_word(fields, label, value)
             for label, value in values.items()
         }
-        found[row.name] |= {fields[code].label.zh: text for code, text in list_misfits(row.values).items()}
-        for row in row.log_rows.filter(removed_at=None):
-            found[entry.name][f"{row.on.month}月"] = str(next(iter(row.values.values())))
+        found[stored.name] |= {fields[code].label.zh: text for code, text in list_misfits(stored.values).items()}
+        for row in stored.log_rows.filter(removed_at=None):
+            found[stored.name][f"{row.on.month}月"] = str(next(iter(row.values.values())))
     return found
 
 
