@@ -63,6 +63,7 @@ pytest_plugins = [
     "tests.support.plugins.repeatable",
     "tests.support.plugins.selection",
     "tests.support.plugins.action_writes",  # after the plugin that it imports
+    "tests.support.scenarios.fixtures",
 ]
 PAGE_FOLDERS = (
     "tests/everywhere/authorization/",

@@ -7,12 +7,6 @@ import pytest
 
 
 @pytest.fixture
-def demo_day(settings) -> date:
-    settings.TODAY = date(2018, 5, 31)
-    return settings.TODAY
-
-
-@pytest.fixture
 def tree(db: None, demo_day: date):
     from tests.web.cast import plant
 
@@ -39,14 +33,6 @@ def cast(db: None, settings):
     from tests.support.scenarios.district import district
 
     settings.TODAY = date(2018, 5, 18)
-    return district()
-
-
-@pytest.fixture
-def town(db: None, demo_day: date):
-    """The same cast on the last day of that May."""
-    from tests.support.scenarios.district import district
-
     return district()
 
 
