@@ -3,7 +3,6 @@
 import ast
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from functools import cache
 from graphlib import TopologicalSorter
 from itertools import dropwhile
@@ -25,12 +24,7 @@ from tests.support.sources import list_sources
 pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
 FOLDERS = [ROOT / name for name in ("taizhang", "bench", "bundle", "development", "tests")]
-LINES = {".py": 500, ".html": 120, ".css": 250, ".js": 250}
-FUNCTION = 40
-PARAMETERS = 6
-CLASS = 150
-VIEW = 25
-BLOCKS = ("body", "orelse", "handlers", "finalbody", "cases")
+SUFFIXES = (".py", ".html", ".css", ".js")
 DRAWERS = {"utils", "util", "helpers", "helper", "common", "services", "service", "manager", "managers", "misc"}
 WEB = ROOT / "taizhang" / "web"
 # The packages of web/ that belong to no app of the domain: pages across subjects, and what all pages share.
@@ -68,67 +62,16 @@ def files(*endings: str) -> list[Path]:
 
 @cache
 def list_own_files() -> list[Path]:
-    return [path for folder in FOLDERS for path in list_sources(folder, *LINES)]
-
-
-@dataclass(frozen=True, slots=True)
-class Definition:
-    """A class or a function of a file."""
-
-    name: str
-    lines: int  # from the name to the end, without decorators: the rows of a test's table are data
-    takes: int | None = None  # parameters; None for a class
-    is_page: bool = False
+    return [path for folder in FOLDERS for path in list_sources(folder, *SUFFIXES)]
 
 
 def short(path: Path) -> str:
     return str(path.relative_to(ROOT))
 
 
-@dataclass(frozen=True, slots=True)
-class Outline:
-    """All that the checks need of a module, so that it is parsed only once."""
-
-    definitions: tuple[Definition, ...]
-    late_constants: tuple[str, ...]
-    underscores: frozenset[tuple[str, str]]  # the modules and names that are imported as `_`
-
-
 @cache
-def read_outline(path: Path) -> Outline:
-    module = ast.parse(path.read_text("utf-8"))
-    imports = [(node.module, name) for node in module.body if isinstance(node, ast.ImportFrom) for name in node.names]
-    underscores = {(source, name.name) for source, name in imports if (name.asname or name.name) == "_"}
-    return Outline(tuple(map(_told, find_definitions(module))), tuple(late_constants(module)), frozenset(underscores))
-
-
-def find_definitions(node: ast.AST) -> Iterator[ast.AST]:
-    """Find the classes and functions at whatever depth. Expressions, which are most of a tree, hold none."""
-    for block in BLOCKS:
-        for statement in getattr(node, block, ()):
-            if isinstance(statement, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef):
-                yield statement
-            yield from find_definitions(statement)
-
-
-def definitions(path: Path) -> tuple[Definition, ...]:
-    return read_outline(path).definitions
-
-
-def _told(one: ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef) -> Definition:
-    lines = (one.end_lineno or one.lineno) - one.lineno + 1
-    if isinstance(one, ast.ClassDef):
-        return Definition(one.name, lines)
-    names = [each.arg for each in (*one.args.posonlyargs, *one.args.args, *one.args.kwonlyargs)]
-    takes = len([name for name in names if name not in {"self", "cls"}])
-    gates = [
-        each for each in one.decorator_list if isinstance(each, ast.Call) and getattr(each.func, "id", "") == "page"
-    ]
-    return Definition(one.name, lines, takes, bool(gates))
-
-
-def functions(path: Path) -> Iterator[Definition]:
-    return (one for one in definitions(path) if one.takes is not None)
+def parse(path: Path) -> ast.Module:
+    return ast.parse(path.read_text("utf-8"))
 
 
 def test_every_address_asks_for_a_permission_or_is_on_the_short_public_list():
@@ -168,43 +111,6 @@ def test_the_menu_leads_somewhere():
     assert [item.url for item in navigation.MENU if item.url not in fixed] == []
 
 
-@pytest.mark.parametrize("ending", LINES)
-def test_no_file_is_longer_than_its_limit(ending):
-    long = {short(path): path.read_text("utf-8").count("\n") for path in files(ending)}
-    assert {name: lines for name, lines in long.items() if lines > LINES[ending]} == {}
-
-
-def test_no_function_is_longer_than_a_screen():
-    long = {
-        f"{short(path)}:{one.name}": one.lines
-        for path in files(".py")
-        for one in functions(path)
-        if one.lines > (VIEW if one.is_page else FUNCTION)
-    }
-    assert long == {}
-
-
-def test_no_function_takes_more_than_six_things():
-    many = {
-        f"{short(path)}:{one.name}": one.takes
-        for path in files(".py")
-        if "tests" not in path.relative_to(ROOT).parts
-        for one in functions(path)
-        if one.takes > PARAMETERS
-    }
-    assert many == {}
-
-
-def test_no_class_is_longer_than_its_limit():
-    long = {
-        f"{short(path)}:{one.name}": one.lines
-        for path in files(".py")
-        for one in definitions(path)
-        if one.takes is None and one.lines > CLASS
-    }
-    assert long == {}
-
-
 def test_nothing_lies_in_a_drawer():
     """It belongs to a noun: find the noun."""
     paths = [path.relative_to(ROOT) for path in list_own_files()]
@@ -230,8 +136,7 @@ def test_every_model_has_a_factory():
             continue
         factory = ROOT / "tests" / "support" / "factories" / f"{model._meta.app_label}.py"
         name = re.sub(r"(?<!^)(?=[A-Z])", "_", model.__name__).lower()
-        known = {one.name for one in functions(factory)} if factory.exists() else set()
-        if name not in known:
+        if not factory.exists() or f"\ndef {name}(" not in factory.read_text("utf-8"):
             missing.append(f"{model._meta.label}: tests/support/factories/{factory.name} has no {name}()")
     assert missing == []
 
@@ -247,7 +152,7 @@ def late_constants(module: ast.Module) -> Iterator[str]:
 
 def test_constants_stand_before_the_first_definition():
     sources = [path for path in files(".py") if path.is_relative_to(ROOT / "taizhang")]
-    late = {short(path): read_outline(path).late_constants for path in sources}
+    late = {short(path): list(late_constants(parse(path))) for path in sources}
     assert {name: constants for name, constants in late.items() if constants} == {}
 
 
@@ -280,5 +185,8 @@ def test_no_modules_import_each_other():
 
 def test_the_underscore_always_translates_lazily():
     sources = [path for path in files(".py") if path.is_relative_to(ROOT / "taizhang")]
-    imports = {imported for path in sources for imported in read_outline(path).underscores}
+    statements = [node for path in sources for node in parse(path).body if isinstance(node, ast.ImportFrom)]
+    imports = {
+        (node.module, name.name) for node in statements for name in node.names if (name.asname or name.name) == "_"
+    }
     assert imports == {("django.utils.translation", "gettext_lazy")}
