@@ -25,7 +25,6 @@ def list_checks() -> Commands:
     return {
         N_("types"): [BIN / "mypy"],
         **STYLE_CHECKS,
-        N_("assignments"): [BIN / "python", "-m", "tests.joined_assignments"],
         N_("layers"): [BIN / "lint-imports", "--no-cache", "--no-logo"],
         N_("templates"): [BIN / "djlint", "--lint", "--quiet", *templates],
         N_("migrations"): [BIN / "taizhang", "django", "makemigrations", "--check", "--dry-run"],

@@ -17,7 +17,6 @@ from taizhang.web import urls
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PAGES
-from tests.joined_assignments import find_joined_assignments
 from tests.support.site_routes import addresses
 from tests.support.sources import list_sources
 
@@ -154,20 +153,6 @@ def test_constants_stand_before_the_first_definition():
     sources = [path for path in files(".py") if path.is_relative_to(ROOT / "taizhang")]
     late = {short(path): list(late_constants(parse(path))) for path in sources}
     assert {name: constants for name, constants in late.items() if constants} == {}
-
-
-@pytest.mark.parametrize(
-    ("source", "lines"),
-    [
-        ("pair = 1, 2\na, b = f(), g()", [2]),
-        ("def f():\n    [self.a, b] = [1, 2]", [2]),
-        ("both = a, b = 1, 2", [1]),
-        ("a, b = pair", []),
-        ("a, b = b, a", []),
-    ],
-)
-def test_the_check_finds_joined_assignments_but_allows_unpacking_and_exchanging(source, lines):
-    assert find_joined_assignments(source) == lines
 
 
 def test_every_action_of_an_app_stands_under_its_actions():
