@@ -77,9 +77,9 @@ def fix(words: list[str]) -> int:
     """Fix the style, and update the catalogue of messages, the schema file and the reference of indicators."""
     libraries.install("dev")
     style = processes.call(BIN / "ruff", "check", "--fix", "-q", ".") or processes.call(BIN / "ruff", "format", ".")
-    messages = style or processes.call(BIN / "python", "-m", "tests.update_messages")
-    schema = messages or processes.call(BIN / "python", "-m", "tests.update_schema")
-    return schema or processes.call(BIN / "python", "-m", "tests.update_indicators")
+    messages = style or processes.call(BIN / "python", "-m", "tools.update_messages")
+    schema = messages or processes.call(BIN / "python", "-m", "tools.update_schema")
+    return schema or processes.call(BIN / "python", "-m", "tools.update_indicators")
 
 
 def check(words: list[str]) -> int:

@@ -15,7 +15,7 @@ from tests.message_calls import (
     list_placeholders,
 )
 from tests.support.sources import PACKAGE, list_sources
-from tests.update_messages import CATALOGUE, list_reused
+from tools.update_messages import CATALOGUE, list_reused
 
 pytestmark = pytest.mark.slow
 HAS_MESSAGE = re.compile(r"(?:\bN?_|gettext\w*)\(|{% trans")

@@ -9,7 +9,7 @@ from babel.messages.pofile import read_po
 
 from taizhang.kernel.workflow import Move
 from taizhang.web.access.verbs import VERBS
-from tests.update_messages import CATALOGUE, updated
+from tools.update_messages import CATALOGUE, updated
 
 pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]

@@ -12,9 +12,9 @@ from taizhang.domain.reports.figures import find_sources, overview_sections, pri
 from taizhang.kernel.trees import ROOT
 from taizhang.packs import REGISTERS
 from taizhang.web.api.endpoints.figures import row_addresses
-from tests import article_systems
 from tests.support.factories import registers
 from tests.support.scenarios.district import browser_of, district
+from tools import article_systems
 
 pytestmark = pytest.mark.slow
 MAY = date(2018, 5, 31)

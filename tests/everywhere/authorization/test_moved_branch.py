@@ -10,7 +10,7 @@ from tests.everywhere.authorization.world import world
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import browser_of, seen_lately
 from tests.support.site_routes import Address
-from tests.surface import UUID
+from tools.surface import UUID
 
 pytestmark = pytest.mark.slow
 MOVED_ON = date(2018, 1, 15)  # before everything that the matrix records

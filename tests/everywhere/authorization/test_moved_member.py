@@ -23,7 +23,7 @@ from tests.support.response_texts import BADGE, describe_difference
 from tests.support.scenarios.district import browser_of, seen_lately
 from tests.support.site_routes import Address
 from tests.support.snapshots import once_built
-from tests.surface import UUID
+from tools.surface import UUID
 
 pytestmark = pytest.mark.slow
 ON = f"on={EARLIER}"

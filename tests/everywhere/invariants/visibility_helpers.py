@@ -39,7 +39,7 @@ from tests.support.factories.filling import blank_form, upload
 from tests.support.response_texts import read_office_file, read_text
 from tests.support.scenarios.district import actor, browser_of, seen_lately
 from tests.support.snapshots import once_built
-from tests.surface import UUID
+from tools.surface import UUID
 
 # A sweep is costly, so users whose rights resemble those of another are swept only for a release.
 SIMILAR = ("recorder", "other_secretary", "district_officer")

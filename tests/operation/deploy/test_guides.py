@@ -10,7 +10,7 @@ import pytest
 from taizhang.config import cli
 from tests.operation.deploy.helpers import DOCS, read_page
 from tests.operation.deploy.sites import DEPLOY
-from tests.update_messages import CATALOGUE
+from tools.update_messages import CATALOGUE
 
 pytestmark = pytest.mark.slow
 CHINESE = "operations.zh-CN.md"

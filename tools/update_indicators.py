@@ -13,8 +13,8 @@ from django.utils import translation
 
 from taizhang.config import catalogues, schema
 from taizhang.config.postgres_server import SERVING_ROLE, PostgresServer
-from tests.update_messages import CATALOGUE
-from tests.update_schema import use_temporary_folder
+from tools.update_messages import CATALOGUE
+from tools.update_schema import use_temporary_folder
 
 REFERENCE = Path(__file__).resolve().parents[1] / "docs" / "using" / "indicator-reference.md"
 DAY = date(2018, 5, 31)

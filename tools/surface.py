@@ -1,7 +1,7 @@
 """Writes down what people and programs see of the demo, to compare before and after a change of the code's structure.
 
-    TAIZHANG_HOME=var .venv/bin/python -m tests.surface BEFORE     # then the change, with the same data folder
-    TAIZHANG_HOME=var .venv/bin/python -m tests.surface AFTER && diff -r BEFORE AFTER
+    TAIZHANG_HOME=var .venv/bin/python -m tools.surface BEFORE     # then the change, with the same data folder
+    TAIZHANG_HOME=var .venv/bin/python -m tools.surface AFTER && diff -r BEFORE AFTER
 
 It takes about a quarter of an hour for one language. Nothing is kept in the district: each look is undone. What
 remains different are the times at which pages were made.

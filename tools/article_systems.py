@@ -1,4 +1,4 @@
-"""List the article's systems, pages and figures. `python -m tests.article_systems` writes docs/using/systems.md."""
+"""List the article's systems, pages and figures. `python -m tools.article_systems` writes docs/using/systems.md."""
 
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -19,7 +19,7 @@ Taizhang calculates no figure.
 one. For example, the article reports 5,247 political birthdays. In the demo, the roster shows them by month, and
 `/figures/life.birthdays/` lists those that are counted.
 
-This page is generated. To change it, edit `tests/article_systems.py` and run `python -m tests.article_systems`.
+This page is generated. To change it, edit `tools/article_systems.py` and run `python -m tools.article_systems`.
 
 | System | Pages | Figures |
 |---|---|---|

@@ -1,6 +1,6 @@
 """Take the pictures of the READMEs and the manuals from a fresh demo.
 
-    .venv/bin/python -m tests.screenshots [ADDRESS]
+    .venv/bin/python -m tools.screenshots [ADDRESS]
 
 screenshots.yaml lists them. The last picture leaves a draft of May's monthly report in the demo; delete it before you
 run the script again. The script needs Debian's chromium and chromium-l10n. Restart the server afterwards, so that it

@@ -1,0 +1,1 @@
+"""Scripts for contributors. Most write a generated file; run one with `python -m tools.NAME`."""
