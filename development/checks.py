@@ -20,10 +20,11 @@ STYLE_CHECKS: Commands = {
 
 
 def list_checks() -> Commands:
-    """Return all checks. The type check takes longest and therefore starts first."""
+    """Return all checks. The two longest start first."""
     templates = sorted(path for path in (ROOT / "taizhang").glob("**/templates") if any(path.rglob("*.html")))
     return {
         N_("types"): [BIN / "mypy"],
+        N_("conventions"): [BIN / "pytest", "-q", "checks"],
         **STYLE_CHECKS,
         N_("layers"): [BIN / "lint-imports", "--no-cache", "--no-logo"],
         N_("templates"): [BIN / "djlint", "--lint", "--quiet", *templates],

@@ -15,7 +15,7 @@ USAGE = {
     "test --release": N_("all these, and the bundle, Spark, the oldest PostgreSQL and the exhaustive tests"),
     "test --quick": N_("the tests of the apps that differ from the branch main"),
     "test ARGUMENTS": N_("the tests that the arguments choose; they go to pytest"),
-    "check": N_("check style, types, layers, templates and migrations"),
+    "check": N_("check style, types, conventions, documents, layers, templates and migrations"),
     "fix": N_("fix the style; update the translations, the schema file and the list of indicators"),
     "lowest [ARGUMENTS]": N_("some tests of each library, with the lowest versions allowed; needs uv"),
     "seed": N_("delete the data and load the demo district again"),

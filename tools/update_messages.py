@@ -15,6 +15,9 @@ from typing import IO
 from babel.messages.catalog import Catalog
 from babel.messages.extract import extract_from_dir
 from babel.messages.pofile import read_po, write_po
+from jinja2.ext import extract_from_ast
+
+from tools.syntax import list_nodes, parse_module, parse_template
 
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"
 CATALOGUE = PACKAGE / "locale" / "zh_Hans" / "LC_MESSAGES" / "django.po"
@@ -35,7 +38,7 @@ KEYWORDS = {
     "pgettext": CONTEXT, "pgettext_lazy": CONTEXT, "npgettext": ((1, "c"), 2, 3),
 }  # fmt: skip
 CALLED = re.compile(r'(?:pgettext\w*\("([^"]+)", |(?:\bN?_|\bgettext\w*)\()"([^"]+)"')  # its context and its English
-HAS_MESSAGE = re.compile(rb"\bN?_\(|gettext|add_argument")
+HAS_MESSAGE = re.compile(r"\bN?_\(|gettext|add_argument")
 TEMPLATES = "**/templates/**.html"
 
 
@@ -45,17 +48,16 @@ def extracted() -> Iterator[tuple[str, str, str | tuple[str, ...]]]:
         ("config/commands/__init__.py", "ignore"),
         ("config/commands/*.py", extract_command),
         ("**.py", extract_code),
-        (TEMPLATES, "jinja2"),
+        (TEMPLATES, extract_template),
     ]
-    options = {TEMPLATES: {"extensions": "jinja2.ext.do", "trimmed": "true", "silent": "false"}}
-    for file, _line, message, _comments, context in extract_from_dir(PACKAGE, methods, options, KEYWORDS):
+    for file, _line, message, _comments, context in extract_from_dir(PACKAGE, methods, keywords=KEYWORDS):
         yield file, context or "", message
 
 
 def extract_code(file: IO[bytes], keywords: Container[str], *_more: object, **_options: object) -> Iterator[Found]:
     """Extract the messages of a module, also those in f-strings, which Babel misses, and the help of arguments."""
-    source = file.read()
-    for node in ast.walk(ast.parse(source)) if HAS_MESSAGE.search(source) else ():
+    source = file.read().decode()
+    for node in list_nodes(source) if HAS_MESSAGE.search(source) else ():
         if isinstance(node, ast.Call):
             name = node.func.id if isinstance(node.func, ast.Name) else getattr(node.func, "attr", "")
             if name in keywords:
@@ -66,10 +68,16 @@ def extract_code(file: IO[bytes], keywords: Container[str], *_more: object, **_o
 
 def extract_command(file: IO[bytes], keywords: Container[str], *_more: object, **_options: object) -> Iterator[Found]:
     """Extract the messages of a command, and the line that introduces it."""
-    introduction = ast.get_docstring(ast.parse(file.read())) or ""
+    introduction = ast.get_docstring(parse_module(file.read().decode())) or ""
     yield 1, None, introduction.partition("\n")[0], []
     file.seek(0)
     yield from extract_code(file, keywords)
+
+
+def extract_template(file: IO[bytes], keywords: Container[str], *_more: object, **_options: object) -> Iterator[Found]:
+    """Extract the messages of a template."""
+    for line, keyword, message in extract_from_ast(parse_template(file.read().decode()), keywords):
+        yield line, keyword, message, []
 
 
 def _text(node: ast.expr) -> str | None:

@@ -1,4 +1,4 @@
-"""What the two operations guides tell an operator to type exists. tests/test_docs.py checks variables and links."""
+"""What the two operations guides tell an operator to type exists. checks/test_docs.py checks variables and links."""
 
 import re
 import shlex

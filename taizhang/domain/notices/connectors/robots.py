@@ -1,6 +1,6 @@
 """Group robots of WeCom, DingTalk and Feishu: a text message to one group, in the format that each requires.
 
-Their sources are listed in tests/external_assumptions.yaml. All three refuse within HTTP 200, by a code in the body.
+Their sources are listed in checks/external_assumptions.yaml. All three refuse within HTTP 200, by a code in the body.
 """
 
 import json

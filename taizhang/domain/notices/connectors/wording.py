@@ -1,7 +1,7 @@
 """Read the wording of a refusal, where its code does not tell “not now” from “never”.
 
 Providers in China answer 550 both to a mailbox that does not exist and to a sender who writes too often. The sources
-of these wordings are listed in tests/external_assumptions.yaml.
+of these wordings are listed in checks/external_assumptions.yaml.
 """
 
 import re

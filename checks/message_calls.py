@@ -7,7 +7,9 @@ from collections.abc import Iterable, Iterator
 from string import Formatter
 from typing import NamedTuple
 
-from jinja2 import Environment, nodes
+from jinja2 import nodes
+
+from tools.syntax import list_nodes, list_parts, parse_module, parse_template
 
 PERCENT = "%"
 BRACES = "{}"
@@ -23,9 +25,6 @@ TEXTS = {
 REFUSING = {"Refused", "Doubt", "LateChange", "__init__", "api_error", "problem", "refuse_unless", "say"}
 FILLING = {*REFUSING, "_say", "failed", "format_html", "format_lazy", "format_message", "notice", "passed"}
 NOTIFYING = {"notify", "notify_many", "Notification"}
-TEMPLATES = Environment(extensions=["jinja2.ext.i18n", "jinja2.ext.do"], autoescape=True)
-TEMPLATES.policies["ext.i18n.trimmed"] = True
-TEMPLATES.install_null_translations(newstyle=True)
 
 
 class Filling(NamedTuple):
@@ -51,7 +50,7 @@ def list_placeholders(text: str, style: str) -> set[str]:
 
 def find_template_fillings(source: str) -> Iterator[Filling]:
     """Yield the fillings of a template. Jinja fills the percent style of every message as it translates it."""
-    template = TEMPLATES.parse(source)
+    template = parse_template(source)
     assigned = defaultdict(list)
     for assignment in template.find_all(nodes.Assign):
         assigned[getattr(assignment.target, "name", None)] += _list_template_messages(assignment.node, {})
@@ -69,15 +68,15 @@ def find_template_fillings(source: str) -> Iterator[Filling]:
 
 def find_python_fillings(source: str) -> Iterator[Filling]:
     """Yield the fillings of a module, also those of a message that is first assigned to a name."""
-    module = ast.parse(source)
+    module = parse_module(source)
     constants = _collect_assigned(module.body)
     for statement in module.body:
-        parts = list(ast.walk(statement))
+        parts = list_parts(statement)
         assigned = constants | _collect_assigned(parts)
         for loop in (part for part in parts if isinstance(part, ast.For | ast.comprehension)):
             for target in ast.walk(loop.target):
                 assigned.pop(getattr(target, "id", ""), None)
-        for part in parts:
+        for part in (part for part in parts if isinstance(part, ast.BinOp | ast.Call)):
             for filled, style, names in _list_filled(part):
                 messages = _list_python_messages(filled, assigned, part.lineno)
                 yield from (Filling(part.lineno, message, style, frozenset(names)) for message in messages)
@@ -89,7 +88,7 @@ def find_notice_values(sources: Iterable[str]) -> Iterator[tuple[str, str, set[s
     Values pass through several functions, so all keys of dictionaries and keywords of calls on the way are counted.
     """
     modules = [
-        {node.name: list(ast.walk(node)) for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)}
+        {node.name: list_parts(node) for node in list_nodes(source) if isinstance(node, ast.FunctionDef)}
         for source in sources
     ]
     senders = defaultdict(set, {name: {"about"} for name in NOTIFYING})

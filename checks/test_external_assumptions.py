@@ -1,4 +1,4 @@
-"""Check that tests/external_assumptions.yaml has a row for everything that the code assumes of other systems."""
+"""Check that checks/external_assumptions.yaml has a row for everything that the code assumes of other systems."""
 
 import re
 import sys
@@ -12,7 +12,6 @@ from django.utils import translation
 
 from taizhang.domain.notices.models.delivery import Door
 
-pytestmark = pytest.mark.slow
 IMPORT = re.compile(r"^ *(?:from|import) (\w[\w.]*)(?= import | as |  #|$)", re.MULTILINE)
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
@@ -34,7 +33,7 @@ DEMANDS = {"GB/T 22239", "GB/T 38541"}  # asked of us, and nothing that others d
 @cache
 def rows() -> dict[str, dict[str, str | list[str]]]:
     """Return the assumptions, by the name of the system."""
-    return yaml.safe_load((ROOT / "tests" / "external_assumptions.yaml").read_text("utf-8"))
+    return yaml.safe_load((ROOT / "checks" / "external_assumptions.yaml").read_text("utf-8"))
 
 
 def named() -> set[Path]:

@@ -4,20 +4,19 @@ import re
 from collections import defaultdict
 
 import pytest
-from babel.messages.pofile import read_po
 
-from taizhang.domain.notices.wording import RULES
-from tests.message_calls import (
+from checks.catalogue import read_catalogue
+from checks.message_calls import (
     BRACES,
     find_notice_values,
     find_python_fillings,
     find_template_fillings,
     list_placeholders,
 )
+from taizhang.domain.notices.wording import RULES
 from tests.support.sources import PACKAGE, list_sources
-from tools.update_messages import CATALOGUE, list_reused
+from tools.update_messages import list_reused
 
-pytestmark = pytest.mark.slow
 HAS_MESSAGE = re.compile(r"(?:\bN?_|gettext\w*)\(|{% trans")
 FEWEST_FILLINGS = 1000
 # A digest is stored directly, the kinds about reports are looked up in a table, and nothing sends those about visits.
@@ -34,12 +33,11 @@ UNTRACED_NOTICES = {
 def read_chinese() -> dict[str, list[str]]:
     """Read the translations of each English message, in whichever context."""
     chinese = defaultdict(list)
-    with CATALOGUE.open("rb") as file:
-        for entry in read_po(file):
-            if entry.pluralizable:
-                chinese[entry.id[0]] += entry.string
-            else:
-                chinese[entry.id].append(entry.string)
+    for entry in read_catalogue():
+        if entry.pluralizable:
+            chinese[entry.id[0]] += entry.string
+        else:
+            chinese[entry.id].append(entry.string)
     return chinese
 
 

@@ -1,7 +1,6 @@
 """The product uses Django as its documentation describes it, so that a new version of Django breaks nothing unseen."""
 
 import ast
-import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,8 +10,8 @@ from django.db.models import Model, QuerySet
 from django.db.models.sql import Query
 
 from tests.support.sources import list_sources
+from tools.syntax import list_nodes
 
-pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[1] / "taizhang"
 OF_QUERY = frozenset(dir(Query(None)))
 DOCUMENTED = frozenset({"_meta", "_state", "_base_manager", "_default_manager", "_fields"})  # the last of named tuples
@@ -25,9 +24,6 @@ PRIVATE = {
 UNDOCUMENTED = frozenset({"in_atomic_block", "sql_with_params", "get_compiler", "template_context_processors"})
 MODULES = ("django.db.models.sql", "django.db.models.query_utils", "django.utils.translation.trans_real")
 CLASSES = frozenset({"Col", "Ref", "ResolvedOuterRef", "Star"})
-# Only a file with one of these needs to be parsed. The last is an import of a private name.
-SUSPECT_WORDS = PRIVATE | UNDOCUMENTED | CLASSES
-SUSPECT_TEXT = re.compile("|".join((*MODULES, r"\.query\b", r"from django\S* import (\([^)]*|.*)(?<!as )\b_")))
 EXCUSED = {
     "config/counter_cache.py: _cull",  # no setting keeps Django from listing all counters for each new one
     "core/models.py: _raw_delete",  # only refuses; nothing relies on its being called
@@ -36,15 +32,15 @@ EXCUSED = {
 
 def find_uses(source: str) -> Iterator[str]:
     """What a file uses of Django's insides."""
-    if SUSPECT_WORDS.isdisjoint(re.findall(r"\w+", source)) and not SUSPECT_TEXT.search(source):
-        return
-    for node in ast.walk(ast.parse(source)):
+    for node in list_nodes(source):
+        if not isinstance(node, ast.Attribute | ast.ClassDef | ast.ImportFrom):
+            continue
         match node:
             case ast.Attribute(value=ast.Attribute(attr="query"), attr=name) if name in OF_QUERY:
                 yield f"query.{name}"
             case ast.Attribute(value=ast.Name(id="self")):
                 continue
-            case ast.Attribute(attr=name) if name in PRIVATE | UNDOCUMENTED:
+            case ast.Attribute(attr=name) if name in PRIVATE or name in UNDOCUMENTED:
                 yield name
             case ast.ClassDef(bases=[_, *_], body=body):
                 yield from (each.name for each in body if isinstance(each, ast.FunctionDef) and each.name in PRIVATE)

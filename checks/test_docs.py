@@ -15,13 +15,24 @@ from taizhang.config import cli
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_COLUMNS, MOST_ROWS
 
-pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[1]
 INDEX = ROOT / "docs" / "README.md"
 RESULTS = ROOT / "bench" / "RESULTS.md"
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), RESULTS])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
-PLACES = ("taizhang/", "tests/", "docs/", "bench/", "bundle/", "deploy/", "development/", "requirements/", ".ci/")
+PLACES = (
+    "taizhang/",
+    "tests/",
+    "checks/",
+    "tools/",
+    "docs/",
+    "bench/",
+    "bundle/",
+    "deploy/",
+    "development/",
+    "requirements/",
+    ".ci/",
+)
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), *sorted((ROOT / "development").glob("*.py"))]
 SOURCE_SUFFIXES = {"", ".py", ".po", ".html", ".js", ".sh", ".toml", ".txt", ".yaml"}
 FIGURE = re.compile(r"\[(\d[^\]]*)\]\([./]*bench/RESULTS\.md#([\w-]+)\)")
@@ -51,6 +62,7 @@ def make_anchor(heading: str) -> str:
     return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
 
 
+@cache
 def anchors(path: Path) -> set[str]:
     """Return the anchors of a page."""
     return {make_anchor(heading) for heading in re.findall(r"^#+ (.+)$", read(path), re.MULTILINE)}
@@ -134,13 +146,13 @@ def test_every_file_that_is_named_exists(path):
     "name",
     [
         "tests/everywhere/burden_rules.yaml",
-        "tests/external_assumptions.yaml",
+        "checks/external_assumptions.yaml",
         "tests/everywhere/refusals/bad_input.yaml",
     ],
 )
 def test_every_test_that_is_named_as_a_proof_exists(name):
     rows = yaml.safe_load(read(ROOT / name))
-    files = sorted((ROOT / "tests").rglob("test_*.py"))
+    files = [path for folder in ("tests", "checks") for path in (ROOT / folder).rglob("test_*.py")]
     known = {path.name for path in files} | set(
         re.findall(r"^ *def (test_\w+)", "".join(map(read, files)), re.MULTILINE)
     )

@@ -9,8 +9,8 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from tests.support.sources import list_sources
+from tools.syntax import parse_module
 
-pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"
 CHINESE = re.compile("[\u4e00-\u9fff]+")
 # Each with the reason why Chinese stands there: never add one for a sentence that a page says.
@@ -124,7 +124,7 @@ def test_no_chinese_is_written_into_code():
         text = path.read_text("utf-8")
         if excused(path) or not (CHINESE.search(text) or "\\u" in text or "\\N" in text):  # also when spelled out
             continue
-        tree = ast.parse(text)
+        tree = parse_module(text)
         wrong = {text for text in spoken(tree) - messages(tree) if CHINESE.search(text)}
         if wrong - SIGNS:
             found[str(path.relative_to(PACKAGE))] = sorted(wrong)

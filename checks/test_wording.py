@@ -1,17 +1,13 @@
 """Every message is there in Chinese, in the words of offices."""
 
 import re
-from collections.abc import Iterator
 from pathlib import Path
 
-import pytest
-from babel.messages.pofile import read_po
-
+from checks.catalogue import entries, read_catalogue
 from taizhang.kernel.workflow import Move
 from taizhang.web.access.verbs import VERBS
 from tools.update_messages import CATALOGUE, updated
 
-pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
 PLACEHOLDER = re.compile(r"%\((\w+)\)s|\{(\w+)\}")
@@ -65,15 +61,6 @@ SPACED_QUANTITY = re.compile(r"(\d|</b>|[({](n|num|count|most|rows?|days)(\)s|})
 FRACTION = "分子"  # a sentence about both parts of a fraction needs their names
 
 
-def entries() -> Iterator[tuple[str, tuple[str, ...]]]:
-    """Yield each message, singular and plural in one, with its Chinese."""
-    with CATALOGUE.open("rb") as file:
-        for entry in read_po(file):
-            english, chinese = (one if isinstance(one, tuple) else (one,) for one in (entry.id, entry.string))
-            if entry.id:
-                yield " | ".join(english), () if entry.fuzzy else chinese
-
-
 def test_the_catalogue_holds_what_code_and_pages_say():
     assert CATALOGUE.read_text("utf-8") == updated(), "Run ./dev fix, then write the Chinese of new messages"
 
@@ -96,8 +83,8 @@ def placeholders(text: str) -> set[str]:
 
 
 def test_pages_help_and_shipped_files_use_the_words_of_offices():
-    with CATALOGUE.open("rb") as file:  # headings of exports keep their words, for programs
-        lines = [str(entry.string) for entry in read_po(file) if entry.context != "workbook"]
+    # The headings of exports keep their words, for programs.
+    lines = [str(entry.string) for entry in read_catalogue() if entry.context != "workbook"]
     for path in (*PACKAGE.glob("web/help/**/*.yaml"), *PACKAGE.glob("packs/**/*.yaml")):
         lines += path.read_text("utf-8").splitlines()
     unusual = re.compile("|".join(UNUSUAL))
