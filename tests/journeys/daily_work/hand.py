@@ -77,10 +77,6 @@ class Hand:
     def leave(self) -> None:
         self.page.context.close()
 
-    def start_counting(self) -> None:
-        """What was done so far only prepared the task."""
-        self.clicks = self.characters = 0
-
     def find(self, name: str | re.Pattern[str], within: str = "main") -> Locator:
         """The links and buttons of that name."""
         part = self.page.locator(within)

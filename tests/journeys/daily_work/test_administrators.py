@@ -1,11 +1,11 @@
-"""The administrators confirm what the register already says."""
+"""The tasks of the three administrators: an account, a role, and a search in the audit trail."""
 
 import pytest
-from playwright.sync_api import Locator, expect
+from playwright.sync_api import Locator
 
 from tests.journeys.daily_work.hand import Hand
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 def first_line(hand: Hand, card: str) -> tuple[str, Locator]:
@@ -26,11 +26,11 @@ def test_a_new_secretary_gets_account_slip_and_role_from_two_people(hand):
     hand.took_at_most(clicks=2)
 
 
-def test_the_rights_of_a_leaver_end(hand):
-    hand.become("liuyujie")
-    name, button = first_line(hand, "离任人员的授权")
-    hand.tap(button)
-    hand.expect_text(f"{name}：已终止")
-    hand.took_at_most(clicks=1)
-    hand.become("hejianzhen")
-    expect(hand.find(f"停用账号 {name}")).to_be_visible()
+def test_the_auditor_sees_who_changed_what(hand):
+    hand.become("sundelin")
+    hand.open_from_menu("审计日志")
+    hand.write(hand.page.locator("main input[type=search]"), "梁东")
+    hand.tap("筛选")
+    hand.expect_text("全部清除")
+    hand.expect_text("梁东")
+    hand.took_at_most(clicks=2, characters=2)

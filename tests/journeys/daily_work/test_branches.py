@@ -1,4 +1,4 @@
-"""A branch records its gatherings and looks after its members; a member looks after the own data."""
+"""The tasks of a branch: those of its secretary, its recorder and a member."""
 
 import re
 from io import BytesIO
@@ -7,7 +7,10 @@ import pytest
 from PIL import Image
 from playwright.sync_api import expect
 
-pytestmark = pytest.mark.slow
+from tests.journeys.daily_work.hand import Hand
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+PHONE = {"width": 390, "height": 844}
 
 
 def test_a_theme_day_with_a_lecture_two_away_a_decision_and_a_photo(hand):
@@ -35,24 +38,38 @@ def test_a_theme_day_with_a_lecture_two_away_a_decision_and_a_photo(hand):
     hand.took_at_most(clicks=9, characters=12)
 
 
-def test_a_returned_record_takes_only_what_is_missing(hand):
-    missing = "研究积极分子培养情况"
-    hand.become("hanxiaofei")
-    hand.tap(re.compile("^修改"))
-    hand.write("议题", missing)
+def test_an_appraisal_on_a_phone(hand):
+    page = hand.page
+    page.set_viewport_size(PHONE)
+    hand.become("wuyuli", "/appraisals/")
+    hand.tap("开始民主评议")
     hand.tap("提交审核")
-    hand.expect_text("已送樱桃沟景区管委会审核")
-    hand.took_at_most(clicks=2, characters=len(missing))
+    hand.tap(re.compile("填写评议表"))
+    hand.tap("打开评议表")
+    hand.tap("填写评议表")
+    save = hand.find("保存，其余记为合格")
+    expect(save).to_be_in_viewport()
+    seats = page.locator(".tz-grade-seat > input:enabled + label")
+    for place in range(5):
+        hand.tap(seats.nth(place))
+    expect(page.locator("[data-excellent-count] b")).to_have_text(re.compile(r"5 / \d+"))
+    hand.tap(save)
+    hand.tap("公布等次")
+    hand.expect_text("评议等次已公布")
+    hand.took_at_most(clicks=12)
 
 
-def test_who_has_not_been_talked_to(hand):
+def test_all_six_of_next_months_sheets_are_printed(hand: Hand):
+    """Collective study needs no sheet, because the roll of a course has met that duty."""
     hand.become("liuzhen")
-    link = hand.find(re.compile("今年未登记谈心"))
-    count = int(re.search(r"\d+", link.inner_text())[0])
-    hand.tap(link)
-    expect(hand.page.locator("#list tbody tr")).to_have_count(count)
-    hand.expect_text("未登记，去登记")
-    hand.took_at_most(clicks=1)
+    hand.tap("打印下月记录表")
+    hand.page.wait_for_url("**/paper/sheets/**")
+    hand.page.evaluate("window.print = () => { document.body.dataset.printed = 'yes' }")
+    hand.tap("打印")
+    expect(hand.page.locator("body")).to_have_attribute("data-printed", "yes")
+    expect(hand.page.locator(".tz-blank-rules li")).to_have_count(6)
+    hand.expect_text("主题党日")
+    hand.took_at_most(clicks=2)
 
 
 def test_a_secretary_rings_a_member(hand):
@@ -64,11 +81,15 @@ def test_a_secretary_rings_a_member(hand):
     hand.took_at_most(clicks=2)
 
 
-def test_a_member_sees_who_may_see_the_own_data(hand):
-    hand.become("tianyulin")
-    hand.tap("信息可见范围")
-    expect(hand.page.locator("#seers").get_by_text("支部书记").first).to_be_in_viewport()
-    hand.took_at_most(clicks=1)
+def test_a_village_assesses_all_its_farmers_at_once(hand):
+    hand.become("hanxiaofei")
+    hand.open_from_menu("党费")
+    hand.tap("核定党费")
+    hand.choose(hand.page.get_by_label("默认交纳类别"), "农民")
+    hand.choose("已交至月份", "2018年5月")
+    hand.tap("保存")
+    expect(hand.page.locator("main tbody tr", has_text="已交至2018年5月")).to_have_count(12)
+    hand.took_at_most(clicks=7)
 
 
 def test_a_member_corrects_the_own_number_at_once(hand):
