@@ -3,7 +3,6 @@
 from taizhang.domain.access.roles import Permission
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.ui import navigation
-from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PAGES
 from tests.support.site_routes import addresses
 
@@ -61,6 +60,5 @@ def test_every_permission_is_told_in_words():
 
 
 def test_the_menu_leads_somewhere():
-    load_extensions()
     fixed = {f"/{one.pattern}" for one in addresses() if one.fixed}
     assert [item.url for item in navigation.MENU if item.url not in fixed] == []

@@ -5,6 +5,7 @@ places, so that two people who add messages rarely touch the same lines.
 """
 
 import ast
+import gc
 import re
 import subprocess
 from collections.abc import Container, Iterator
@@ -121,5 +122,6 @@ def print_reused() -> None:
 
 
 if __name__ == "__main__":
+    gc.disable()  # The syntax trees stay in memory, so searching for garbage would take long and find little.
     CATALOGUE.write_text(updated(), "utf-8")
     print_reused()
