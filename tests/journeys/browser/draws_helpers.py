@@ -1,4 +1,4 @@
-"""What test_draws.py shares with other test files."""
+"""The steps of a random round, from its plan to the list that anybody can draw again."""
 
 import subprocess
 import sys

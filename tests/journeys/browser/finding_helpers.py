@@ -1,4 +1,4 @@
-"""What test_finding.py shares with other test files."""
+"""The steps of a finding: it is raised, put right, accepted and looked at again."""
 
 from playwright.sync_api import Page, expect
 

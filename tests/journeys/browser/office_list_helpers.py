@@ -1,4 +1,4 @@
-"""What test_office_list.py shares with other test files."""
+"""The steps by which an office's list becomes a register, and next month's file updates it."""
 
 from dataclasses import dataclass
 from datetime import date

@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.release]
 
 
 def unseen(_name: str) -> None:
-    """Each part has its pictures from a walk of its own."""
+    """This walk takes no pictures."""
 
 
 def test_from_a_draw_to_what_still_holds(district, live: str, page: Page, phone: Page, settings, tmp_path):
