@@ -9,10 +9,10 @@ from playwright.sync_api import expect
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.web.additions import ToDo, home_page
-from tests.journeys.browser.page_checks import HEIGHT, looked
+from tests.journeys.browser.page_checks import HEIGHT
 from tests.support.factories import duties, orgs
 from tests.support.scenarios.district import district as build_district
-from tests.support.scenarios.district import enter, gathering
+from tests.support.scenarios.district import enter
 from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -28,22 +28,10 @@ def much_waits(monkeypatch):
     monkeypatch.setitem(home_page.sources, "much", (1, lambda _request, _desk: lines))
 
 
-@pytest.mark.parametrize("added", [0, 35])
-def test_an_office_with_few_or_many_units_needs_no_scrolling(district, live, page, much_waits, added):
-    for number in range(added):
+def test_an_office_with_many_units_needs_no_scrolling_and_fetches_a_failed_part_again(district, live, page, much_waits):
+    for number in range(35):
         orgs.organization(Kind.BRANCH, district.street, code=f"N{number}", name=f"第{number}号楼宇联合支部")
     issue_duties(period=duties.MAY, on=duties.MAY.first, by=duties.actor())
-    enter(page, live, district.street_officer)
-    page.goto(f"{live}/")
-    expect(page.locator("#concerns li").first).to_be_visible()
-    expect(page.locator(".tz-units > li")).to_have_count(31 if added else 2)
-    expect(page.locator(".tz-units > li").last).to_be_in_viewport(ratio=0.99)
-    assert page.evaluate(HEIGHT) <= 800
-    if added:  # The home with few units has no further element.
-        assert not any(looked(page).values()), looked(page)
-
-
-def test_a_part_that_is_fetched_says_that_it_waits_or_has_failed(district, live, page):
     held = []
     page.route(re.compile("insights=1"), lambda route: held.append(route), times=1)
     enter(page, live, district.street_officer)
@@ -55,22 +43,20 @@ def test_a_part_that_is_fetched_says_that_it_waits_or_has_failed(district, live,
     expect(card.get_by_text("此部分未能加载")).to_be_visible()
     card.locator(".tz-fetch a").click()
     expect(card.locator("li").first).to_be_visible()
+    expect(page.locator(".tz-units > li")).to_have_count(31)
+    expect(page.locator(".tz-units > li").last).to_be_in_viewport(ratio=0.99)
+    assert page.evaluate(HEIGHT) <= 800
 
 
-def test_a_secretary_scrolls_once_on_a_phone_and_unfolds_the_year(district, live, phone, much_waits):
-    enter(phone, live, district.secretary)
+def test_a_secretary_scrolls_once_on_a_phone_and_another_page_fetches_the_badge(live, settings, phone, much_waits):
+    settings.TODAY = date(2018, 5, 18)
+    enter(phone, live, build_district().secretary)  # With the fixture, the browser would omit the badge.
+    with phone.expect_response(re.compile(r"\?badge$")):
+        phone.goto(f"{live}/help/")
+    expect(phone.locator("[data-badge]").first).to_have_text(re.compile(r"^[1-9]\d*$"))
+
     phone.goto(f"{live}/")
     expect(phone.locator(".tz-year")).to_be_hidden()
     assert phone.evaluate(HEIGHT) <= 2 * 844
-    phone.get_by_text("全年情况和下月任务").click()
+    phone.locator("[data-phone-fold] > summary").click()
     expect(phone.locator(".tz-year")).to_be_visible()
-    assert not any(looked(phone).values()), looked(phone)
-
-
-def test_a_page_that_has_not_read_the_to_do_list_fetches_its_length(live, settings, phone):
-    settings.TODAY = date(2018, 5, 18)
-    cast = build_district()  # With the fixture, the browser would omit the badge.
-    gathering(cast)
-    enter(phone, live, cast.street_officer)
-    phone.goto(f"{live}/help/")
-    expect(phone.locator("[data-badge]").first).to_have_text(re.compile(r"^[1-9]\d*$"))

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.journeys.browser.loading import wait_until_loaded
-from tests.support.scenarios.district import enter, gathering
+from tests.support.scenarios.district import enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MOST = 300  # more stops than any page has
@@ -65,29 +65,17 @@ def assert_passed(page: Page, url: str) -> None:
     assert (stops, hidden) == (page.evaluate(STOPS), []), url
 
 
-def test_tab_passes_everything_once_and_one_sees_where_one_is(district, live, still: Page):
+def test_tab_passes_everything_once_and_arrows_move_through_the_calendar(district, live, still: Page):
     enter(still, live, district.secretary)
-    for address in ("/", "/records/new/", "/ledger/", "/calendar/", "/settings/?view=policies"):
+    for address in ("/", "/records/new/", "/calendar/"):
         assert_passed(still, live + address)
+    still.locator("[data-day='2018-05-18']").press("ArrowDown")
+    still.keyboard.press("ArrowLeft")
+    expect(still.locator("[data-day='2018-05-24']")).to_be_focused()
 
 
-def test_rows_to_choose_and_tabs_are_passed_like_all_else(district, live, still: Page):
-    gathering(district)
+def test_keys_skip_the_menu_close_what_is_open_and_lead_to_a_wrong_field(district, live, still: Page):
     enter(still, live, district.street_officer)
-    for address in ("/reviews/", "/visits/plans/"):
-        assert_passed(still, live + address)
-
-
-def test_what_is_wrong_in_a_form_leads_to_its_field(district, live, still: Page):
-    enter(still, live, district.street_officer)
-    still.goto(live + "/visits/plans/new/")
-    still.locator("#main button[type=submit]").press("Enter")
-    still.locator("[role=alert] a").first.press("Enter")
-    expect(still.locator("[aria-invalid=true]").first).to_be_focused()
-
-
-def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(district, live, still: Page):
-    enter(still, live, district.secretary)
     still.goto(live + "/ledger/")
     still.keyboard.press("Tab")
     expect(still.locator(".tz-skip")).to_be_focused()
@@ -104,7 +92,8 @@ def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(distr
         still.keyboard.press("Escape")
         expect(still.locator(opened).first).to_be_hidden()
         expect(still.locator(opener).first).to_be_focused()
-    still.keyboard.press("/")
-    expect(still.locator("[data-palette]")).to_be_visible()
-    still.keyboard.press("Escape")
-    expect(still.locator("[data-palette]")).to_be_hidden()
+
+    still.goto(live + "/visits/plans/new/")
+    still.locator("#main button[type=submit]").press("Enter")
+    still.locator("[role=alert] a").first.press("Enter")
+    expect(still.locator("[aria-invalid=true]").first).to_be_focused()

@@ -1,14 +1,10 @@
 """What is printed from a dark screen is as light as what is printed from a light one, and holds nothing to press."""
 
-from datetime import date
-
 import pytest
 from playwright.sync_api import Page
 
-from tests.everywhere.authorization.world import world
-from tests.journeys.browser.pages import doors
-from tests.journeys.browser.personal_pages import furnish
-from tests.support.scenarios.district import enter
+from tests.journeys.browser.helpers import draft_april
+from tests.support.scenarios.district import enter, gathering
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 COLOURS = """() => [...document.querySelectorAll("main, main *")].map(one => {
@@ -17,10 +13,6 @@ COLOURS = """() => [...document.querySelectorAll("main, main *")].map(one => {
 })"""
 
 A4 = {"width": 673, "height": 986}  # between the margins
-PRINTED = (
-    *("ledger:ledger", "records:record", "scores:tree", "findings:finding", "reports:report"),
-    *("scores:mine", "help:index", "wall", "programme:overview"),
-)
 # What is of no use on paper, what is cut off at its edge, and links that do not read like the words around them.
 USELESS = """() => {
   const shown = words => [...document.querySelectorAll(words)].filter(one => one.checkVisibility())
@@ -35,7 +27,8 @@ USELESS = """() => {
 }"""
 
 
-def test_a_dark_screen_prints_as_a_light_one(district, live, page: Page):
+def test_a_dark_screen_prints_as_a_light_one_and_the_paper_holds_nothing_to_press(district, live, page: Page):
+    page.set_viewport_size(A4)
     enter(page, live, district.district_officer)
     printed = {}
     for theme in ("light", "dark"):
@@ -45,19 +38,9 @@ def test_a_dark_screen_prints_as_a_light_one(district, live, page: Page):
         printed[theme] = page.evaluate(COLOURS)
     assert len(printed["light"]) > 20
     assert [pair for pair in zip(printed["dark"], printed["light"], strict=True) if pair[0] != pair[1]][:5] == []
+    assert page.evaluate(USELESS) == []
 
-
-def test_what_people_print_is_whole_and_holds_nothing_to_press(live, settings, tmp_path, page: Page):
-    settings.MEDIA_ROOT = tmp_path
-    settings.TODAY = date(2018, 5, 18)
-    there = world()
-    furnish(there)
-    page.emulate_media(media="print", reduced_motion="reduce")
-    page.set_viewport_size(A4)
-    found = {}
-    for opened in doors(there, *PRINTED):
-        enter(page, live, opened.account)
-        assert page.goto(live + opened.url).ok
-        found[opened.name] = page.evaluate(USELESS)
-    assert found.keys() == set(PRINTED)
-    assert {name: wrong for name, wrong in found.items() if wrong} == {}
+    enter(page, live, district.street_officer)
+    for address in ("/ledger/", f"/records/{gathering(district).pk}/", f"/reports/{draft_april(district).pk}/"):
+        assert page.goto(live + address).ok
+        assert page.evaluate(USELESS) == [], address

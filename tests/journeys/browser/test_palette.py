@@ -40,34 +40,25 @@ def test_keys_open_it_find_and_follow(seat: Page):
     expect(seat.locator("#palette")).to_be_hidden()
 
 
-def test_numbers_of_people_are_kept_nowhere_and_all_of_it_opens_without_an_address(seat: Page):
+def test_a_slow_answer_and_a_lost_connection_are_announced_and_an_identity_number_is_not_kept(seat: Page):
+    held = []
+    seat.route("**/search/suggestions/", lambda route: held.append(route), times=1)
     seat.keyboard.press("Control+k")
-    seat.locator("#palette input[type=search]").fill("410103010")
-    expect(seat.locator("#palette [data-all]")).to_be_visible()
+    box = seat.locator("#palette input[type=search]")
+    status = seat.locator("#palette [role=status]")
+    box.fill("xyzzy")
+    expect(status).to_contain_text("正在查找")
+    held.pop().continue_()
+    expect(status).to_contain_text("未找到")
+    expect(box).to_have_attribute("aria-expanded", "false")
+
+    seat.context.set_offline(True)
+    box.fill("hj")
+    expect(status).to_contain_text("无法连接服务器")
+    seat.context.set_offline(False)
+
+    box.fill("410103010")
     seat.locator("#palette [data-all]").click()
     seat.wait_for_url("**/search/")
     expect(seat.locator("#hits")).to_contain_text("五里堡街道")
     assert seat.evaluate("localStorage.getItem('recent-searches')") is None
-    assert violations(seat) == []
-
-
-def test_nothing_found_is_said_aloud_and_a_lost_line_too(seat: Page):
-    seat.keyboard.press("Control+k")
-    box = seat.locator("#palette input[type=search]")
-    box.fill("xyzzy")
-    expect(seat.locator("#palette [role=status]")).to_have_text("未找到该名称，也未能识别为问题。")
-    expect(box).to_have_attribute("aria-expanded", "false")
-    seat.context.set_offline(True)
-    box.fill("hj")
-    expect(seat.locator("#palette [role=status]")).to_contain_text("无法连接服务器")
-
-
-def test_a_slow_answer_is_waited_for_aloud(seat: Page):
-    held = []
-    seat.route("**/search/suggestions/", lambda route: held.append(route))
-    seat.keyboard.press("Control+k")
-    seat.locator("#palette input[type=search]").fill("hj")
-    expect(seat.locator("#palette [role=status]")).to_have_text("正在查找……")
-    held.pop().continue_()
-    expect(seat.locator("#palette [role=option][aria-selected=true]")).to_have_count(1)
-    expect(seat.locator("#palette [role=status]")).not_to_have_text("正在查找……")

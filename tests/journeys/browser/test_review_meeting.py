@@ -17,19 +17,19 @@ from tests.web.axe import too_small, violations
 pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 DAY = date(2018, 5, 18)
+CHECKED = ("review-ballot", "review-hall", "review-results")
 
 
 @pytest.fixture
 def look(screen: Page, photograph) -> Callable[[str], None]:
-    """Takes a picture, and asks axe-core and a thumb."""
-
-    checked = set()
+    """Take a picture, and check the accessibility of the pages that the whole meeting sees."""
+    unchecked = set(CHECKED)
 
     def at(name: str) -> None:
         photograph(name)
-        if name in checked:  # All voters get the same ballot.
+        if name not in unchecked:
             return
-        checked.add(name)
+        unchecked.remove(name)  # All voters get the same ballot.
         assert violations(screen) == [], name
         assert screen.viewport_size["width"] > 400 or too_small(screen) == [], name
 

@@ -13,7 +13,7 @@ from tests.support.scenarios.district import enter
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
-def test_arrows_and_enter_move_changes_are_counted_and_undone(district, live, page):
+def test_arrows_and_enter_move_changes_are_counted_and_undone_and_pasted_rows_are_added(district, live, page):
     projects = register()
     lower, upper = (
         entry(projects, district.street, date(2018, 5, 2), name=name, tier="district", investment=1_200_000)
@@ -46,3 +46,11 @@ def test_arrows_and_enter_move_changes_are_counted_and_undone(district, live, pa
     page.get_by_role("button", name="保存").click()
     expect(page.get_by_text("已保存1行")).to_be_visible()
     assert {row.name: row.values["investment"] for row in Entry.objects.all()} == {"甲": "1200000", "乙": "3000000"}
+
+    page.goto(f"{live}/registers/{projects.code}/grid/")
+    copied = "\n".join(f"新园{number}\t重大产业招商\t区重点\t{number}00万" for number in range(1, 6))
+    paste(page.locator("[name=new-0-name]"), copied)
+    page.get_by_role("button", name="保存").click()
+    expect(page.get_by_text("已保存5行")).to_be_visible()
+    values = Entry.objects.get(name="新园5").values
+    assert values == {"name": "新园5", "kind": "industry", "tier": "district", "investment": "5000000"}

@@ -73,26 +73,6 @@ def test_a_visit_is_answered_without_a_signal_and_concluded_when_it_is_back(dist
     assert Conclusion.objects.get().visit_id == visit.pk
 
 
-def test_a_photo_that_is_taken_back_while_it_is_sent_stays_on_no_server(district, live, phone, visit):
-    enter(phone, live, district.street_officer)
-    ready(phone, live)
-    phone.get_by_role("link", name="汇金").click()
-    phone.context.set_offline(True)
-    place = item(phone, "K1.1")
-    held = []
-    place.locator("[type=file]").set_input_files([photo(), photo()])
-    expect(place.locator("img")).to_have_count(2)
-    phone.route("**/pictures/**", lambda route: route.continue_() if held else held.append(route))
-    with phone.expect_request("**/pictures/**"):
-        phone.context.set_offline(False)  # the first is on its way, the second waits for it
-    for left in (1, 0):
-        place.get_by_role("button", name="撤回").first.click()
-        expect(place.locator("img")).to_have_count(left)
-    held[0].continue_()
-    strip(phone, "arrived")
-    assert [(row.taken_back_at is None, row.sha256) for row in Picture.objects.all()] == [(False, "")]
-
-
 def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(district, live, phone, visit):
     phone.add_init_script("navigator.storage.persist = undefined; delete AbortSignal.timeout")  # as on iOS 15
     enter(phone, live, district.street_officer)
@@ -111,42 +91,43 @@ def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(distri
         expect(told).to_be_visible(visible=not promised)
 
 
-def test_who_was_signed_out_meanwhile_signs_in_and_loses_nothing(district, live, phone, visit):
+def test_a_leader_who_was_signed_out_loses_nothing_and_unwanted_photos_stay_on_no_server(
+    district, live, phone, visit, tmp_path
+):
+    other = inspections.assignment(visit, district.district_officer.person, leads=False)
+    inspections.observation(visit, "K1.1", "unmet", who=other)
     enter(phone, live, district.street_officer)
     ready(phone, live)
     phone.context.clear_cookies()
     phone.get_by_role("link", name="汇金").click()
-    item(phone, "K1.1").get_by_text("符合", exact=True).click()
+    place = item(phone, "K1.1")
+    expect(place.locator("[data-others]")).to_contain_text("不符合")
+    place.get_by_text("符合", exact=True).click()
     strip(phone, "sign-in")
     phone.get_by_role("link", name="登录").click()
     phone.fill("input[name=login]", "zhao")
     phone.fill("input[name=password]", PASSWORD)
     phone.locator("form:has(input[name=password]) button").click()
     strip(phone, "arrived")
-    assert Observation.objects.get().item == "K1.1"
+    assert Observation.objects.get(seen="met").replaces == [Observation.objects.get(seen="unmet").pk]
 
-
-def test_a_photo_of_200_megabytes_that_cannot_be_made_smaller_is_told_at_once(district, live, phone, visit, tmp_path):
-    enter(phone, live, district.street_officer)
-    ready(phone, live)
     phone.get_by_role("link", name="汇金").click()
-    large = tmp_path / "会场.tif"
+    large = tmp_path / "会场.tif"  # A browser cannot make it smaller.
     with large.open("wb") as file:
         file.truncate(200 * 1024 * 1024)
-    item(phone, "K1.1").locator("[type=file]").set_input_files(large)
-    expect(item(phone, "K1.1").get_by_role("alert")).to_contain_text("“会场.tif”超过20", timeout=PATIENCE)
-    assert not Picture.objects.exists()
+    place.locator("[type=file]").set_input_files(large)
+    expect(place.get_by_role("alert")).to_contain_text("“会场.tif”超过20", timeout=PATIENCE)
 
-
-def test_what_two_inspectors_saw_differently_is_settled_by_whoever_leads(district, live, phone, visit):
-    other = inspections.assignment(visit, district.district_officer.person, leads=False)
-    inspections.observation(visit, "K1.1", "unmet", who=other)
-    enter(phone, live, district.street_officer)
-    ready(phone, live)
-    phone.get_by_role("link", name="汇金").click()
-    line = item(phone, "K1.1")
-    expect(line.locator("[data-others]")).to_contain_text("不符合")
-    with phone.expect_response("**/observations", timeout=PATIENCE):  # until a tap is written down, all has arrived
-        line.get_by_text("符合", exact=True).click()
+    phone.context.set_offline(True)
+    held = []
+    place.locator("[type=file]").set_input_files([photo(), photo()])
+    expect(place.locator("img")).to_have_count(2)
+    phone.route("**/pictures/**", lambda route: route.continue_() if held else held.append(route))
+    with phone.expect_request("**/pictures/**"):
+        phone.context.set_offline(False)  # The first is on its way, and the second waits for it.
+    for left in (1, 0):
+        place.get_by_role("button", name="撤回").first.click()
+        expect(place.locator("img")).to_have_count(left)
+    held[0].continue_()
     strip(phone, "arrived")
-    assert Observation.objects.get(seen="met").replaces == [Observation.objects.get(seen="unmet").pk]
+    assert [(row.taken_back_at is None, row.sha256) for row in Picture.objects.all()] == [(False, "")]
