@@ -1,4 +1,8 @@
-"""A county of many behaviours lives from July to December, and gets the results that a fair official would give."""
+"""A county of many behaviours lives from July to December, and gets the results that a fair official would give.
+
+It takes minutes, and other tests check each rule of scoring by itself, so it runs only before a release. Run it also
+when you change how scores or grades are calculated.
+"""
 
 import operator
 import re
@@ -23,7 +27,7 @@ from tests.journeys.first_year.year_end import Result
 from tests.journeys.simulation.life import new_installation
 from tests.support.plugins import statements
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 RELATIONS = {">": operator.gt, ">=": operator.ge, "==": operator.eq}
 # These get more than they deserve. The product cannot tell whether a text is true, and an exemption that nobody has
 # confirmed costs no more than the absences that it would hide.
