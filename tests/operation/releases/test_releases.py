@@ -1,36 +1,25 @@
 """Whoever upgrades finds his district as it was: a backup of each released version, opened by today's program.
 
-A further version is a folder here, made as the README in the first one tells, and its name in RELEASES.
+tests/releases/2250b65d/README.md explains how to add a stored format.
 """
 
 import json
-import os
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date
 from pathlib import Path
 from typing import Any
 
-import psycopg
 import pytest
 import yaml
 from django.conf import global_settings, settings
-from django.test import override_settings
 
-from taizhang.config.backups.restoring import restore
-from taizhang.config.backups.sources import open_source
-from taizhang.config.data_folder import load_key
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Account
 from tests.operation.releases import reading
-from tests.operation.releases.frozen import FROZEN
-from tests.operation.releases.servers import create_empty_database
+from tests.operation.releases.districts import DAY, open_district
 from tests.operation.releases.stored import STORED_RELEASES
-from tests.settings import REAL_CACHES
 from tests.support import databases
-from tests.support.plugins.page_cache import clear_caches
 
 RELEASES = (
     "904d05f",
@@ -55,11 +44,9 @@ RELEASES = (
     "980ae507",
     "44b4a501",
 )
-# The oldest passes through every migration, and 338decfd has the format of version 0.12.
-ALWAYS_OPENED = (RELEASES[0], "338decfd", RELEASES[-1], *(release.district for release in FROZEN))
+ALWAYS_OPENED = (RELEASES[0], RELEASES[-1])  # The oldest passes through every later migration.
 CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
-DAY = date(2018, 5, 31)  # on which the districts live
 pytestmark = pytest.mark.slow
 
 
@@ -67,38 +54,14 @@ pytestmark = pytest.mark.slow
 class District:
     """What the released version said of its district, and how many rows there are after the migration."""
 
-    name: str
     expected: dict[str, Any]
     rows: dict[str, int]
 
 
 @pytest.fixture(scope="module", params=CASES)
 def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[District]:
-    """The district of a release, restored with its files and keys and brought up to date."""
-    kept = STORED_RELEASES / request.param
-    home = tmp_path_factory.mktemp("home")
-    name = f"of_{request.param}_{os.environ.get('PYTEST_XDIST_WORKER', 'main')}"
-    with pytest.MonkeyPatch.context() as patch:
-        for variable, address in create_empty_database(name).items():
-            patch.setenv(variable, address)
-        restore(home, open_source(kept, None, home), replace=False)
-    with psycopg.connect(databases.server().dsn(OWNER_ROLE, name)) as owner:  # as in every database of the tests
-        owner.execute(f"GRANT TRUNCATE ON ALL TABLES IN SCHEMA public TO {SERVING_ROLE}")
-    keys = {
-        "FIELD_KEY": load_key(home, "field"),
-        "INDEX_KEY": load_key(home, "index"),
-        "SECRET_KEY": load_key(home, "secret").hex(),
-    }
-    before = settings.DATABASES["default"]["NAME"]
-    with (
-        django_db_blocker.unblock(),
-        override_settings(**keys, MEDIA_ROOT=home / "files", TODAY=DAY, CACHES={**settings.CACHES, **REAL_CACHES}),
-    ):
-        clear_caches()
-        databases.use(name)
-        yield District(request.param, corrected(kept), reading.rows())
-        databases.use(before)
-    databases.drop(name)
+    with django_db_blocker.unblock(), open_district(request.param, tmp_path_factory.mktemp("home")):
+        yield District(corrected(STORED_RELEASES / request.param), reading.rows())
 
 
 def corrected(kept: Path) -> dict[str, Any]:
@@ -125,13 +88,12 @@ def test_its_schema_and_rights_equal_those_of_a_new_installation(district):
     assert databases.dump_schema(settings.DATABASES["default"]["NAME"]) == databases.dump_schema(databases.TEMPLATE)
 
 
-def test_answers_figures_scores_lights_points_and_the_audit_trail_are_as_they_were(district):
-    wrong = [line for release in FROZEN if release.district == district.name for line in release.list_breaks()]
+def test_figures_scores_lights_points_and_the_audit_trail_are_as_they_were(district):
     found = reading.said(DAY)
     # An upgrade may append entries. The trail must be whole, and lead through the last one that the release wrote.
     last = AuditEntry.objects.get(number=district.expected["trail"]["count"])
     found["trail"] |= {"count": last.number, "head": last.hash}
-    wrong += [line for subject in found for line in differences([subject], district.expected[subject], found[subject])]
+    wrong = [line for subject in found for line in differences([subject], district.expected[subject], found[subject])]
     assert not wrong, "Where the old answer was wrong, add to corrections.yaml, each with its reason:\n" + "\n".join(
         wrong
     )

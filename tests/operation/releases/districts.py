@@ -1,0 +1,50 @@
+"""Restore a stored district, and let the code of the tests' own process use it."""
+
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date
+from pathlib import Path
+
+import psycopg
+import pytest
+from django.conf import settings
+from django.test import override_settings
+
+from taizhang.config.backups.restoring import restore
+from taizhang.config.backups.sources import open_source
+from taizhang.config.data_folder import load_key
+from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from tests.operation.releases.servers import create_empty_database
+from tests.operation.releases.stored import STORED_RELEASES
+from tests.settings import REAL_CACHES
+from tests.support import databases
+from tests.support.plugins.page_cache import clear_caches
+
+DAY = date(2018, 5, 31)  # on which the districts live
+
+
+@contextmanager
+def open_district(folder: str, home: Path) -> Iterator[None]:
+    """Restore the district of a release with its files and keys into an empty data folder, and bring it up to date."""
+    name = f"of_{folder}_{os.environ.get('PYTEST_XDIST_WORKER', 'main')}"
+    with pytest.MonkeyPatch.context() as patch:
+        for variable, address in create_empty_database(name).items():
+            patch.setenv(variable, address)
+        restore(home, open_source(STORED_RELEASES / folder, None, home), replace=False)
+    with psycopg.connect(databases.server().dsn(OWNER_ROLE, name)) as owner:  # as in every database of the tests
+        owner.execute(f"GRANT TRUNCATE ON ALL TABLES IN SCHEMA public TO {SERVING_ROLE}")
+    keys = {
+        "FIELD_KEY": load_key(home, "field"),
+        "INDEX_KEY": load_key(home, "index"),
+        "SECRET_KEY": load_key(home, "secret").hex(),
+    }
+    before = settings.DATABASES["default"]["NAME"]
+    with override_settings(**keys, MEDIA_ROOT=home / "files", TODAY=DAY, CACHES={**settings.CACHES, **REAL_CACHES}):
+        clear_caches()
+        databases.use(name)
+        try:
+            yield
+        finally:
+            databases.use(before)
+            databases.drop(name)
