@@ -13,16 +13,16 @@ EARLIER_NAMES = {
     "streets": "wall",
 }
 RETIRED = {  # with the place of the check that remains
-    "api": "tests/web/api/test_query_counts.py limits the queries of its requests",
-    "approvals": "`./dev bench activity_day` times approvals, and tests/domain/records/test_reviews.py counts queries",
+    "api": "the tests in tests/web/api/ limit the queries of its requests",
+    "approvals": "`./dev bench activity_day` times approvals, and the tests in tests/domain/records/ count queries",
     "backup_restore": "`./dev bench maintenance` times a backup and a restore",
-    "duties": "tests/domain/duties/test_issue.py checks that the queries do not grow with the district",
-    "exports": "tests/web/test_exports.py checks that the memory does not grow with the rows",
+    "duties": "the tests in tests/domain/duties/ check that the queries do not grow with the district",
+    "exports": "the tests in tests/web/ check that the memory does not grow with the rows",
     "ledger": "`./dev bench pages` times the ledger and the home pages",
-    "microbenchmarks": "tests/kernel/test_stack.py and tests/domain/duties/test_packfile.py make its checks",
-    "random_draw": "tests/kernel/drawing/test_tickets.py checks the draws",
+    "microbenchmarks": "the tests in tests/kernel/ and tests/domain/duties/ make its checks",
+    "random_draw": "the tests in tests/kernel/drawing/ check the draws",
 }
-NATION_CHECK = "tests/domain/assessments/engine/test_batch_nationwide.py checks the scores of many organisations"
+NATION_CHECK = "the tests in tests/domain/assessments/engine/ check the scores of many organisations"
 WITHOUT_EARLIER_COMMIT = ("archives", "concurrent_users", "pages", "wall")
 
 

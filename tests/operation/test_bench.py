@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 from collections import Counter
+from collections.abc import Iterator
 from datetime import date
 from pathlib import Path
 from uuid import uuid4
@@ -37,14 +38,24 @@ from tests.support import databases
 from tests.support.factories import inspections
 from tests.support.scenarios import people
 from tests.support.scenarios.district import browser_of, district, gathering
+from tests.support.sources import ROOT
 
 pytestmark = pytest.mark.slow
-ROOT = Path(__file__).resolve().parents[2]
 
 
-def test_a_file_with_a_run_is_a_benchmark():
-    assert {"imports", "scoring"} <= set(bench.benchmarks())
-    assert not {"retired", "measurements", "timing", "rosters", "__main__"} & set(bench.benchmarks())
+@pytest.fixture(scope="module", autouse=True)
+def benchmarks() -> Iterator[list[str]]:
+    """The names of the benchmarks. Every command would otherwise parse all their files again."""
+    names = bench.benchmarks()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(bench, "benchmarks", names.copy)
+        yield names
+
+
+def test_a_file_with_a_run_is_a_benchmark_and_has_a_section_in_the_report(benchmarks):
+    assert {"imports", "scoring"} <= set(benchmarks)
+    assert not {"retired", "measurements", "timing", "rosters", "__main__"} & set(benchmarks)
+    assert set(report.SECTIONS) == set(benchmarks)
 
 
 @pytest.mark.parametrize(
@@ -65,14 +76,14 @@ def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, nam
 
 
 @pytest.mark.parametrize("name", [*RETIRED, "drawing", "interface", "restoring", "backup-restore"])
-def test_a_retired_benchmark_runs_nothing_and_says_where_its_check_is(monkeypatch, capsys, name):
+def test_a_retired_benchmark_runs_nothing_and_says_where_its_check_is(benchmarks, monkeypatch, capsys, name):
     monkeypatch.setattr(bench, "alone", lambda name: pytest.fail(f"{name} was run."))
     assert bench.main([name]) == 0
     [notice] = capsys.readouterr().err.splitlines()
-    files = re.findall(r"tests/\S+\.py", notice)
+    folders = re.findall(r"tests/\S+", notice)
     successors = re.findall(r"dev bench (\w+)", notice)
-    assert "is retired" in notice and files + successors
-    assert all((ROOT / file).exists() for file in files) and set(successors) <= set(bench.benchmarks())
+    assert "is retired" in notice and folders + successors
+    assert all((ROOT / folder).is_dir() for folder in folders) and set(successors) <= set(benchmarks)
 
 
 @pytest.mark.parametrize("words", [["scoring", "--nation"], ["pages", "--against", "7e724e97"]])
@@ -310,10 +321,6 @@ def test_the_report_shows_published_figures_but_no_details_and_no_earlier_commit
     ]
     page = report.page([recorded_run("Monday", imports=figures)])
     assert [line for line in page.splitlines() if line.startswith("| a ")] == ["| a large roster |  | 9 s |  |"]
-
-
-def test_every_benchmark_has_a_section_in_the_report():
-    assert set(report.SECTIONS) == set(bench.benchmarks())
 
 
 def test_an_exam_fails_if_an_answer_is_missing_or_differs():
