@@ -34,11 +34,8 @@ OTHERS = {
     ("pyproject.toml", "requirements/", "tests/conftest.py", "tests/settings.py", "tests/support/databases.py"): (
         EVERYTHING,
     ),
-    ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_wording.py"),
     ("bench/",): ("tests/operation/test_bench.py",),
-    ("tests/external_assumptions.yaml",): ("tests/test_external_assumptions.py",),
-    ("tests/durations.txt", "tests/mutations.yaml"): ("tests/support/plugins",),
-    ("taizhang/core/migrations/",): ("tests/releases",),
+    ("taizhang/core/migrations/", "tests/releases/"): ("tests/operation/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
     ("taizhang/web/templates/imports/",): ("tests/web/orgs/imports",),
     ("taizhang/packs/",): ("tests/domain/duties", "tests/domain/assessments", "tests/domain/registers"),
@@ -130,7 +127,8 @@ def _find_tests(name: str) -> list[str]:
         return []
     if path.name.startswith("test_"):
         return [name]
-    beside = [str(path.parent)] if len(path.parts) > 2 and path.parts[1] != "factories" else []
+    has_tests_beside = len(path.parts) > 2 and any((ROOT / path.parent).glob("test_*.py"))
+    beside = [str(path.parent)] if has_tests_beside else []
     return [*beside, *_find_importing_tests(path)]
 
 
