@@ -1,6 +1,5 @@
 """Download every workbook of the site, and read the names of its sheets and its headings."""
 
-import ast
 import re
 import sys
 from collections.abc import Iterator
@@ -37,13 +36,17 @@ from tests.support.site_routes import addresses, locate
 
 PACKAGE = Path(taizhang.__file__).parent
 LANGUAGES = ("zh-hans", "en")
-WRITERS = {"render_list", "workbook_response", "write_workbook", "create_workbook", "writer", "DictWriter"}
 READERS = (("D", OWN), ("D", BELOW), ("O", OWN), ("S", OWN), ("M", OWN), ("Y", OWN), ("C", OWN), ("A", OWN))
 # These lists have other columns for a street or a branch than for the district.
 VARIANTS = (
     ("learning:hours", "secretary", "/learning/?format=xlsx"),
     ("scores:below", "street_officer", FORMER_EXPORTS["scores:below"]),
     ("scores:below", "secretary", FORMER_EXPORTS["scores:below"]),
+)
+# The sheets or titles of these are named after their subject, which was the first branch in the first releases.
+OF_THE_BRANCH = (
+    *("ledger:ledger", "ledger:organization", "ledger:person", "ledger:workbook", "summary"),
+    *("points:mine", "points:person", "points:points", "registers:workbook", "statistics:workbook"),
 )
 # Where headings stand: the first and the last row, and then the first and the last column.
 FIRST_ROW = (1, 1)
@@ -74,12 +77,21 @@ class Export:
     cells: tuple[int | None, ...] = FIRST_ROW
 
 
+@dataclass(frozen=True)
+class Download:
+    """A workbook, and the headings of each of its sheets."""
+
+    export: Export
+    language: str
+    content: bytes
+    sheets: Sheets
+
+
 @dataclass
-class Collector:
+class Crawl:
     """Downloads exports, and notes which functions took part in writing them."""
 
     world: World
-    headings: dict[str, dict[str, Sheets]] = field(default_factory=dict)
     functions: set[str] = field(default_factory=set)
     tables: list[Table] = field(default_factory=list)
     clients: dict[str, Client] = field(default_factory=dict)
@@ -101,54 +113,44 @@ class Collector:
         monkeypatch.setattr(xlsxwriter, "Workbook", create_workbook)
         monkeypatch.setattr(Table, "chosen", choose_columns)
 
-    def collect_all(self) -> None:
+    def download_all(self) -> Iterator[Download]:
         """Ask every page for a workbook, and then ask for the exports that need more than their route."""
         for route in sorted(addresses(), key=lambda route: route.name):
             is_page = route.gate and "GET" in route.gate.methods and not route.name.startswith("api:")
             readers = [reader for reader in READERS if is_page and ROWS[route.name].right.allows(*reader)]
             if readers and "?view=" not in route.name:  # Views are asked for at their former addresses.
-                self.collect(_build_export(self.world, route.name, *readers[0]))
+                yield from self._download_each_form(_build_export(self.world, route.name, *readers[0]))
         for export in _list_further_exports(self.world):
-            if not self.collect(export):
-                raise AssertionError(f"{export.name} is no longer answered with a workbook.")
+            downloads = self._download_each_form(export)
+            assert downloads, f"{export.name} is not answered with a workbook."
+            yield from downloads
 
-    def collect(self, export: Export) -> bool:
-        """Note the headings of an export, and those of the columns that users can add; return whether there is one."""
+    def _download_each_form(self, export: Export) -> list[Download]:
+        """Download an export in each language, and again with the columns that users can add."""
         self.tables.clear()
-        chinese = self.download(export, LANGUAGES[0])
+        chinese = self._download(export, LANGUAGES[0])
         if not chinese:
-            return False
+            return []
         optional = [column.key for table in self.tables for column in table.columns if column.shown == ASKED]
-        self.headings[export.name] = dict(zip(LANGUAGES, (chinese, self.download(export, LANGUAGES[1])), strict=True))
+        downloads = [chinese, self._download(export, LANGUAGES[1])]
         if optional and "columns=" not in export.address:
             address = f"{export.address}&columns={','.join(optional)}"
-            self.collect(replace(export, name=f"{export.name}, optional columns", address=address))
-        return True
+            widened = replace(export, name=f"{export.name}, optional columns", address=address)
+            downloads += self._download_each_form(widened)
+        return downloads
 
-    def download(self, export: Export, language: str) -> Sheets:
-        """Return the headings of each sheet; nothing if the answer is no workbook."""
+    def _download(self, export: Export, language: str) -> Download | None:
         if export.user not in self.clients:
             self.clients[export.user] = seen_lately(browser_of(self.world.account(export.user)))
         client = self.clients[export.user]
         client.cookies["django_language"] = language
         response = client.post(export.address, export.form) if export.form else client.get(export.address, follow=True)
         if response.headers.get("Content-Type") != XLSX_TYPE:
-            return {}
-        book = openpyxl.load_workbook(BytesIO(response.getvalue()), read_only=True)
-        return {BANK_NUMBER.sub("", sheet.title): _read_headings(sheet, export.cells) for sheet in book}
-
-
-def find_writing_functions() -> set[str]:
-    """Find the functions of the product that write a workbook or a CSV file, or show a list that can be exported."""
-    functions = set()
-    for path in PACKAGE.rglob("*.py"):
-        source = path.read_text("utf-8")
-        if not any(f"{name}(" in source for name in WRITERS):
-            continue
-        for node in ast.walk(ast.parse(source)):
-            if isinstance(node, ast.FunctionDef) and WRITERS & _list_called_names(node):
-                functions.add(f"{path.relative_to(PACKAGE)}: {node.name}")
-    return functions
+            return None
+        content = response.getvalue()
+        book = openpyxl.load_workbook(BytesIO(content), read_only=True)
+        sheets = {BANK_NUMBER.sub("", sheet.title): _read_headings(sheet, export.cells) for sheet in book}
+        return Download(export, language, content, sheets)
 
 
 def _read_headings(sheet: Any, cells: tuple[int | None, ...]) -> list[str]:
@@ -156,10 +158,6 @@ def _read_headings(sheet: Any, cells: tuple[int | None, ...]) -> list[str]:
         return []
     rows = [row for row in sheet.iter_rows(*cells, values_only=True) if row[0] != INSTRUCTIONS]
     return [cell for row in rows for cell in row if cell]
-
-
-def _list_called_names(function: ast.FunctionDef) -> set[str]:
-    return {ast.unparse(node.func).rpartition(".")[2] for node in ast.walk(function) if isinstance(node, ast.Call)}
 
 
 def _list_callers() -> Iterator[str]:
@@ -183,6 +181,12 @@ def _list_further_exports(world: World) -> Iterator[Export]:
     officer = "district_officer"
     reason = {"because": "核对党员信息"}
     yield from (Export(f"{name} for {user}", user, address) for name, user, address in VARIANTS)
+    for route in OF_THE_BRANCH:
+        name = f"{route} for secretary"
+        if route in FORMER_EXPORTS:
+            yield Export(name, "secretary", FORMER_EXPORTS[route])
+        else:
+            yield replace(_build_export(world, route, "S", OWN), name=name)
     for about in ("organization", "post"):
         yield Export(f"imports_template of {about}", officer, reverse("imports_template", query={"about": about}))
     yield Export("imports_corrections", "street_officer", _send_faulty_roster(world))

@@ -1,0 +1,1 @@
+"""The crawl of the exports, and one file for each check."""
