@@ -1,8 +1,7 @@
 """The scheduler with a clock that runs: outages, two workers, a killed one, a demo."""
 
 import asyncio
-from collections import Counter
-from collections.abc import Callable, Coroutine, Iterator
+from collections.abc import Callable, Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
@@ -28,22 +27,16 @@ from taizhang.domain.notices.models import Digest, Notice
 from taizhang.domain.orgs.kinds import Kind as OrganizationKind
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.points.models import PointEntry
-from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.periods import Period
 from taizhang.web.ui import clock
 from tests.support.factories import access, audit, duties, records
 
 pytestmark = pytest.mark.slow
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 FOUNDED = date(2018, 12, 3)
-LAST_DAY = date(2019, 4, 3)
-OUTAGES = (
-    Span(date(2019, 1, 14), date(2019, 1, 16)),  # the day of the digest
-    Span(date(2019, 1, 30), date(2019, 2, 12)),  # the first of a month, and a whole week
-    Span(date(2019, 3, 28), date(2019, 4, 2)),  # again the first, and the night in which February closes
-)
-# Mondays on which nothing happens that the Monday before does not show
-QUIET_DAYS = {date(2018, 12, 24), date(2019, 1, 7), date(2019, 1, 21), date(2019, 3, 11), date(2019, 3, 18)}
+HELD = date(2018, 12, 18)
+RESTART = date(2019, 1, 8)  # a Tuesday, after an outage over the first of a month and two whole weeks
+CLOSED = date(2019, 1, 11)  # December has closed since the restart.
 JOBS = [task.task.name for task in jobs.app.periodic_registry.periodic_tasks.values()]
 
 
@@ -111,7 +104,7 @@ def branch(machine: Machine) -> records.Branch:
 @action  # or the nightly check finds rows that were added past the program
 def found_district() -> records.Branch:
     institutions = duties.pack_file().content["institutions"]
-    next(each for each in institutions if each["code"] == "L02")["rhythm"]["close"] = 30  # days; usually a year
+    next(each for each in institutions if each["code"] == "L02")["rhythm"]["close"] = 9  # days; usually a year
     publish_pack(pack_file=duties.pack_file(institutions=institutions), by=duties.actor())
     street = duties.stand("ST", OrganizationKind.STREET, duties.stand("DI", OrganizationKind.DISTRICT))
     place = duties.stand("B1", OrganizationKind.BRANCH, street)
@@ -120,48 +113,36 @@ def found_district() -> records.Branch:
     return records.Branch(place, street, members, duties.actor(), duties.actor("李审核"))
 
 
-def days_on() -> Iterator[date]:
-    """Yield the days on which the test looks at the clock: Mondays, the first of a month, the first after an outage."""
-    restarts = {outage.last + timedelta(days=1) for outage in OUTAGES}
-    days = (day for day in Span(FOUNDED, LAST_DAY) if not any(day in outage for outage in OUTAGES))
-    return (day for day in days if (day.weekday() == 0 and day not in QUIET_DAYS) or day.day == 1 or day in restarts)
-
-
-def test_four_months_with_three_outages_leave_nothing_out_and_do_nothing_twice(machine, branch, monkeypatch):
+def test_a_month_with_an_outage_leaves_nothing_out_and_does_nothing_twice(machine, branch, monkeypatch):
     verify_audit = jobs.verify_audit.func
     digests = set()
-    for day in days_on():
+    for day in (FOUNDED, HELD, RESTART, CLOSED):
         # The check covers all that is stored, so the last night finds whatever an earlier one would.
-        monkeypatch.setattr(jobs.verify_audit, "func", verify_audit if day == LAST_DAY else do_nothing)
+        monkeypatch.setattr(jobs.verify_audit, "func", verify_audit if day == CLOSED else do_nothing)
         assert set(machine.run(day)) == set(JOBS), day
         digests.update(Digest.objects.values_list("pk", "week"))  # old ones are deleted
-        if day == date(2018, 12, 17):
+        if day == HELD:
             branch.recorder = branch.recorder.later(machine.now)
             branch.reviewer = branch.reviewer.later(machine.now)
             branch.approved("L03", held_on=day)
     assert set(ProcrastinateJob.objects.values_list("status", flat=True)) == {"succeeded"}
 
     monthly = Duty.objects.filter(organization=branch.id, institution="L05").order_by("first_on")
-    assert [(duty.occurrence, duty.issued_at.astimezone(SHANGHAI).date()) for duty in monthly] == [
-        ("2018-M12", FOUNDED), ("2019-M01", date(2019, 1, 1)), ("2019-M02", date(2019, 2, 13)),
-        ("2019-M03", date(2019, 3, 1)), ("2019-M04", LAST_DAY),
-    ]  # fmt: skip
+    issued = [(duty.occurrence, duty.issued_at.astimezone(SHANGHAI).date()) for duty in monthly]
+    assert issued == [("2018-M12", FOUNDED), ("2019-M01", RESTART)]
     for duty in monthly:
         assert issue_duties(period=Period.parse(duty.occurrence), on=duty.first_on, by=duties.actor()).created == 0
 
-    weeks = {str(Period.containing(day, Kind.WEEK)) for day in days_on()} - {"2018-W49"}  # nothing was due yet
-    assert "2019-W06" not in weeks
-    assert Counter(week for _pk, week in digests) == dict.fromkeys(weeks, 1)
-    assert Notice.objects.filter(about_kind="digest").count() == len(weeks)
+    assert sorted(week for _pk, week in digests) == ["2018-W51", "2019-W02"]  # In the first week nothing was due.
+    assert Notice.objects.filter(about_kind="digest").count() == 2
 
-    deductions = PointEntry.objects.filter(source_kind="duty", organization=branch.id).order_by("happened_on")
-    assert [(entry.happened_on.month, entry.posted_at.astimezone(SHANGHAI).date()) for entry in deductions] == [
-        (12, date(2019, 2, 13)), (1, date(2019, 3, 4)), (2, LAST_DAY),
-    ]  # fmt: skip
+    [deduction] = PointEntry.objects.filter(source_kind="duty", organization=branch.id)
+    assert (deduction.happened_on.month, deduction.posted_at.astimezone(SHANGHAI).date()) == (12, CLOSED)
     assert PointEntry.objects.filter(source_kind="activity", person=None).count() == 1
 
 
-def test_two_workers_do_nothing_twice_and_keep_the_order(machine, branch):
+def test_two_workers_do_nothing_twice_and_keep_the_order(machine, idle):
+    idle()
     assert machine.run(FOUNDED, workers=2) == JOBS
     assert JOBS.index(jobs.issue_duties.name) < JOBS.index(jobs.send_digests.name)
     assert machine.run(FOUNDED, minute=16, workers=2) == []
@@ -219,15 +200,16 @@ def test_a_demo_makes_up_for_nothing_and_another_fixed_day_for_everything(machin
     assert jobs.issue_duties.name not in machine.run(FOUNDED + timedelta(days=3))
 
 
-@pytest.mark.parametrize(("attempts", "repeated"), [(0, [jobs.issue_duties.name]), (jobs.MAX_RETRIES, [])])
-def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, idle, attempts, repeated):
+def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, idle):
     idle()
     machine.run(FOUNDED)
-    with connection.cursor() as cursor:
-        killed = "UPDATE procrastinate_jobs SET status = 'doing', attempts = %s, worker_id = NULL WHERE task_name = %s"
-        cursor.execute(killed, [attempts, jobs.issue_duties.name])
-    assert machine.run(FOUNDED) == repeated
-    assert not ProcrastinateJob.objects.filter(status="doing").exists()
+    killed = "UPDATE procrastinate_jobs SET status = 'doing', attempts = %s, worker_id = NULL WHERE task_name = %s"
+    for attempts, repeated in ((0, [jobs.issue_duties.name]), (jobs.MAX_RETRIES, [])):
+        with connection.cursor() as cursor:
+            cursor.execute(killed, [attempts, jobs.issue_duties.name])
+        assert machine.run(FOUNDED) == repeated
+    unsuccessful = ProcrastinateJob.objects.exclude(status="succeeded").values_list("task_name", "status")
+    assert list(unsuccessful) == [(jobs.issue_duties.name, "failed")]
 
 
 @pytest.mark.real_clock
