@@ -61,7 +61,9 @@ def count_transactions(name: str) -> int:
         return connection.execute("SELECT count(DISTINCT xmin::text) FROM django_migrations").fetchone()[0]
 
 
+@pytest.mark.repetition
 def test_definitions_rights_and_rows_equal_those_of_the_migrations(empty_database, own_database):
+    """The tests of stored formats compare the definitions and rights too, after migrating the oldest district."""
     databases.fill(empty_database, "--no-schema-file")
     assert count_transactions(empty_database) > 1
     assert count_transactions(own_database) == 1, "The file was not used. Run ./dev fix."
@@ -87,4 +89,4 @@ def test_a_failed_load_leaves_nothing_and_the_next_runs_further_migrations(empty
     rows = read_rows(empty_database)
     assert "extra_keys" in rows
     assert len(rows["django_migrations"]) == len(read_listed_migrations(SCHEMA_FILE.read_text("utf-8"))) + 1
-    assert count_transactions(empty_database) == 2
+    assert count_transactions(empty_database) == 2, "The file was not used. Run ./dev fix."
