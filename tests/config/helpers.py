@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 
+import psutil
 from django.contrib.staticfiles.finders import get_finders
 
 from taizhang.config.doctor.remark import Remark, State
@@ -37,3 +38,14 @@ def pretend_collected(home: Path) -> None:
     (home / "static" / "empty").touch()
     (home / MANIFEST).write_text(json.dumps({"version": "1.1", "paths": paths}))
     (home / STAMP).write_text(current_static_state())
+
+
+def is_job_worker(process: psutil.Process) -> bool:
+    return "work" in process.cmdline()
+
+
+def is_running(process: psutil.Process) -> bool:
+    try:
+        return process.status() != psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
+        return False

@@ -77,15 +77,22 @@ def server(stopped: PostgresServer) -> Iterator[PostgresServer]:
     stopped.halt()
 
 
-def test_serves_chinese_text_to_the_role_that_serves(server: PostgresServer) -> None:
+def test_it_serves_chinese_text_only_to_its_owner_and_only_through_roles_without_privileges(server) -> None:
     assert ask(server, "SELECT current_user") == "taizhang_app"
     assert ask(server, "SELECT upper('中文é')") == "中文É"
     with psycopg.connect(server.dsn(OWNER_ROLE)) as connection:
         connection.execute("CREATE EXTENSION pg_trgm")
         assert connection.execute("SELECT show_trgm('中文') <> '{}'").fetchone() == (True,)
+    assert ask(server, "SELECT array_agg(rolname::text) FROM pg_roles WHERE rolsuper") == [SUPERUSER]
+    assert ask(server, "SHOW listen_addresses") == ""
+    assert stat.S_IMODE(socket_folder(server.home).stat().st_mode) == 0o700
+    assert stat.S_IMODE(server.data.stat().st_mode) == 0o700
 
 
-def test_folder_and_log_are_closed_to_others_and_the_log_holds_no_values(home: Path) -> None:
+def test_a_first_start_after_an_interrupted_one_closes_folder_and_log_and_logs_no_values(home: Path) -> None:
+    home /= "党建 台账"
+    (home / "pg.new").mkdir(parents=True)
+    (home / "pg.new" / "PG_VERSION").write_text("18\n")
     server = PostgresServer(home, durable=False)
     server.log.write_bytes(bytes(LONGEST_LOG + 1))
     server.enter()
@@ -99,40 +106,21 @@ def test_folder_and_log_are_closed_to_others_and_the_log_holds_no_values(home: P
     assert stat.S_IMODE(home.stat().st_mode) == (0o700 if server.data.stat().st_uid == os.geteuid() else 0o711)
 
 
-def test_listens_on_no_network_and_only_to_its_owner(server: PostgresServer) -> None:
-    assert ask(server, "SHOW listen_addresses") == ""
-    assert stat.S_IMODE(socket_folder(server.home).stat().st_mode) == 0o700
-    assert stat.S_IMODE(server.data.stat().st_mode) == 0o700
-
-
-def test_roles_are_no_superusers(server: PostgresServer) -> None:
-    with psycopg.connect(server.dsn(SUPERUSER, "postgres")) as connection:
-        rows = connection.execute("SELECT rolname FROM pg_roles WHERE rolsuper").fetchall()
-    assert rows == [(SUPERUSER,)]
-
-
-def test_the_last_to_leave_stops_it(server: PostgresServer) -> None:
+def test_only_the_last_to_leave_stops_it_and_the_data_outlive_a_restart(server: PostgresServer) -> None:
+    with psycopg.connect(server.dsn(OWNER_ROLE)) as connection:
+        connection.execute("CREATE TABLE kept AS SELECT 42 AS number")
     second = PostgresServer(server.home, durable=False)
     second.enter()
     second.leave()
     assert server.answers()
-    server.leave()
-    assert not server.answers()
-
-
-def test_a_command_run_beside_it_does_not_stop_it(server: PostgresServer) -> None:
-    code = (
+    command = (
         "from pathlib import Path; from taizhang.config.postgres_server import ensure_running; "
         f"ensure_running(Path({str(server.home)!r}))"
     )
-    subprocess.run([sys.executable, "-c", code], check=True)
+    subprocess.run([sys.executable, "-c", command], check=True)
     assert server.answers()
-
-
-def test_data_outlive_a_restart(server: PostgresServer) -> None:
-    with psycopg.connect(server.dsn(OWNER_ROLE)) as connection:
-        connection.execute("CREATE TABLE kept AS SELECT 42 AS number")
     server.leave()
+    assert not server.answers()
     server.enter()
     assert ask(server, "SELECT number FROM kept", OWNER_ROLE) == 42
 
@@ -187,15 +175,6 @@ def test_a_lock_file_that_names_another_program_is_no_obstacle(server: PostgresS
             stranger.kill()
 
 
-def test_an_interrupted_first_start_leaves_nothing_half_made(home: Path) -> None:
-    (home / "pg.new").mkdir()
-    (home / "pg.new" / "PG_VERSION").write_text("18\n")
-    server = PostgresServer(home, durable=False)
-    server.enter()
-    assert ask(server, "SELECT 1") == 1
-    server.leave()
-
-
 def test_a_service_and_a_terminal_look_for_the_socket_in_one_place(monkeypatch: pytest.MonkeyPatch) -> None:
     deep = Path("/srv") / ("a" * 60) / ("b" * 60)
     seen = socket_folder(deep)
@@ -205,27 +184,19 @@ def test_a_service_and_a_terminal_look_for_the_socket_in_one_place(monkeypatch: 
     assert socket_folder(deep) == seen
 
 
-def test_a_long_path_gets_a_short_socket(home: Path) -> None:
-    deep = home / ("a" * 60) / ("b" * 60)
-    assert len(os.fsencode(socket_folder(deep))) < 90
-    assert socket_folder(deep) != socket_folder(home / ("a" * 60) / ("c" * 60))
-    server = PostgresServer(deep, durable=False)
-    server.enter()
-    assert ask(server, "SELECT 1") == 1
-    server.leave()
-    shutil.rmtree(socket_folder(deep))
-
-
 @pytest.mark.parametrize("name", ["a,b", os.fsdecode("台账".encode("gbk"))], ids=["comma", "GBK"])
 def test_a_path_that_cannot_name_a_socket_gets_another_one(name: str) -> None:
     assert socket_folder(Path("/srv", name)).parent == Path("/tmp")
 
 
-def test_another_locale_is_taken_where_the_preferred_one_is_missing(home: Path, monkeypatch) -> None:
-    """The second is C.UTF-8 under another spelling, because no other locale is on every machine."""
+def test_it_starts_in_a_long_path_on_a_machine_without_the_preferred_locale(home: Path, monkeypatch) -> None:
+    """The second locale is C.UTF-8 under another spelling, because no other one is on every machine."""
     monkeypatch.setattr(postgres_server, "DATABASE_LOCALES", ("xx_XX.UTF-8", "C.utf8"))
     monkeypatch.setenv("LC_ALL", "zh_CN.GBK")
-    server = PostgresServer(home / "党建 台账", durable=False)
+    deep = home / ("a" * 60) / ("b" * 60)
+    assert len(os.fsencode(socket_folder(deep))) < 90
+    assert socket_folder(deep) != socket_folder(deep.with_name("c" * 60))
+    server = PostgresServer(deep, durable=False)
     server.enter()
     try:
         with psycopg.connect(server.dsn(OWNER_ROLE)) as connection:
@@ -233,6 +204,7 @@ def test_another_locale_is_taken_where_the_preferred_one_is_missing(home: Path, 
             assert connection.execute("SELECT show_trgm('党支部') <> '{}', 'a' < 'B'").fetchone() == (True, False)
     finally:
         server.leave()
+        shutil.rmtree(socket_folder(deep))
 
 
 def test_a_machine_without_a_fitting_locale_is_refused_with_a_remedy(home: Path, monkeypatch) -> None:
@@ -290,18 +262,15 @@ time.sleep(600)
         watcher.kill()
 
 
-@pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGQUIT, signal.SIGINT])
-def test_a_watched_server_comes_back_whatever_ended_it(watched: PostgresServer, ending: signal.Signals) -> None:
-    dead = pid_of(watched)
-    os.kill(dead, ending)
-    wait_until(lambda: not watched.answers() or pid_of(watched) != dead)
-    wait_until(watched.answers)
-    assert pid_of(watched) != dead
+def test_a_watched_server_comes_back_whatever_ended_it_and_once_nothing_hinders_it(watched: PostgresServer) -> None:
+    for ending in (signal.SIGQUIT, signal.SIGINT):
+        dead = pid_of(watched)
+        os.kill(dead, ending)
+        wait_until(lambda dead=dead: not watched.answers() or pid_of(watched) != dead)
+        wait_until(watched.answers)
+        assert pid_of(watched) != dead
 
-
-def test_a_watched_server_comes_back_once_what_hindered_it_is_gone(watched: PostgresServer) -> None:
-    """As after a full disk, on which it cannot start for as long as there is no room."""
-    settings = watched.data / "postgresql.conf"
+    settings = watched.data / "postgresql.conf"  # A wrong one stands for a full disk, on which it cannot start.
     right = settings.read_text()
     settings.write_text("shared_buffers = 'a lot'\n")
     os.kill(pid_of(watched), signal.SIGKILL)

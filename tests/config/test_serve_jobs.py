@@ -15,12 +15,11 @@ from pathlib import Path
 import psutil
 import pytest
 from django.conf import settings
-from procrastinate.contrib.django.models import ProcrastinateJob
 
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
-from tests.config.helpers import pretend_collected
+from tests.config.helpers import is_job_worker, is_running, pretend_collected
 from tests.support import databases
 from tests.support.factories import audit, records
 from tests.support.servers import ENOUGH, reserve_port, wait_until
@@ -113,7 +112,7 @@ def ask(address: str, path: str) -> int:
 
 
 def find_workers(process: "subprocess.Popen[str]") -> list[psutil.Process]:
-    return [child for child in psutil.Process(process.pid).children() if is_running(child) and is_worker(child)]
+    return [child for child in psutil.Process(process.pid).children() if is_running(child) and is_job_worker(child)]
 
 
 def wait_for_supervision(process: "subprocess.Popen[str]", workers: int = WORKERS) -> None:
@@ -123,17 +122,6 @@ def wait_for_supervision(process: "subprocess.Popen[str]", workers: int = WORKER
     killed = parent.children()[0]
     killed.kill()
     wait_until(lambda: killed not in (children := parent.children()) and len(children) >= workers)
-
-
-def is_worker(process: psutil.Process) -> bool:
-    return "work" in process.cmdline()
-
-
-def is_running(process: psutil.Process) -> bool:
-    try:
-        return process.status() != psutil.STATUS_ZOMBIE
-    except psutil.NoSuchProcess:
-        return False
 
 
 def stop_all(processes: list[psutil.Process]) -> bool:
@@ -170,33 +158,24 @@ def issued_months() -> list[str]:
     return sorted(set(Duty.objects.filter(institution="L05").values_list("occurrence", flat=True)))
 
 
-def test_it_makes_up_for_missed_months_restarts_its_worker_and_takes_it_along(serve, tmp_path):
+def test_only_a_real_district_gets_a_worker_which_catches_up_is_restarted_and_ends_with_the_server(serve, tmp_path):
     records.branch()
     audit.trusted_day(date(2018, 8, 6))
-    (left := tmp_path / "files" / "evidence" / ".arriving" / "cut-off").mkdir(parents=True)
-    process = serve()
-    wait_until(lambda: len(issued_months()) > 1)
-    assert issued_months() == ["2018-M05", "2018-M06", "2018-M07", "2018-M08"]
-    assert not left.exists()
-    [first] = find_workers(process)
-    first.kill()
-    wait_until(lambda: set(find_workers(process)) - {first})
-    children = psutil.Process(process.pid).children(recursive=True)
-    process.terminate()
-    assert process.wait(ENOUGH) == 0
-    assert not any(map(is_running, children))
-
-
-def test_a_demo_gets_no_worker_and_that_of_a_district_ends_when_the_server_is_killed(serve, tmp_path):
     demo_mark(tmp_path).write_text("2018-05-31")
+    (left := tmp_path / "files" / "evidence" / ".arriving" / "cut-off").mkdir(parents=True)
     process = serve()
     assert ask(read_address(process), "/healthz") == 200
     wait_for_supervision(process)
-    assert find_workers(process) == []
+    assert (find_workers(process), issued_months()) == ([], ["2018-M05"])
 
     demo_mark(tmp_path).unlink()
-    wait_until(ProcrastinateJob.objects.exists)
-    assert len(find_workers(process)) == 1
+    wait_until(lambda: len(issued_months()) > 1)
+    assert issued_months() == ["2018-M05", "2018-M06", "2018-M07", "2018-M08"]
+    assert not left.exists()
+
+    [first] = find_workers(process)
+    first.kill()
+    wait_until(lambda: set(find_workers(process)) - {first})
     children = psutil.Process(process.pid).children()
     process.kill()
     wait_until(lambda: not any(map(is_running, children)))
@@ -230,6 +209,8 @@ def test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_h
     connection.close()
     assert 'taizhang_requests_total{method="GET",route="other",status="200"} 5.0' in metrics
     assert float(re.search(r"wait_seconds_sum (\S+)", metrics)[1]) > 0
+    # A worker that is just starting would miss the signal, and keep the port open until all are killed.
+    wait_until(lambda: sum(worker.num_threads() > 1 for worker in parent.children()) == MORE_WORKERS)
     [folder] = without_jobs.home.glob("taizhang-metrics-*")
     assert stop_during_request(without_jobs).startswith(b"HTTP/1.1 200")
     assert process.wait(ENOUGH) == 0

@@ -62,7 +62,8 @@ def proxy(cast, tmp_path_factory) -> Iterator[Proxy]:
     }
     with empty_folder() as home, proxy.run(port):
         variables["TAIZHANG_HOME"] = str(home)
-        served = Served(start_taizhang(home, "serve", "--empty", "--no-jobs", "--port", str(port), **variables), port)
+        words = ("serve", "--empty", "--no-jobs", "--workers", "1", "--port", str(port))
+        served = Served(start_taizhang(home, *words, **variables), port)
         try:
             served.wait_for(200)
             yield proxy
@@ -180,10 +181,6 @@ def test_phones_reach_exactly_the_published_routes(proxy):
     assert reached == PUBLISHED - {"help:topic"}  # Only the topics that published pages link to are published.
 
 
-def test_phones_do_not_reach_the_metrics(proxy):
-    assert proxy.select_published(["/metrics"]) == set()
-
-
 def test_phones_reach_every_static_file(proxy):
     names = {name for finder in finders.get_finders() for name, _storage in finder.list([])}
     files = {f"/static/{name}" for name in names}
@@ -191,9 +188,9 @@ def test_phones_reach_every_static_file(proxy):
     assert proxy.select_published(files) == files
 
 
-@pytest.mark.parametrize(
-    "address",
-    [
+def test_a_disguised_address_and_the_metrics_are_not_passed_on(proxy):
+    refused = [
+        "/metrics",
         "/vote/../accounts/login/",
         "/vote/%2e%2e/accounts/login/",
         "/vote/..%2faccounts/login/",
@@ -212,10 +209,8 @@ def test_phones_reach_every_static_file(proxy):
         "/%76ote/",
         "/vote/%0a",
         "https://localhost/accounts/login/",
-    ],
-)
-def test_a_disguised_address_is_not_passed_on(proxy, address):
-    assert proxy.select_published([address]) == set()
+    ]
+    assert proxy.select_published([*refused, "/vote/"]) == {"/vote/"}
 
 
 def test_no_header_leads_from_the_phones_site_to_the_office(proxy):
