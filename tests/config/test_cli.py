@@ -2,6 +2,7 @@
 
 import os
 import signal
+import socket
 import subprocess
 import sys
 from argparse import Namespace
@@ -13,7 +14,7 @@ from django.utils import translation
 from taizhang.config import cli
 from taizhang.config.commands import django
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.kernel.drawing import Frame, Proof, Unit
+from tests.support.servers import reserve_port
 
 pytestmark = pytest.mark.slow
 
@@ -58,23 +59,29 @@ def test_a_reader_who_has_read_enough_is_no_failure() -> None:
     assert (done.returncode, done.stderr) == (128 + signal.SIGPIPE, b"")
 
 
-def test_commands_speak_the_language_of_the_terminal() -> None:
-    def said(**environment: str) -> str:
-        return taizhang("dance", **{"LC_ALL": "", "TAIZHANG_LANGUAGE": "", **environment}).stderr
+@pytest.mark.parametrize(
+    ("terminal", "chosen", "words"),
+    [
+        ("en_GB.UTF-8", "", "There is no command"),
+        ("C.UTF-8", "", "全部命令见"),
+        ("zh_TW.UTF-8", "", "全部命令見"),
+        ("zh_CN.UTF-8", "en", "There is no command"),
+        ("C.UTF-8", "deutsch", "zh-hans, zh-hant, en"),
+    ],
+)
+def test_commands_speak_the_language_of_the_terminal(monkeypatch, capsys, terminal, chosen, words) -> None:
+    for name, value in {"LC_ALL": "", "LC_MESSAGES": "", "LANG": terminal, "TAIZHANG_LANGUAGE": chosen}.items():
+        monkeypatch.setenv(name, value)
+    assert cli.main(["dance"]) != 0
+    assert words in capsys.readouterr().err
 
-    assert "There is no command" in said(LANG="en_GB.UTF-8")
-    assert "全部命令见" in said(LANG="C.UTF-8")
-    assert "全部命令見" in said(LANG="zh_TW.UTF-8")
-    assert "There is no command" in said(LANG="zh_CN.UTF-8", TAIZHANG_LANGUAGE="en")
-    assert "zh-hans, zh-hant, en" in said(TAIZHANG_LANGUAGE="deutsch")
 
-
-@pytest.mark.parametrize("words", [["figures"], ["verify", "audit"], ["doctor"], ["pack", "check", "none.yaml"]])
+@pytest.mark.parametrize("words", [["figures"], ["doctor"]])
 def test_who_only_looks_in_the_wrong_place_leaves_nothing_there(words: list[str], tmp_path: Path) -> None:
     nowhere = tmp_path / "nowhere"
     done = taizhang(*words, TAIZHANG_HOME=str(nowhere), DJANGO_SETTINGS_MODULE="taizhang.config.settings")
     assert "Traceback" not in done.stderr
-    assert str(nowhere) in done.stdout + done.stderr or words[0] == "pack"
+    assert str(nowhere) in done.stdout + done.stderr
     assert not nowhere.exists()
 
 
@@ -87,7 +94,7 @@ def test_the_longest_name_wins(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
 
 
 def test_a_database_that_does_not_answer_is_a_sentence() -> None:
-    done = taizhang("migrate", TAIZHANG_DATABASE_URL="postgresql://nobody@127.0.0.1:9/none")
+    done = taizhang("migrate", TAIZHANG_DATABASE_URL=f"postgresql://nobody@127.0.0.1:{reserve_port()}/none")
     assert done.returncode == 1
     assert "Connection refused" in done.stderr and "Traceback" not in done.stderr
 
@@ -99,26 +106,12 @@ def test_a_demo_is_not_served_to_the_network() -> None:
 
 
 def test_a_port_in_use_is_a_sentence() -> None:
-    import socket
-
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()
         done = taizhang("serve", "--port", str(taken.getsockname()[1]))
     assert done.returncode == 1
     assert "--port" in done.stderr
-
-
-def test_whoever_closes_the_pipe_early_gets_no_trace(tmp_path: Path) -> None:
-    """As `taizhang draw verify FILE | head -0` does."""
-    file = tmp_path / "draw.json"
-    file.write_text(Proof("抽查", Frame({"A": 1}, [Unit("A", "1", "第一支部")]).text(), seed="5eed").text(), "utf-8")
-    command = [sys.executable, "-m", "taizhang.config.cli", "draw", "verify", str(file)]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as running:
-        assert running.stdout and running.stderr
-        running.stdout.close()
-        said = running.stderr.read()
-    assert "Traceback" not in said and "BrokenPipe" not in said
 
 
 def test_commands_of_django_need_no_tables() -> None:

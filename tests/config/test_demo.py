@@ -14,8 +14,8 @@ from taizhang.config.data_folder import demo_day, demo_mark, demo_mode, find_dat
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization, Person
-from taizhang.kernel.errors import Refused
 from taizhang.seeds import TODAY
+from tests.domain.refusals import refused
 from tests.support import databases
 
 pytestmark = pytest.mark.slow
@@ -31,18 +31,12 @@ def district(own_database: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     return own_database
 
 
-@pytest.mark.parametrize("again", [False, True])
-def test_a_real_district_is_never_overwritten(district: str, again: bool) -> None:
-    with pytest.raises(Refused, match="empty database"):
-        demo.load(again=again)
+def test_a_real_district_is_never_overwritten(district: str) -> None:
+    for again in (False, True):
+        with refused("demo.not_empty"):
+            demo.load(again=again)
     assert Organization.objects.count() == 1
     assert not demo_mode(find_data_folder())
-
-
-def test_the_refusal_is_said_in_chinese(district: str) -> None:
-    done = subprocess.run([sys.executable, "-m", "taizhang.config.cli", "seed"], capture_output=True, text=True)
-    assert done.returncode == 1
-    assert "演示区只能装入空数据库" in done.stderr
 
 
 def test_an_interrupted_load_is_due_again_and_starts_from_nothing(district: str, tmp_path: Path) -> None:

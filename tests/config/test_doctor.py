@@ -32,6 +32,7 @@ from taizhang.config.schema import append_only_tables
 from tests.config.helpers import told
 from tests.support import databases
 from tests.support.factories import duties, orgs
+from tests.support.servers import reserve_port
 
 pytestmark = pytest.mark.slow
 NOW = datetime(2018, 5, 31, 8, tzinfo=UTC)
@@ -147,18 +148,12 @@ def test_a_ledger_that_could_be_rewritten(connections):
 
 
 @pytest.mark.real_clock
-def test_an_extension_that_was_dropped(connections):
+def test_a_dropped_extension_is_named_and_the_other_checks_still_run(connections, own_database: str, tmp_path: Path):
     serving, _owner, superuser = connections
     assert list(server.check_extensions(serving)) == []
     superuser.execute("DROP EXTENSION pg_trgm CASCADE")
     told(next(server.check_extensions(serving)), "pg_trgm")
     assert abs(server.read_clock(serving) - datetime.now(UTC)) < timedelta(minutes=1)
-
-
-def test_without_its_extensions_every_further_round_is_made_all_the_same(
-    connections, own_database: str, tmp_path: Path
-):
-    connections[2].execute("DROP EXTENSION pg_trgm CASCADE")
     for name in KEY_LENGTHS:
         load_key(tmp_path, name)
     address = databases.server().dsn(SERVING_ROLE, own_database)
@@ -264,18 +259,15 @@ def test_a_data_folder_whose_postgresql_is_missing(tmp_path: Path):
 
 
 def test_the_command_answers_in_words_and_as_json_and_with_its_code(tmp_path: Path):
-    nowhere = {
-        "TAIZHANG_DATABASE_URL": "host=127.0.0.1 port=1 dbname=none connect_timeout=2",
-        "TAIZHANG_LANGUAGE": "en",
-    }
+    nowhere = f"host=127.0.0.1 port={reserve_port()} dbname=none connect_timeout=2"
     for name in KEY_LENGTHS:
         load_key(tmp_path, name)
-    done = run(tmp_path, "--json", **nowhere)
+    done = run(tmp_path, "--json", TAIZHANG_DATABASE_URL=nowhere, TAIZHANG_LANGUAGE="en")
     answer = json.loads(done.stdout)
     assert (done.returncode, answer["ok"]) == (1, False)
     assert "The database is not responding" in answer["remarks"][-1]["sentence"]
     (tmp_path / "keys" / "field").unlink()
-    done = run(tmp_path, **{**nowhere, "TAIZHANG_LANGUAGE": "zh-hant"})
+    done = run(tmp_path, TAIZHANG_DATABASE_URL=nowhere, TAIZHANG_LANGUAGE="zh-hant")
     assert done.returncode == 1
     assert "✗ 已有數據，卻缺少密鑰「field」。" in done.stdout
     assert not (tmp_path / "keys" / "field").exists()  # looking makes nothing

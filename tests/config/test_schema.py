@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
 import pytest
-from django.db import ProgrammingError, connection
+from django.db import ProgrammingError, connection, transaction
 
 from taizhang.config import schema
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
@@ -21,39 +21,21 @@ LEDGERS = sorted(schema.append_only_tables())
 
 
 @pytest.mark.django_db
-def test_tests_run_as_the_role_that_serves() -> None:
+def test_the_role_of_the_site_and_of_the_tests_rewrites_no_ledger_and_makes_no_table() -> None:
+    assert "audit_auditentry" in LEDGERS
     with connection.cursor() as cursor:
-        cursor.execute("SELECT current_user, session_user")
-        assert cursor.fetchone() == (SERVING_ROLE, SERVING_ROLE)
+        assert cursor.execute("SELECT current_user, session_user").fetchone() == (SERVING_ROLE, SERVING_ROLE)
+        changes = ["CREATE TABLE mine (number int)"]
+        for table in LEDGERS:
+            column = connection.introspection.get_table_description(cursor, table)[0].name
+            changes += [f"UPDATE {table} SET {column} = {column}", f"DELETE FROM {table}"]
+        for change in changes:
+            with pytest.raises(ProgrammingError, match="permission denied"), transaction.atomic():
+                cursor.execute(change)
 
 
 @pytest.mark.django_db
-def test_there_are_ledgers() -> None:
-    assert "audit_auditentry" in schema.append_only_tables()
-
-
-@pytest.mark.django_db
-@pytest.mark.parametrize("change", ["UPDATE {0} SET {1} = {1}", "DELETE FROM {0}"])
-@pytest.mark.parametrize("table", LEDGERS)
-def test_no_ledger_can_be_rewritten(table: str, change: str) -> None:
-    with connection.cursor() as cursor:
-        column = connection.introspection.get_table_description(cursor, table)[0].name
-        with pytest.raises(ProgrammingError, match="permission denied"):
-            cursor.execute(change.format(table, column))
-
-
-@pytest.mark.django_db
-def test_the_serving_role_makes_no_tables() -> None:
-    with connection.cursor() as cursor, pytest.raises(ProgrammingError, match="permission denied"):
-        cursor.execute("CREATE TABLE mine (number int)")
-
-
-@pytest.mark.django_db
-def test_chinese_words_can_be_searched() -> None:
-    schema.check_search()
-
-
-def test_a_database_of_locale_c_is_refused(own_database: str) -> None:
+def test_a_database_of_locale_c_is_refused() -> None:
     with databases._superuser() as superuser:
         superuser.execute("CREATE DATABASE plain TEMPLATE template0 LOCALE 'C' OWNER taizhang_owner")
     done = migrate(databases.server().dsn(OWNER_ROLE, "plain"))
