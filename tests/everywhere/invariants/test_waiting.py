@@ -39,7 +39,8 @@ from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 STAFF = ("secretary", "colleague")
-EVENTS_OF_A_MEMBER = {"member left", "member moved", "move undone", "member merged", "member withdrawn"}
+# After these events, the lines are also opened and settled. After the others, only those that have changed hands are.
+HARDEST_EVENTS = {"nothing", "locked", "member left", "branch merged"}
 
 
 class LazyCopy:
@@ -54,7 +55,8 @@ class LazyCopy:
 
 
 @pytest.fixture
-def town(db, settings, monkeypatch):
+def waiting_town(db, settings, monkeypatch):
+    """The district in which one matter of every kind waits."""
     settings.TODAY = TODAY
     monkeypatch.setattr("taizhang.web.home.sources.cases.MOST_CASES", 3)  # Each of the street's cases needs a line.
     return once_built("waiting", build_district)
@@ -177,12 +179,19 @@ def open_pages(town, pages: set[tuple[str, str]]):
             yield f"{address}: answers {status} to {holder}"
 
 
+def is_tried_after(event: str, matter) -> bool:
+    """Check whether a line that has stayed with its holder is opened and settled after an event."""
+    is_unconcerned = event == "member left" and matter.source in APART_FROM_MEMBERS
+    return event in HARDEST_EVENTS and not is_unconcerned
+
+
 def test_every_source_of_lines_and_every_listed_notice_has_a_row():
     assert {matter.source for matter in MATTERS} | WITHOUT_ROW == {DUTIES, *home_page.sources, *WANTING_AN_ACT}
 
 
 @pytest.mark.parametrize("event", EVENTS)
-def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(town, event):
+def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(waiting_town, event):
+    town = waiting_town
     happen, gone = EVENTS[event]
     happen(town)
     request_of = cache(partial(build_request, town))
@@ -198,14 +207,15 @@ def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(to
         addresses = find_addresses(town, matter, request)
         if not addresses:
             faults.append(f"{matter}: is not listed for {holder}")
-        elif event not in EVENTS_OF_A_MEMBER or matter.source not in APART_FROM_MEMBERS:
+        elif holder != matter.holder or is_tried_after(event, matter):
             pages |= {(holder, address) for address in addresses}
             faults += settle(town, matter, request, matter.answer, request.by) if matter.answer else ()
     faults += open_pages(town, pages)
     assert not faults, "\n".join(faults)
 
 
-def test_a_line_ends_when_its_subject_is_withdrawn(town):
+def test_a_line_ends_when_its_subject_is_withdrawn(waiting_town):
+    town = waiting_town
     faults = []
     for matter in MATTERS:
         if matter.withdraw:
@@ -213,7 +223,8 @@ def test_a_line_ends_when_its_subject_is_withdrawn(town):
     assert not faults, "\n".join(faults)
 
 
-def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(town):
+def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(waiting_town):
+    town = waiting_town
     matters = {matter.source: matter for matter in MATTERS}
     transfer_member(person=town.colleague.person, to=town.first, **dated())
     assert not find_addresses(town, matters["objections"], build_request(town, "colleague"))

@@ -63,7 +63,7 @@ WHY = "情况有变"
 # The sources that yield only links below the list, and the one whose rows are the kinds of notice.
 WITHOUT_ROW = {"inspections", "register shortcuts", "shortcuts", "messages"}
 DUTIES = "duties"  # the lines that the list adds to those of its sources
-# The matters of these sources name no ordinary member. After an event of one, it is enough that they are still listed.
+# The matters of these sources name no ordinary member. When one has left, it is enough that they are still listed.
 APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
     *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, "objections", "overrides", "quarters", "verdict objections"),
