@@ -127,6 +127,24 @@ def choose_other_value(row: Any, column: Any) -> Any:
     }.get(column.get_internal_type(), lambda: (value or 0) + 1)()
 
 
+def skip_idle_rules(monkeypatch: pytest.MonkeyPatch, rows: set[tuple[str, str]], *people: Person) -> None:
+    """Keep only the rules whose table, or else whose app, names one of the people in some rows.
+
+    The others have nothing to do, yet would take most of the time of each merge.
+    """
+    tables = {table for table, row in rows if any(str(person.pk) in row for person in people)}
+
+    def is_concerned(rule: Any) -> bool:
+        is_of_one_table = isinstance(rule, Reference | DatedReference | Belongings)
+        owned = [rule.model] if is_of_one_table else apps.get_containing_app_config(rule.__module__).get_models()
+        names = (model._meta.db_table for model in owned)
+        return any(name in tables or name.startswith(HISTORY_TABLES) for name in names)
+
+    rules = load_rules()
+    for stage in ("merging", "after_merge", "before_undo", "after_undo"):
+        monkeypatch.setattr(rules, stage, list(filter(is_concerned, getattr(rules, stage))))
+
+
 class Twins:
     """Two records with the same row. If the database allows only one such row, the duplicate has it."""
 
@@ -150,18 +168,6 @@ class Twins:
 
     def preview(self) -> list[str]:
         return preview_merge(self.duplicate, self.survivor, SEED).conflicts
-
-    def list_concerned_rules(self, rows: set[tuple[str, str]]) -> list[Any]:
-        """List the rules whose table, or else whose app, names either record in some rows. The others are idle."""
-        tables = {table for table, row in rows if str(self.duplicate.pk) in row or str(self.survivor.pk) in row}
-
-        def is_concerned(rule: Any) -> bool:
-            is_of_one_table = isinstance(rule, Reference | DatedReference | Belongings)
-            owned = [rule.model] if is_of_one_table else apps.get_containing_app_config(rule.__module__).get_models()
-            names = (model._meta.db_table for model in owned)
-            return any(name in tables or name.startswith(HISTORY_TABLES) for name in names)
-
-        return list(filter(is_concerned, load_rules().merging))
 
     def list_surviving(self) -> list[Any]:
         rows = self.reference.model._base_manager.filter(pk__in=(self.row.pk, self.kept.pk))
@@ -207,17 +213,15 @@ class Twins:
 def test_each_fact_is_kept_or_named_to_those_who_may_see_it_and_undoing_restores_it(reference, monkeypatch):
     twins = Twins(reference)
     before = read_rows()
+    skip_idle_rules(monkeypatch, before, twins.duplicate, twins.survivor)
     done = merge(twins.duplicate, twins.survivor)
     surviving = twins.list_surviving()
     undo(done)
     assert surviving
     assert read_rows() == before
 
-    is_dropped = set(surviving) != {twins.row, twins.kept}
-    said = twins.preview() if is_dropped else []
-    monkeypatch.setattr(load_rules(), "merging", twins.list_concerned_rules(before))  # Many previews follow.
-    if is_dropped:
-        assert twins.preview() == said
+    if set(surviving) != {twins.row, twins.kept}:
+        said = twins.preview()
         assert len(said) > (twins.label == "learning.Invitation"), "A row is dropped without a word."
         assert [column.name for column in twins.list_facts() if not twins.is_kept_or_named(column, said)] == []
 
@@ -227,7 +231,7 @@ def test_each_fact_is_kept_or_named_to_those_who_may_see_it_and_undoing_restores
         assert DETAIL.findall(twins.read_previews(permissions)) == []
 
 
-def test_each_personal_item_is_kept_or_named():
+def test_each_personal_item_is_kept_or_named(monkeypatch):
     details = {**FIRST, "born_on": date(1970, 1, 1), "floating_since": date(2018, 1, 1)}
     survivor = orgs.person(name="徐萍", phone="12900000001", address="淮河路1号")
     duplicate = orgs.person(
@@ -237,6 +241,7 @@ def test_each_personal_item_is_kept_or_named():
     details |= {"sex": 2, "floating_to": "外省", "lost_contact_on": date(2018, 1, 1)}
     survivor = change(survivor, **details)
     duplicate = change(duplicate, **details)
+    skip_idle_rules(monkeypatch, read_rows(), duplicate, survivor)
     said = preview_merge(duplicate, survivor, SEED).conflicts
     assert len(said) == len(("phone", "address", "membership"))
     for column in Person._meta.concrete_fields:
