@@ -68,13 +68,14 @@ from tests.support.response_texts import read_text
 from tests.support.scenarios.district import browser_of, seen_lately
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("locked district")]
+LOCKED = "2018年已定案"  # what every page says that is about to change the year
 ROSTER = "/people/?on=2018-12-31"
 GATHERINGS = "/indicators/rows/?i=gatherings.held&period=2018&organization=B1"
 YEAR_BOOK = "/organizations/B2/printouts/year-book.docx?year=2018"
 
 
 @pytest.fixture
-def town(db, settings):
+def locked(db, settings):
     """The district on the day on which it has locked its year; the first branch took in 560 yuan and sent up 81."""
     town = load_locked_district("year-end page")
     settings.TODAY = LOCKED_ON
@@ -82,30 +83,40 @@ def town(db, settings):
 
 
 @pytest.fixture
-def reader(town):
-    return seen_lately(browser_of(town.reader))
+def reader(locked):
+    return seen_lately(browser_of(locked.reader))
 
 
-def test_a_withdrawn_payment_stays_in_the_locked_year_and_is_reversed_in_the_next(town, reader):
-    payments.withdraw_payment(payment=town.payment, by=town.by)
-    account = load_accounts([town.first.pk], LOCKED_ON)[town.first.pk]
+def test_a_payment_is_withdrawn_after_a_question_stays_in_the_locked_year_and_is_reversed_in_the_next(locked, reader):
+    address = reverse("dues:payment_withdrawal", args=[locked.payment.pk])
+    question = reader.post(address, HTTP_REFERER="/dues/accounts/B1/")
+    assert LOCKED in question.text
+    assert 'name="came_from" value="/dues/accounts/B1/"' in question.text
+    assert load_total(locked.first, LOCKED_ON).held == 479
+    answer = reader.post(address, {"corrects_locked": "on", "came_from": "/dues/accounts/B1/"}, HTTP_REFERER=address)
+    assert answer.url == "/dues/accounts/B1/"
+
+    account = load_accounts([locked.first.pk], LOCKED_ON)[locked.first.pk]
     assert (account.before.held, account.year.monthly, account.total.held) == (479, -40, 439)
-    assert (find_balance(town.payer, YEAR.last), find_balance(town.payer, LOCKED_ON)) == (-200, -280)
-    ledgers = [YearLedger(year, LOCKED_ON).load_totals(placement(town.first, LOCKED_ON)) for year in (YEAR, YEAR.next)]
+    assert (find_balance(locked.payer, YEAR.last), find_balance(locked.payer, LOCKED_ON)) == (-200, -280)
+    ledgers = [
+        YearLedger(year, LOCKED_ON).load_totals(placement(locked.first, LOCKED_ON)) for year in (YEAR, YEAR.next)
+    ]
     assert [(line.sums.total, line.sums.collected) for [line] in ledgers] == [(520, 560), (0, -40)]
-    for address in ("/dues/accounts/B1/", "/dues/accounts/B1/statement.docx"):
-        assert "（截至2018年12月31日）的冲销，影响结存-40.00元" in read_text(reader.get(address))
-    assert "扣除退还和冲销后，2019年党费净收入-40.00元" in reader.get("/dues/accounts/B1/").text
-    assert "冲销计入2019年1月1日" in reader.get(f"/dues/members/{town.payer.pk}/?year=2018").text
+    page, statement = (read_text(reader.get(f"/dues/accounts/B1/{file}")) for file in ("", "statement.docx"))
+    for text in (page, statement):
+        assert "（截至2018年12月31日）的冲销，影响结存-40.00元" in text
+    assert "2019年党费净收入-40.00元" in page
+    assert "冲销计入2019年1月1日" in reader.get(f"/dues/members/{locked.payer.pk}/?year=2018").text
 
 
-def test_a_report_and_a_form_count_a_locked_year_as_it_was_at_the_lock(town, reader):
-    user = User(town.reader)
-    report = draft_report(kind="monthly-report", office=town.top, period=Period.parse("2018-M12"), by=town.officer)
+def test_a_report_and_a_form_count_a_locked_year_as_it_was_at_the_lock(locked, reader):
+    user = User(locked.reader)
+    report = draft_report(kind="monthly-report", office=locked.top, period=Period.parse("2018-M12"), by=locked.officer)
     filling = user.upload("fillings", blank_form(("序号", "活动名称", "活动日期")), name="活动.xlsx")
     user.send(f"fillings/{filling['id']}/answers", answers={"period": "2018"})
-    town.approve(town.record(21, "L04"))
-    end_membership(person=town.plain, on=december(28), ground=Ending.DIED, by=town.by)
+    locked.approve(locked.record(21, "L04"))
+    end_membership(person=locked.plain, on=december(28), ground=Ending.DIED, by=locked.by)
     assert [row.what for row in find_differences(report, LOCKED_ON) if "党员" not in row.what] == []
     rows = str(read_rows(b64decode(user.send(f"fillings/{filling['id']}/file")["content"])))
     assert "12月3日的活动" in rows
@@ -113,21 +124,25 @@ def test_a_report_and_a_form_count_a_locked_year_as_it_was_at_the_lock(town, rea
     assert CORRECTED in reader.get(f"/filling/{filling['id']}/").text
 
 
-def test_the_return_with_which_a_year_was_locked_has_no_button_to_save_it_again(town, reader):
-    address = f"/organizations/{town.top.code}/statistics/"
+def test_the_return_with_which_a_year_was_locked_cannot_be_saved_again(locked, reader):
+    with refused("periods.locked"):
+        locked.save_return()
+    address = f"/organizations/{locked.top.code}/statistics/"
     assert f"{address}keeping/" not in reader.get(f"{address}?year=2018").text
-    unlock_year(office=town.top, year=YEAR.year, by=town.officer)
+    unlock_year(office=locked.top, year=YEAR.year, by=locked.officer)
     assert f"{address}keeping/" in reader.get(f"{address}?year=2018").text
 
 
-def test_a_locked_year_keeps_the_reviewer_of_a_branch_that_moves_later(town, reader):
+def test_a_locked_year_keeps_the_reviewer_of_a_branch_that_moves_later(locked, reader):
     addresses = [
         "/ledger/?view=duties&period=2018&organization=B1&format=xlsx",
         "/indicators/?table=summary&period=2018&organization=S1",
     ]
     before = print_all(reader, addresses, LOCKED_ON)
-    move_organization(organization=town.first, under=town.streets[1], on=LOCKED_ON, because="调整", by=town.officer)
-    assert Submission.objects.get(pk=town.waiting[0].submission_id).reviewer == town.streets[1]
+    move_organization(
+        organization=locked.first, under=locked.streets[1], on=LOCKED_ON, because="调整", by=locked.officer
+    )
+    assert Submission.objects.get(pk=locked.waiting[0].submission_id).reviewer == locked.streets[1]
     assert "待S1街道审核" in before[addresses[0]]
     assert list_silent_changes(before, print_all(reader, addresses, LOCKED_ON)) == []
 
@@ -172,131 +187,112 @@ def test_a_locked_quarter_keeps_its_hours_when_a_lesson_of_an_earlier_month_is_r
     assert print_all(browser_of(town.reader), addresses, LOCKED_ON) == before
 
 
-def test_a_report_counts_the_study_of_a_locked_year_as_it_was_at_the_lock(town):
+def test_a_report_counts_the_study_of_a_locked_year_as_it_was_at_the_lock(locked):
     for day in range(11, 20):
         entry = HomeLessonEntry(held_on=december(day), starts_at=time(8), ends_at=time(12), topic="党章")
-        home_lessons.record_home_lesson(person=town.plain, entry=entry, by=town.by)
-    remove_entry(entry=town.course.entry, because="重复登记", by=town.by)
-    place = placement(town.top, YEAR.last)
-    [locked] = FieldReader(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON), written_on=LOCKED_ON)).lines("study")
-    assert (locked["met"].text, locked["trained"].text) == ("0", "1")
+        home_lessons.record_home_lesson(person=locked.plain, entry=entry, by=locked.by)
+    remove_entry(entry=locked.course.entry, because="重复登记", by=locked.by)
+    place = placement(locked.top, YEAR.last)
+    [line] = FieldReader(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON), written_on=LOCKED_ON)).lines("study")
+    assert (line["met"].text, line["trained"].text) == ("0", "1")
     with_late = Viewer(None, LOCKED_ON, LOCKED_ON, ignores_locks=True)
     assert FieldReader(Scope(place, YEAR, LOCKED_ON, user=with_late)).one("study.met").text == "1"
+    # The course was removed after the lock, so restoring it changes nothing in the locked year.
+    restore_entry(entry=locked.course.entry, by=locked.by)
+    locked.course.entry.refresh_from_db()
+    assert locked.course.entry.removed_at is None
 
 
-def test_a_course_that_was_removed_after_the_locked_year_can_be_restored(town):
-    remove_entry(entry=town.course.entry, because="点错了", by=town.by)
-    restore_entry(entry=town.course.entry, by=town.by)
-    town.course.entry.refresh_from_db()
-    assert town.course.entry.removed_at is None
-
-
-def test_a_talk_in_a_locked_year_is_reported_as_a_late_entry(town):
+def test_a_talk_in_a_locked_year_is_reported_as_a_late_entry(locked):
     entry = TalkEntry(
-        organization_id=town.first.pk, speaker_id=town.recorder.pk, person_id=town.plain.pk, held_on=december(12)
+        organization_id=locked.first.pk, speaker_id=locked.recorder.pk, person_id=locked.plain.pk, held_on=december(12)
     )
     reported = []
     with listen_for_doubts(reported.extend):
-        record_talk(entry=entry, by=town.by)
+        record_talk(entry=entry, by=locked.by)
     assert [(change.effect, change.periods) for change in reported] == [(Effect.KEPT, [YEAR])]
 
 
-def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):
-    remittances.reopen_remittance(remittance=town.remittances[2], by=town.system)
-    assert load_total(town.first, LOCKED_ON).in_transit == 81
-    remittances.decide_remittance(remittance=town.remittances[2], accept=False, answer="未到账", by=town.system)
-    held = [[load_total(side, day).held for side in (town.first, town.streets[0])] for day in (YEAR.last, LOCKED_ON)]
+def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(locked):
+    remittances.reopen_remittance(remittance=locked.remittances[2], by=locked.system)
+    assert load_total(locked.first, LOCKED_ON).in_transit == 81
+    remittances.decide_remittance(remittance=locked.remittances[2], accept=False, answer="未到账", by=locked.system)
+    held = [
+        [load_total(side, day).held for side in (locked.first, locked.streets[0])] for day in (YEAR.last, LOCKED_ON)
+    ]
     assert held == [[479, 47], [526, 0]]
 
 
-def test_a_later_merger_leaves_the_arrears_in_the_locked_ledger(town):
+def test_a_later_merger_leaves_the_arrears_in_the_locked_ledger(locked):
     ledger = YearLedger(YEAR, Seal.objects.get().limit(date.max))
-    merge_organizations(organization=town.first, into=town.empty, on=date(2019, 1, 1), because="调整", by=town.officer)
-    lines = ledger.list_lines(ledger.load_totals(placement(town.first, YEAR.last)), [town.first.pk])
+    merge_organizations(
+        organization=locked.first, into=locked.empty, on=date(2019, 1, 1), because="调整", by=locked.officer
+    )
+    lines = ledger.list_lines(ledger.load_totals(placement(locked.first, YEAR.last)), [locked.first.pk])
     assert list(lines)[-1].owed == 6 * 480 - 560 - 40  # assessed, less paid and relieved
 
 
-def test_a_page_asks_first_and_then_returns_to_where_the_user_was(town, reader):
-    address = reverse("dues:payment_withdrawal", args=[town.payment.pk])
-    question = reader.post(address, HTTP_REFERER="/dues/accounts/B1/")
-    assert "2018年已定案" in question.text
-    assert 'name="came_from" value="/dues/accounts/B1/"' in question.text
-    assert load_total(town.first, LOCKED_ON).held == 479
-    answer = reader.post(address, {"corrects_locked": "on", "came_from": "/dues/accounts/B1/"}, HTTP_REFERER=address)
-    assert (answer.url, load_total(town.first, LOCKED_ON).held) == ("/dues/accounts/B1/", 439)
+def test_the_record_form_names_the_lock_only_for_a_day_of_the_locked_year(reader):
+    typed = {"id": uuid7(), "organization": "B1", "institutions": "L05", "title": "党日"}
+    for day, is_told in (("2018-12-31", True), ("2019-01-20", False)):
+        assert (LOCKED in reader.post(reverse("records:preview"), {**typed, "held_on": day}).text) is is_told
 
 
-@pytest.mark.parametrize(("day", "is_told"), [("2018-12-31", True), ("2019-01-20", False)])
-def test_the_record_form_names_the_lock(reader, day, is_told):
-    typed = {"id": uuid7(), "organization": "B1", "institutions": "L05", "held_on": day, "title": "党日"}
-    assert ("2018年已定案" in reader.post(reverse("records:preview"), typed).text) is is_told
-
-
-def test_the_reviewer_is_told_and_can_undo_a_late_approval(town, reader):
-    record = town.waiting[0]
+def test_a_late_approval_is_announced_leaves_the_list_of_the_lock_and_can_be_undone(locked, reader, settings):
+    record = locked.waiting[0]
     for address in (f"/records/{record.pk}/", f"/reviews/{record.submission_id}/"):
-        assert "2018年已定案" in reader.get(address).text
-    assert (
-        "2018年已定案"
-        in reader.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}).text
-    )
-    town.approve(record)
+        assert LOCKED in reader.get(address).text
+    assert LOCKED in reader.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}).text
+    locked.approve(record)
     assert record.title in reader.get("/ledger/?view=records&organization=B1&state=approved").text
-    assert undo_approvals(submission_ids=[record.submission_id], because="点错了", by=town.officer).count == 1
-
-
-def test_the_list_behind_a_locked_summary_has_the_states_of_the_lock(town, reader, settings):
-    town.approve(town.waiting[0])
     settings.TODAY = LOCKED_ON + timedelta(days=1)
-    address = f"/ledger/?view=records&organization=B1&period=2018&state=submitted&on={LOCKED_ON}"
-    assert town.waiting[0].title in seen_lately(reader).get(address).text
+    behind_summary = f"/ledger/?view=records&organization=B1&period=2018&state=submitted&on={LOCKED_ON}"
+    assert record.title in seen_lately(reader).get(behind_summary).text
+    assert undo_approvals(submission_ids=[record.submission_id], because="点错了", by=locked.officer).count == 1
 
 
-@pytest.mark.parametrize("address", [GATHERINGS, YEAR_BOOK.replace("B2", "B1")])
-def test_a_later_day_shows_the_corrected_view_and_says_so(town, reader, address):
-    town.record(15, title="补录的党日")
-    for query, is_shown in (("", False), (f"&on={LOCKED_ON}", True)):
-        text = read_text(reader.get(address + query))
-        assert ("补录的党日" in text, "更正后的情况" in text) == (is_shown, is_shown)
+def test_a_later_day_shows_the_corrected_view_and_says_so(locked, reader):
+    locked.record(15, title="补录的党日")
+    for address in (GATHERINGS, YEAR_BOOK.replace("B2", "B1")):
+        for query, is_shown in (("", False), (f"&on={LOCKED_ON}", True)):
+            text = read_text(reader.get(address + query))
+            assert ("补录的党日" in text, "更正后的情况" in text) == (is_shown, is_shown), address
 
 
-@pytest.mark.parametrize(("day", "periods"), [("2018-12-31", ["2018"]), ("2019-01-01", None)])
-def test_the_api_accepts_a_members_date_and_names_the_locked_period(town, reader, day, periods):
-    body = {"id": str(uuid7()), "on": day, "ground": "died", "because": "补录"}
-    answer = reader.post(
-        f"/api/v1/people/{town.mover.pk}/departure", body, content_type="application/json", HTTP_IF_MATCH="*"
-    )
-    assert answer.status_code < 300, answer.text
-    assert answer.json().get("locked_periods") == periods
+def test_the_api_accepts_a_members_date_and_names_the_locked_period(locked, reader):
+    for person, day, periods in ((locked.plain, "2019-01-01", None), (locked.mover, "2018-12-31", ["2018"])):
+        body = {"id": str(uuid7()), "on": day, "ground": "died", "because": "补录"}
+        address = f"/api/v1/people/{person.pk}/departure"
+        answer = reader.post(address, body, content_type="application/json", HTTP_IF_MATCH="*")
+        assert answer.status_code < 300, answer.text
+        assert answer.json().get("locked_periods") == periods
 
 
-def test_a_new_occupation_marks_only_the_lists_that_may_show_it(town, reader):
-    update_person(person=town.mover, changes={"job": "教师"}, because="调动", by=town.by)
+def test_only_a_change_that_a_list_may_show_marks_it_as_corrected(locked, reader):
+    end_membership(person=locked.plain, on=date(2019, 1, 5), ground=Ending.SUSPENDED, by=locked.by)
+    readmit_member(person=locked.plain, to=locked.first, on=LOCKED_ON, because="恢复党籍", by=locked.by)
+    assert CORRECTED not in reader.get(ROSTER).text
+    update_person(person=locked.mover, changes={"job": "教师"}, because="调动", by=locked.by)
     assert [CORRECTED in read_text(reader.get(address)) for address in (ROSTER, YEAR_BOOK)] == [True, False]
 
 
-def test_an_exported_roster_that_says_it_was_corrected_can_be_imported_again(town, reader):
-    end_membership(person=town.plain, on=december(27), ground=Ending.DIED, by=town.by)
-    run = offering.offer(BytesIO(reader.get(f"{ROSTER}&organization=B1&format=xlsx").getvalue()), by=town.by).run
+def test_an_exported_roster_that_says_it_was_corrected_can_be_imported_again(locked, reader):
+    end_membership(person=locked.plain, on=december(27), ground=Ending.DIED, by=locked.by)
+    run = offering.offer(BytesIO(reader.get(f"{ROSTER}&organization=B1&format=xlsx").getvalue()), by=locked.by).run
     assert offering.numbers(run) == (0, 0, 8, 0)
 
 
-def test_a_new_lock_keeps_what_is_known_then_and_bookings_stay_where_they_were_made(town, reader):
-    town.record(15, title="补录的党日")
-    end_membership(person=town.plain, on=december(27), ground=Ending.DIED, by=town.by)
-    payments.withdraw_payment(payment=town.payment, by=town.by)
+def test_a_new_lock_keeps_what_is_known_then_and_bookings_stay_where_they_were_made(locked, reader):
+    locked.record(15, title="补录的党日")
+    end_membership(person=locked.plain, on=december(27), ground=Ending.DIED, by=locked.by)
+    payments.withdraw_payment(payment=locked.payment, by=locked.by)
     assert CORRECTED in reader.get(ROSTER).text
-    unlock_year(office=town.top, year=YEAR.year, by=town.officer)
-    payments.withdraw_collection(collection=town.collection, by=town.by)
-    lock_year(office=town.top, year=YEAR.year, by=town.officer)
+    unlock_year(office=locked.top, year=YEAR.year, by=locked.officer)
+    payments.withdraw_collection(collection=locked.collection, by=locked.by)
+    lock_year(office=locked.top, year=YEAR.year, by=locked.officer)
     assert "补录的党日" in reader.get(GATHERINGS).text
     assert CORRECTED not in reader.get(ROSTER).text
-    assert [load_total(town.first, day).monthly for day in (YEAR.last, LOCKED_ON)] == [280, 240]
-
-
-def test_the_return_that_was_saved_before_the_lock_cannot_be_replaced(town):
-    with refused("periods.locked"):
-        town.save_return()
+    assert [load_total(locked.first, day).monthly for day in (YEAR.last, LOCKED_ON)] == [280, 240]
 
 
 def test_results_that_an_earlier_release_locked_without_a_seal_lock_their_year(db):
@@ -312,46 +308,34 @@ def test_results_that_an_earlier_release_locked_without_a_seal_lock_their_year(d
         )
 
 
-def test_the_day_of_a_lock_ends_with_the_lock_and_is_cached_apart_from_the_plain_day(town):
+def test_the_day_of_a_lock_ends_with_the_lock_and_is_cached_apart_from_the_plain_day(locked):
     day = pickle.loads(pickle.dumps(Seal.objects.get().limit(date.max)))
-    assert end_of_day(day) == town.now + timedelta.resolution
+    assert end_of_day(day) == locked.now + timedelta.resolution
     assert len({day, LOCKED_ON}) == len({repr(day), repr(LOCKED_ON)}) == 2
     assert (day + timedelta(days=1), day.replace(day=1)) == (date(2019, 1, 21), date(2019, 1, 1))
 
 
-def test_an_import_cannot_be_undone_once_its_organisations_are_in_a_locked_period(db):
-    town = load_district()
-    preview = offering.offer(offering.divisions("410103099,新城街道,410103,street"), "divisions", by=town.officer)
-    run = apply_in_transaction(run=preview.run, where=offering.WholeTree(), by=town.officer)
-    town.now += timedelta(days=1)
-    lock_year(office=town.top, year=YEAR.year, by=town.officer)
-    with refused("assessments.locked-tree"):
-        undo_import(run=run, by=town.officer)
-
-
-def test_a_founding_cannot_be_moved_out_of_the_return_of_a_locked_year(db):
+def test_neither_an_undone_import_nor_an_earlier_founding_takes_an_organisation_out_of_a_locked_year(db):
     town = load_district()
     branch = orgs.branch(town.streets[0], founded_on=date(2018, 3, 1))
+    preview = offering.offer(offering.divisions("410103099,新城街道,410103,street"), "divisions", by=town.officer)
+    run = apply_in_transaction(run=preview.run, where=offering.WholeTree(), by=town.officer)
     town.lock("year-end page")
+    with refused("assessments.locked-tree"):
+        undo_import(run=run, by=town.officer)
     correct_founding_day(organization=branch, on=YEAR.first, because="查档", by=town.officer)
     with refused("assessments.locked-tree"):
         correct_founding_day(organization=branch, on=date(2017, 12, 31), because="查档", by=town.officer)
 
 
-def test_the_lights_of_a_locked_summary_ignore_decisions_that_are_approved_later(town, reader):
+def test_the_lights_of_a_locked_summary_ignore_decisions_that_are_approved_later(locked, reader):
     address = "/indicators/?table=summary&layout=lines&period=2018&format=xlsx"
     before = read_text(reader.get(address))
     decisions = tuple(DecisionEntry(text=f"走访第{number}户", due_on=december(20)) for number in range(9))
     lights = partial(OrganizationFigures, ("/",), Seal.objects.get().limit(YEAR.last))
-    owed = lights().light(town.first.pk)
-    town.approve(town.record(15, decisions=decisions))
-    assert (lights().light(town.first.pk), read_text(reader.get(address))) == (owed, before)
-
-
-def test_a_suspension_and_a_return_in_the_open_year_correct_nothing(town, reader):
-    end_membership(person=town.plain, on=date(2019, 1, 5), ground=Ending.SUSPENDED, by=town.by)
-    readmit_member(person=town.plain, to=town.first, on=LOCKED_ON, because="恢复党籍", by=town.by)
-    assert CORRECTED not in reader.get(ROSTER).text
+    owed = lights().light(locked.first.pk)
+    locked.approve(locked.record(15, decisions=decisions))
+    assert (lights().light(locked.first.pk), read_text(reader.get(address))) == (owed, before)
 
 
 def list_marked(town, settings) -> list[bool]:

@@ -20,6 +20,8 @@ from tests.support.snapshots import once_built
 pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.xdist_group("locked district")]
 TABLE = re.compile(r'(?:FROM|JOIN) "?(\w+)')
 FILE_OR_API = re.compile(r"xlsx|docx|/api/")  # A page also reads what its menu needs.
+# One lock of each length and of each origin. The lock of a yearly assessment combines the two.
+PRINTED_LOCKS = ("year-end page", "quarterly assessment")
 
 
 def read(town: District, settings, today: date = LOCKED_ON, addresses=()) -> dict[str, str]:
@@ -75,7 +77,7 @@ def test_what_would_rewrite_a_locked_period_is_refused(kind):
             case.run(town)
 
 
-@pytest.mark.parametrize("kind", LOCKS)
+@pytest.mark.parametrize("kind", PRINTED_LOCKS)
 def test_what_is_learned_from_the_moment_of_the_lock_on_leaves_its_printouts_as_they_were(kind, settings):
     town, before, unclassified_tables = load_printed_district(kind, settings)
     assert unclassified_tables == set()
@@ -96,17 +98,20 @@ def test_what_is_learned_from_the_moment_of_the_lock_on_leaves_its_printouts_as_
     assert not (changes := list_changes(before, read(town, settings, date(2019, 4, 20)))), "\n".join(changes)
 
 
-@pytest.mark.parametrize("kind", LOCKS)
-def test_a_list_whose_members_are_corrected_says_so(kind, settings):
-    town, before, _tables = load_printed_district(kind, settings)
-    assert not [address for address, text in before.items() if printouts.CORRECTED in text]
+def test_each_correction_of_a_member_marks_the_roster_of_that_branch_and_no_other(settings):
+    town = load_locked_district("quarterly assessment")
     rosters = [f"/api/v1/people?organization={code}&on={town.period.last}" for code in ("B2", "B4")]
-    cases = lock_cases.list_corrections(town)
-    for case in cases:
+    for case in lock_cases.list_corrections(town):
         with transaction.atomic():
             case.run(town)
             says_so = [printouts.CORRECTED in text for text in read(town, settings, addresses=rosters).values()]
             assert says_so == [True, False], case.action.__name__
             transaction.set_rollback(True)
-    cases[0].run(town)
+
+
+@pytest.mark.parametrize("kind", PRINTED_LOCKS)
+def test_a_list_whose_members_are_corrected_says_so(kind, settings):
+    town, before, _tables = load_printed_district(kind, settings)
+    assert not [address for address, text in before.items() if printouts.CORRECTED in text]
+    lock_cases.list_corrections(town)[0].run(town)
     assert not (changes := printouts.list_silent_changes(before, read(town, settings))), "\n".join(changes)
