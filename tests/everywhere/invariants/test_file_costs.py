@@ -2,6 +2,7 @@
 
 import ast
 import time
+from collections.abc import Iterator
 from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
@@ -58,6 +59,14 @@ IMPORTERS = {
 # These copy or draw the cells of a file that an importer has analysed.
 COPIERS = {"domain/orgs/imports/returned.py", "domain/orgs/imports/workbooks.py", "web/orgs/imports/shown.py"}
 WAYS = [*READERS, *import_runs.IMPORT_KINDS]
+
+
+@pytest.fixture(scope="module", autouse=True)
+def quick_watcher() -> Iterator[None]:
+    """The watcher of the limits makes its rounds often, so that an endless analysis need not wait for it."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(time_limits, "TICK", time_limits.SHORT_TICK)
+        yield
 
 
 @pytest.fixture
