@@ -16,7 +16,7 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, count, find_access, lock, read
-from tests.support.scenarios.district import actor, district, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 ABSENCES = "absences leave unexcused absentees participants"
@@ -24,14 +24,12 @@ POINTS = "organizations branch_mean members member_mean"
 JULY = date(2018, 7, 6)
 
 
-@pytest.fixture
-def town(db):
+@pytest.fixture(autouse=True)
+def exempt_recorder(town):
     """Of the nine members of the first branch, the recorder is exempt."""
-    town = district()
     exempt_person(
         person=town.recorder.person, ground=Ground.ABROAD, starts_on=date(2018, 1, 1), ends_on=date(2018, 12, 31), by=BY
     )
-    return town
 
 
 def approve(town, *records):

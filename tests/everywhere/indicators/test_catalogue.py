@@ -1,4 +1,4 @@
-"""What a programmer who adds an indicator must not forget. These tests are fast, so that the default run has them."""
+"""What a programmer who adds an indicator must not forget."""
 
 from datetime import date
 

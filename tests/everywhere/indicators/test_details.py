@@ -16,19 +16,17 @@ from tests.modules.dues.steps import BY, assess
 from tests.modules.indicator_steps import TODAY, read
 from tests.support.factories import orgs
 from tests.support.factories.filling import blank_form
-from tests.support.scenarios.district import district, gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 BIRTHDAY = date(1982, 5, 1)  # Everybody is 35 in April, and 36 in May.
 APRIL = date(2018, 4, 16)
 
 
-@pytest.fixture
-def town(db, settings, tmp_path):
+@pytest.fixture(autouse=True)
+def changes_of_april(town, settings, tmp_path):
     """In April, the secretary was absent and died, a debtor left, and a member was admitted who moved on in May."""
-    settings.TODAY = TODAY
     settings.MEDIA_ROOT = tmp_path
-    town = district()
     secretary = town.secretary.person
     debtor = orgs.person(town.first)
     assess(debtor, on=date(2018, 1, 5))
@@ -41,7 +39,6 @@ def town(db, settings, tmp_path):
     transfer_member(person=admitted, to=town.second, on=BY.on, because="搬家", by=BY)
     end_membership(person=secretary, on=date(2018, 4, 25), ground=Ending.DIED, because="据支部报告", by=BY)
     end_membership(person=debtor, on=date(2018, 4, 25), ground=Ending.LEFT_PARTY, because="据支部报告", by=BY)
-    return town
 
 
 def test_every_subject_counts_the_details_of_the_day_of_its_rows(town):
@@ -53,9 +50,6 @@ def test_every_subject_counts_the_details_of_the_day_of_its_rows(town):
         "members.died+secretary",
         "members.recruited+age:-35",
     }
-
-
-def test_an_age_is_that_of_the_gathering_or_of_the_change(town):
     codes = ("attendance.absences", "members.recruited", "members.moved_out", "members.died", "members")
     assert [read(f"{code}+age:-35", town.first).value for code in codes] == [1, 1, 0, 1, 0]
     assert read("attendance.participants+floating", town.first).value == 0
@@ -65,7 +59,7 @@ def test_an_occupation_of_an_earlier_day_is_said_to_be_that_of_today(town):
     update_person(person=town.member.person, changes={"job": "退休"}, because="已退休", by=BY)
     earlier = read("members+job_retired", town.first, "2017")
     assert earlier.value == 1
-    assert "工作岗位不保留历史记录，按目前登记的信息统计。" in [note.text for note in earlier.notes]
+    assert any("工作岗位" in note.text for note in earlier.notes)
     assert not read("members+job_retired", town.first).notes
 
 

@@ -6,16 +6,11 @@ import pytest
 
 from tests.modules.indicator_steps import NO_DATA, count, read
 from tests.support.factories.imported_records import imported, source
-from tests.support.scenarios.district import district, gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 SUMS = "held expected present attended attendance unnamed unrated uncounted"
 ABSENCES = "absences leave unexcused unspecified absentees participants"
-
-
-@pytest.fixture
-def town(db):
-    return district()
 
 
 def hold(town, day, *institutions, **changes):

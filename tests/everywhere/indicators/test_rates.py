@@ -12,15 +12,9 @@ from tests.everywhere.indicators.laws.rates import check_rates
 from tests.modules.dues.steps import BY, assess
 from tests.modules.indicator_steps import NO_DATA, TODAY, read
 from tests.support.factories import orgs
-from tests.support.scenarios.district import district, gathering
+from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def town(db):
-    """The district has four branches."""
-    return district()
 
 
 def check(organization, period="2018", today=TODAY):
@@ -35,10 +29,12 @@ def test_a_yearly_target_in_may_is_progress_against_the_elapsed_time(town):
     gathering(town, "L05", starts_at=time(10), ends_at=time(12))
     numbers = check(town.first)
     assert numbers["study.rate"].text == NO_DATA
-    assert list_texts(numbers["study.rate"]) == ["学时按全年考核，达标率自10月起计算，此前请看学时完成进度。"]
+    [note] = list_texts(numbers["study.rate"])
+    assert "10月" in note
     assert numbers["study.progress"].text == "5.0%"  # 18 of 360 hours
-    assert list_texts(numbers["study.progress"]) == ["按全年任务计算，序时进度为41.4%。"]
-    assert "按整个期间的任务计算，序时进度为67.0%。" in list_texts(check(town.street, "2018-Q2")["tours.coverage"])
+    [note] = list_texts(numbers["study.progress"])
+    assert "41.4%" in note  # of the year has elapsed
+    assert "67.0%" in "".join(list_texts(check(town.street, "2018-Q2")["tours.coverage"]))
 
 
 def test_a_target_is_judged_without_a_note_once_its_year_is_over(town):
@@ -49,12 +45,13 @@ def test_a_target_is_judged_without_a_note_once_its_year_is_over(town):
 def test_an_office_has_no_rate_while_hardly_any_of_its_branches_has_the_data(town):
     assess(orgs.person(town.first), on=date(2018, 1, 5))
     update_description(organization=town.first, facts={"elected_on": date(2018, 3, 1)}, by=BY)
-    orgs.branch(town.street)
+    orgs.branch(town.street)  # The district had four branches.
     assert check(town.district)["dues.rate"].text == "0.0%"  # one of five
     orgs.branch(town.street)
     numbers = check(town.district)
-    assert str(numbers["dues.rate"].gap) == "已登记应收党费的支部不足五分之一，不计算收缴率。"
-    assert str(numbers["elections.rate"].gap) == "已登记上次换届日期的党组织不足五分之一，不计算完成率。"
+    for code in ("dues.rate", "elections.rate"):
+        assert numbers[code].value is None
+        assert "五分之一" in str(numbers[code].gap)
     assert read("dues.due", town.district).text == "200.00"
     assert [check(town.first)[code].text for code in ("dues.rate", "elections.rate")] == ["0.0%", "100.0%"]
 

@@ -14,7 +14,6 @@ from taizhang.kernel.periods import Period
 from tests.domain.assessments import quarter
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.factories import assessments, inspections, orgs
-from tests.support.scenarios.people import assemble
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 9, 3)
@@ -48,13 +47,13 @@ def test_only_concluded_visits_and_accepted_corrections_count():
     assert compare("2018-Q1", "visits", "findings")["findings.rate"] == "暂无数据"
 
 
-def test_a_preview_gives_no_score_away():
-    quarter.closed(assemble())
+def test_a_preview_gives_no_score_away(cast):
+    quarter.closed(cast)
     assert set(compare("2018-Q1", "scores").values()) == {"暂无数据"}
 
 
-def test_a_locked_quarter_keeps_its_results():
-    quarter.locked(assemble())
+def test_a_locked_quarter_keeps_its_results(cast):
+    quarter.locked(cast)
     assert int(compare("2018-Q1", "visits", "findings", "scores")["scores.judged"]) > 1
     assert read("scores.judged", on=quarter.WINDOW) == "暂无数据"
 

@@ -16,16 +16,14 @@ from tests.support.factories import meeting_lists, orgs
 from tests.support.factories.filling import ROSTER, blank_form
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 from tests.support.growth import assert_linear_work, measure_peak_memory
-from tests.support.scenarios.district import district
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 BYTES_PER_ROW = 20_000  # With 20,000 rows, that is 400 MB.
 
 
 @pytest.fixture(autouse=True)
-def files(settings, tmp_path):
+def files(settings, tmp_path, demo_day):
     settings.MEDIA_ROOT = tmp_path
-    settings.TODAY = DAY
 
 
 def test_quadratic_work_is_noticed_also_after_an_earlier_test_has_reached_a_time_limit():
@@ -56,9 +54,7 @@ def test_the_import_of_questions_is_linear():
     assert_linear_work(import_paper)
 
 
-def test_an_imported_meeting_needs_little_memory():
-    district()
-
+def test_an_imported_meeting_needs_little_memory(town):
     def import_meetings(count: int) -> None:
         days = (date(2018, 1, 1) + timedelta(days=count + number) for number in range(count))
         rows = [meeting_lists.meeting(召开日期=f"{day}") for day in days]
@@ -69,18 +65,17 @@ def test_an_imported_meeting_needs_little_memory():
     assert measure_peak_memory(import_meetings, 32) - few < 30 * BYTES_PER_ROW
 
 
-def test_a_filled_roster_has_every_member_and_needs_little_memory_for_each():
-    cast = district()
+def test_a_filled_roster_has_every_member_and_needs_little_memory_for_each(town):
     form = blank_form(ROSTER)
 
     def fill(count: int) -> None:
-        desk = Desk(cast.district_officer, form)
+        desk = Desk(town.district_officer, form)
         desk.write()
         assert desk.filling.row_count == count
 
     members = Membership.objects.on(DAY).count()
     fill(members)
     few = measure_peak_memory(fill, members)
-    entries = [PersonEntry(f"党员{number}", organization=cast.first, starts_on=FOUNDED) for number in range(50)]
+    entries = [PersonEntry(f"党员{number}", organization=town.first, starts_on=FOUNDED) for number in range(50)]
     register_people(entries=entries, by=SEED)
     assert measure_peak_memory(fill, members + 50) - few < 50 * BYTES_PER_ROW

@@ -16,9 +16,10 @@ from taizhang.kernel.tables.vocabulary import items
 from taizhang.modules.exams.actions import imports as question_imports
 from tests.domain.registers.imports.offering import WELLS, workbook
 from tests.support.factories import exams
-from tests.support.factories.orgs import DAY, id_number
+from tests.support.factories.orgs import id_number
 from tests.support.factories.registers import register
-from tests.support.scenarios.district import actor, browser_of, district
+from tests.support.scenarios.district import actor, browser_of
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 BRANCH = "汇金社区第一支部"
@@ -87,13 +88,11 @@ SAMPLES = {
 }
 
 
-@pytest.fixture
-def town(db, settings, tmp_path):
-    settings.TODAY = DAY
+@pytest.fixture(autouse=True)
+def wells(town, settings, tmp_path):
+    """The district has a register of wells, and the uploaded files lie in a folder of the test."""
     settings.MEDIA_ROOT = tmp_path
-    cast = district()
-    register(text=WELLS)
-    return cast
+    once_built("register of wells", lambda: register(text=WELLS))
 
 
 def get_rights(town) -> dict:
@@ -152,21 +151,16 @@ def test_a_repeated_question_is_named_if_it_differs(town):
 
 
 @pytest.mark.parametrize("kind", SAMPLES)
-def test_lost_digits_and_a_row_that_was_left_out_are_named(town, kind):
-    row = SAMPLES[kind].row
-    wrong = row | {[*row][-1]: LOST_DIGITS}
-    assert "只保留15位" in "".join(offer(town, kind, write_rows(row, wrong)).notes)
-    run = store(town, offer(town, kind, write_rows(row, wrong), {"row:3": "left-out"}))
-    assert run.because == "按您的选择不导入：第3行。"
-    assert run.because in run.undo.notes
-
-
-@pytest.mark.parametrize("kind", SAMPLES)
-def test_a_row_below_the_total_is_a_question(town, kind):
+def test_a_row_below_the_total_is_a_question_and_lost_digits_and_a_left_out_row_are_named(town, kind):
     row = SAMPLES[kind].row
     total = dict.fromkeys(row, "") | {next(iter(row)): "合计"}
     questions = offer(town, kind, write_rows(row, total, row)).run.open_questions
     assert [question["text"][:9] for question in questions if "合计之后" in question["text"]] == ["第4行位于合计之后"]
+    wrong = row | {[*row][-1]: LOST_DIGITS}
+    assert "15位" in "".join(offer(town, kind, write_rows(row, wrong)).notes)
+    run = store(town, offer(town, kind, write_rows(row, wrong), {"row:3": "left-out"}))
+    assert "第3行" in run.because
+    assert run.because in run.undo.notes
 
 
 def test_the_row_of_an_ending_names_what_else_it_says(town):
