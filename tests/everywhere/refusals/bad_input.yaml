@@ -1,29 +1,29 @@
 # Each kind of bad input, and the tests that show that it is refused in words and leaves nothing half-written.
 'A wrong file type':
-  - test_a_wrong_file_type
+  - test_a_file_of_a_wrong_type_with_macros_or_too_large_is_refused
   - test_a_file_of_another_kind_is_refused_whatever_its_name
   - test_what_is_refused_leaves_nothing
   - test_pages_programs_and_old_formats_are_no_evidence
 'A macro workbook':
-  - test_a_macro_workbook
+  - test_a_file_of_a_wrong_type_with_macros_or_too_large_is_refused
   - test_a_workbook_with_macros_is_refused
   - test_a_workbook_with_macros_is_refused_by_its_ending_too
 'A zip bomb':
-  - test_a_zip_bomb
+  - test_a_file_of_a_wrong_type_with_macros_or_too_large_is_refused
   - test_a_workbook_that_unpacks_to_far_more_than_it_is_refused
   - test_a_workbook_that_lies_about_its_size_is_refused
   - test_a_workbook_of_thousands_of_parts_is_refused
   - test_an_alias_bomb_is_refused_before_it_grows
 '100,000 rows':
-  - test_a_hundred_thousand_rows
+  - test_a_file_of_a_wrong_type_with_macros_or_too_large_is_refused
   - test_a_hundred_thousand_lines_of_divisions_are_refused
   - test_a_cell_far_out_is_refused_before_anything_reserves_room_for_it
 'Duplicate identity numbers':
-  - test_duplicate_identity_numbers
+  - test_an_identity_number_that_is_impossible_or_belongs_to_another_member_is_refused
   - test_an_identity_number_twice_refuses_both_rows
   - test_one_person_entered_by_two_branches_at_once_is_entered_once
 'A check digit that fails':
-  - test_an_identity_number_that_cannot_be
+  - test_an_identity_number_that_is_impossible_or_belongs_to_another_member_is_refused
   - test_one_mistyped_digit_is_always_noticed
   - test_a_wrong_cell_is_told_with_its_heading
 'Full-width digits, spaces or an apostrophe in an identity or telephone number: read, proven by the check digit':
@@ -33,7 +33,7 @@
   - test_another_century.py
   - test_a_wrong_cell_is_told_with_its_heading
 'A member of two branches':
-  - test_a_member_of_two_branches
+  - test_an_identity_number_that_is_impossible_or_belongs_to_another_member_is_refused
   - test_one_person_transferred_to_two_branches_at_once_belongs_to_one
   - test_a_member_of_another_branch_is_refused_without_saying_which
 'A cycle in the tree':
@@ -41,11 +41,11 @@
   - test_two_moves_at_once_never_close_a_cycle
   - test_a_cycle_of_two_is_told_for_both
 'An unknown institution code':
-  - test_an_unknown_institution_code
+  - test_an_unknown_institution_an_overlapping_pack_and_a_vote_without_voters_are_refused
   - test_records.py
   - test_every_error_stands_beside_what_was_typed
 'A pack with overlapping validity':
-  - test_packs_with_overlapping_validity
+  - test_an_unknown_institution_an_overlapping_pack_and_a_vote_without_voters_are_refused
   - test_a_version_that_does_not_begin_after_the_others_overlaps_them
   - test_no_version_begins_in_a_period_that_is_issued
 'A scheme with weights of nought or 99, a cycle, a leaf naming no measure, overlapping grades, a share that cannot be met, a category without a tree':
@@ -54,7 +54,7 @@
   - test_parts_that_would_grow_without_end_are_refused_before_they_grow
   - test_a_scheme_never_reaches_back_to_a_closed_period
 'A quorum of zero voters':
-  - test_a_quorum_of_zero_voters
+  - test_an_unknown_institution_an_overlapping_pack_and_a_vote_without_voters_are_refused
   - test_numbers_that_cannot_be_are_refused
   - test_a_vote_of_nobody_is_refused
 'A connection lost in mid-upload':
@@ -230,11 +230,8 @@
   - test_a_red_branch_is_offered_help_before_it_gets_a_letter_or_loses_points
   - test_whoever_answers_for_it_or_handed_it_in_cannot_accept_it
 'A period not over, of another kind, without a scheme, or of which nobody has a category that it judges; closed twice or by two at once; facts that change during a close':
-  - test_a_period_not_ended
-  - test_a_period_without_a_scheme
-  - test_a_category_without_a_scheme
-  - test_two_closes
-  - test_facts_changed_during_a_close
+  - test_a_period_is_not_closed_too_early_without_a_scheme_or_on_facts_that_have_changed
+  - test_a_closed_period_is_neither_closed_again_nor_marked
   - test_a_period_that_is_not_over_is_not_closed
   - test_a_period_that_no_scheme_judges_is_refused
   - test_what_a_later_version_judges_is_not_closed_by_the_one_before
@@ -243,10 +240,7 @@
   - test_a_period_closed_by_two_at_once_is_closed_once
   - test_facts_that_change_while_a_period_is_closed_refuse_the_close
 'An objection after its window, to nothing, in no words; answered by who marked, who decided, who objected or who belongs there':
-  - test_an_objection_after_the_window
-  - test_an_answer_of_who_scored_who_objected_or_who_belongs_there
-  - test_an_answer_given_twice
-  - test_a_second_preview_too_early_or_with_an_objection_unanswered
+  - test_an_objection_is_raised_within_its_window_and_answered_once_by_somebody_impartial
   - test_an_objection_after_the_window_is_refused_with_its_last_day
   - test_an_objection_needs_words_and_a_part_that_exists
   - test_who_gave_the_mark_does_not_answer_the_objection_to_it
@@ -254,7 +248,7 @@
   - test_nobody_answers_his_own_objection
 'Marks of one''s own organisation, above the whole, ahead of time, after or during the close':
   - test_a_mark_of_ones_own_organisation
-  - test_a_mark_after_the_close
+  - test_a_closed_period_is_neither_closed_again_nor_marked
   - test_what_is_no_mark_is_refused_and_nothing_written
   - test_nobody_marks_the_organisation_to_which_he_belongs
   - test_a_mark_on_which_a_closed_period_stands_is_neither_given_nor_taken_back

@@ -28,7 +28,7 @@ from taizhang.kernel.periods import Period
 from tests.everywhere.refusals.speech import refused_in_chinese
 from tests.support.factories import duties, orgs
 from tests.support.factories.orgs import FOUNDED
-from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 BY = Actor("区委党建办", datetime(2018, 5, 17, 1, tzinfo=UTC))
@@ -37,29 +37,29 @@ FAR = date(2118, 5, 16)
 REASON = {"because": "区划调整", "by": BY}
 
 
-def test_gatherings_duties_and_packs(cast):
+def test_gatherings_duties_and_packs(town):
     with refused_in_chinese("records.future", saying="2118"):
-        gathering(cast, held_on=FAR)
+        gathering(town, held_on=FAR)
     with refused_in_chinese("records.decision-due", saying="2118"):
-        gathering(cast, decisions=(DecisionEntry(text="修缮活动室", due_on=FAR),))
+        gathering(town, decisions=(DecisionEntry(text="修缮活动室", due_on=FAR),))
     with refused_in_chinese("duties.far-period", saying="2118"):
         issue_duties(period=Period.parse("2118-M05"), on=MAY, by=BY)
     with refused_in_chinese("duties.pack-far", saying="2118"):
         publish_pack(pack_file=duties.pack_file(version=2, valid_from="2118-01-01"), by=BY)
 
 
-def test_the_register(cast):
-    person = cast.member.person
-    exemption = orgs.exemption(cast.member.person)
+def test_the_register(town):
+    person = town.member.person
+    exemption = orgs.exemption(town.member.person)
     asked = (
-        lambda: register_person(entry=PersonEntry("赵小甲", cast.first, starts_on=FAR), by=BY),
-        lambda: register_person(entry=PersonEntry("赵小甲", cast.first, joined_on=FAR), by=BY),
-        lambda: transfer_member(person=person, to=cast.second, on=FAR, **REASON),
+        lambda: register_person(entry=PersonEntry("赵小甲", town.first, starts_on=FAR), by=BY),
+        lambda: register_person(entry=PersonEntry("赵小甲", town.first, joined_on=FAR), by=BY),
+        lambda: transfer_member(person=person, to=town.second, on=FAR, **REASON),
         lambda: end_membership(person=person, on=FAR, **REASON),
         lambda: lift_exemption(exemption=exemption, on=FAR, by=BY),
-        lambda: exempt_person(person=cast.recorder.person, ground=Ground.ABROAD, starts_on=MAY, ends_on=FAR, by=BY),
+        lambda: exempt_person(person=town.recorder.person, ground=Ground.ABROAD, starts_on=MAY, ends_on=FAR, by=BY),
         lambda: appoint_person(
-            person=person, organization=cast.first, kind=PostKind.COMMISSIONER, starts_on=FAR, by=BY
+            person=person, organization=town.first, kind=PostKind.COMMISSIONER, starts_on=FAR, by=BY
         ),
     )
     for act in asked:
@@ -67,32 +67,32 @@ def test_the_register(cast):
             act()
 
 
-def test_the_tree(cast):
-    branch = cast.first
-    group = create_group(organization=cast.first, name="一组", starts_on=FOUNDED, by=BY)
-    new = OrganizationEntry("NEW", "新支部", "新", Kind.BRANCH, Category.COMMUNITY, FAR, cast.street)
+def test_the_tree(town):
+    branch = town.first
+    group = create_group(organization=town.first, name="一组", starts_on=FOUNDED, by=BY)
+    new = OrganizationEntry("NEW", "新支部", "新", Kind.BRANCH, Category.COMMUNITY, FAR, town.street)
     asked = (
         lambda: create_organization(entry=new, by=BY),
         lambda: rename_organization(organization=branch, name="新名", short_name="新", on=FAR, **REASON),
-        lambda: move_organization(organization=branch, under=cast.street, on=FAR, **REASON),
-        lambda: merge_organizations(organization=branch, into=cast.second, on=FAR, **REASON),
+        lambda: move_organization(organization=branch, under=town.street, on=FAR, **REASON),
+        lambda: merge_organizations(organization=branch, into=town.second, on=FAR, **REASON),
         lambda: close_organization(organization=branch, on=FAR, **REASON),
         lambda: update_description(organization=branch, facts={"elected_on": FAR}, by=BY),
         lambda: create_group(organization=branch, name="二组", starts_on=FAR, by=BY),
         lambda: dissolve_group(group=group, on=FAR, by=BY),
-        lambda: open_office(organization=cast.district, name="党建办", starts_on=FAR, by=BY),
+        lambda: open_office(organization=town.district, name="党建办", starts_on=FAR, by=BY),
     )
     for act in asked:
         with refused_in_chinese("orgs.day", saying="2118"):
             act()
 
 
-def test_grants(cast):
-    person = cast.member.person
-    admin = actor(cast.security_admin)
-    grant = Grant.objects.get(person=cast.recorder.person)
+def test_grants(town):
+    person = town.member.person
+    admin = actor(town.security_admin)
+    grant = Grant.objects.get(person=town.recorder.person)
     far, until = (
-        GrantEntry(person, Role.RECORDER, cast.first, Reach.OWN, starts_on, ends_on)
+        GrantEntry(person, Role.RECORDER, town.first, Reach.OWN, starts_on, ends_on)
         for starts_on, ends_on in ((FAR, None), (MAY, FAR))
     )
     asked = (
@@ -103,9 +103,3 @@ def test_grants(cast):
     for act in asked:
         with refused_in_chinese("orgs.day", saying="2118"):
             act()
-
-
-def test_a_page_is_not_shown_as_of_2118(cast):
-    answer = browser_of(cast.secretary).get("/organizations/?on=2118-05-16")
-    assert answer.status_code == 422
-    assert "2118-05-16" in answer.content.decode()

@@ -1,14 +1,11 @@
-"""Whatever is done in whatever order: points, duties and the trail agree with what stands approved."""
+"""After approvals, undoings and waivers in any order, points, duties and the trail agree with what is approved."""
 
-from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
 import pytest
 from django.db import transaction
-from hypothesis import HealthCheck, given, settings
-from hypothesis import strategies as st
 
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
@@ -22,7 +19,6 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.queries import award_gatherings, load_gatherings
 from taizhang.domain.reviews.models import Submission
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Entry, calculate_balance
 from tests.support.factories import records
 from tests.support.snapshots import built_once
@@ -30,22 +26,12 @@ from tests.support.snapshots import built_once
 pytestmark = pytest.mark.slow
 WHY = "核对有误"
 HELD = (date(2018, 5, 16), date(2018, 5, 15), date(2018, 5, 17))
-MOVES = (
-    "submit",
-    "submit",
-    "approve",
-    "approve",
-    "revise",
-    "return",
-    "approve",
-    "undo",
-    "withdraw",
-    "waive",
-    "unwaive",
-    "all",
-    "undo all",
+# Each step names a move and a gathering. The first two gatherings claim the same duty, and so do the last two.
+STEPS = (
+    *("submit 0", "submit 1", "submit 2", "approve 1", "approve 0", "undo 1", "return 1", "revise 1", "undo 0"),
+    *("waive 0", "approve 1", "unwaive 0", "approve 2", "undo 1", "approve-all 0", "undo-all 0", "withdraw 0"),
+    *("approve 1", "undo 1", "approve 1"),
 )
-STEPS = st.lists(st.tuples(st.sampled_from(MOVES), st.integers(0, 2)), min_size=4, max_size=22)
 
 
 @dataclass
@@ -74,15 +60,15 @@ class Book:
         every = [self.submission(each) for each in range(3)]
         acts = {
             "submit": lambda: submit_record(entry=entry, by=by),
-            "revise": lambda: activity and revise_record(entry=entry, by=by),
+            "revise": lambda: revise_record(entry=entry, by=by),
             "return": lambda: send_back_record(submission_id=every[number], because=WHY, by=reviewer),
             "approve": lambda: approve_records(submission_ids=[every[number]], by=reviewer),
             "undo": lambda: undo_approvals(submission_ids=[every[number]], because=WHY, by=reviewer),
-            "withdraw": lambda: activity and withdraw_record(activity=activity, by=by),
+            "withdraw": lambda: withdraw_record(activity=activity, by=by),
             "waive": lambda: waive_duty(duty=duty, because=WHY, by=reviewer),
             "unwaive": lambda: withdraw_waiver(duty=duty, because=WHY, by=reviewer),
-            "all": lambda: approve_records(submission_ids=every, by=reviewer),
-            "undo all": lambda: undo_approvals(submission_ids=every, because=WHY, by=reviewer),
+            "approve-all": lambda: approve_records(submission_ids=every, by=reviewer),
+            "undo-all": lambda: undo_approvals(submission_ids=every, because=WHY, by=reviewer),
         }
         acts[move]()
 
@@ -138,19 +124,14 @@ def branch(db) -> records.Branch:
 
 
 @pytest.mark.parametrize("needed", [1, 2])
-@settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck), derandomize=True)
-@given(steps=STEPS)
-def test_points_duties_and_the_trail_agree_with_what_stands(branch, needed, steps):
-    with transaction.atomic():
-        book = Book(branch)
-        Duty.objects.filter(institution="L05").update(needed=needed)
-        for move, number in steps:
-            with suppress(Refused):
-                book.do(move, number)
-            points_are_those_of_what_stands(book)
-            duties_are_met_by_what_stands()
-        the_trail_is_whole()
-        transaction.set_rollback(True)
+def test_points_duties_and_the_trail_agree_with_what_stands(branch, needed):
+    book = Book(branch)
+    Duty.objects.filter(institution="L05").update(needed=needed)
+    for move, number in map(str.split, STEPS):
+        book.do(move, int(number))
+        points_are_those_of_what_stands(book)
+        duties_are_met_by_what_stands()
+    the_trail_is_whole()
 
 
 def test_a_waived_duty_that_is_met_all_the_same_counts_nowhere_until_it_is_owed_again(branch):

@@ -9,8 +9,10 @@ from django.apps import apps
 from django.db import ProgrammingError, connection, transaction
 from django.db.models import ProtectedError
 
+from taizhang.config.commands import verify
 from taizhang.config.postgres_server import SUPERUSER
 from taizhang.config.schema import append_only_tables
+from taizhang.core.audit_trail import hash_entry, verify_audit_trail
 from taizhang.core.models import AppendOnly, AuditDigest, AuditEntry, AuditSubject
 from taizhang.domain.assessments.models import FrozenFacts, Result, SchemeVersion
 from taizhang.domain.encryption.models import KeyReplacement
@@ -74,7 +76,7 @@ def test_these_are_all_there_are():
 
 
 @pytest.mark.parametrize("ledger", LEDGERS, ids=NAMES)
-def test_no_door_of_the_orm_changes_or_removes_a_row(db, ledger):
+def test_neither_the_orm_nor_the_serving_role_changes_or_removes_a_row(db, ledger):
     row = row_of(ledger)
     rows = ledger.objects.filter(pk=row.pk)
     field = ledger._meta.concrete_fields[-1]
@@ -97,31 +99,16 @@ def test_no_door_of_the_orm_changes_or_removes_a_row(db, ledger):
             door()
         assert refusal.value.code == "audit.append-only", name
 
-
-@pytest.mark.parametrize("ledger", LEDGERS, ids=NAMES)
-def test_what_goes_round_the_orm_is_stopped_by_the_database(db, ledger):
-    row = row_of(ledger)
-    column = ledger._meta.concrete_fields[-1].column
-    plain = ledger._base_manager.filter(pk=row.pk)
-    doors = (
-        lambda: plain.update(**{column: getattr(row, ledger._meta.concrete_fields[-1].attname)}),
-        lambda: plain._raw_delete(using="default"),
-        lambda: ledger.objects.update_or_create(pk=row.pk, defaults={}),  # locks, which is a right to change
-        lambda: ledger.objects.raw(f"DELETE FROM {ledger._meta.db_table} RETURNING *")[0],
+    table = ledger._meta.db_table
+    statements = (
+        f'UPDATE {table} SET "{field.column}" = "{field.column}"',
+        f"DELETE FROM {table}",
+        f"SELECT * FROM {table} FOR UPDATE",
     )
-    for door in doors:
+    for statement in statements:
         with pytest.raises(ProgrammingError, match="permission denied"), transaction.atomic():
-            door()
-    assert ledger.objects.filter(pk=row.pk).exists()
-
-
-@pytest.mark.parametrize("table", sorted(append_only_tables()))
-@pytest.mark.parametrize("statement", ["UPDATE {0} SET {1} = {1}", "DELETE FROM {0}", "SELECT * FROM {0} FOR UPDATE"])
-def test_the_serving_role_may_not(db, table, statement):
-    with connection.cursor() as cursor:
-        column = connection.introspection.get_table_description(cursor, table)[0].name
-        with pytest.raises(ProgrammingError, match="permission denied"):
-            cursor.execute(statement.format(table, column))
+            connection.cursor().execute(statement)
+    assert rows.exists()
 
 
 def test_a_row_cannot_be_lost_with_what_it_belongs_to(db):
@@ -131,37 +118,25 @@ def test_a_row_cannot_be_lost_with_what_it_belongs_to(db):
     assert Step.objects.filter(pk=step.pk).exists()
 
 
-@pytest.mark.parametrize(
-    ("edit", "number"),
-    [
-        ("UPDATE audit_auditentry SET details = '{}' WHERE number >= 4", 4),
-        ("UPDATE audit_auditentry SET actor_name = '别人' WHERE number = 2", 2),
-        ("DELETE FROM audit_auditentry WHERE number = 3", 3),
-    ],
-)
-def test_verify_names_the_first_row_that_a_superuser_edited(own_database, capsys, edit, number):
-    from taizhang.config.commands.verify import run
+def test_verify_names_the_first_row_that_a_superuser_edited(own_database, capsys):
+    """Each edit lies before the last one, and so becomes the first break."""
 
-    for each in range(6):
+    def find_break(edit: str, *values: object) -> int:
+        with psycopg.connect(databases.server().dsn(SUPERUSER, own_database)) as superuser:
+            superuser.execute(edit, values)
+        code = verify.run(Namespace(what="audit", json=True))
+        told = json.loads(capsys.readouterr().out)
+        assert (code, told["ok"]) == (1, False)
+        return told["broken"]["number"]
+
+    for each in range(9):
         audit.act(number=each)
-    with psycopg.connect(databases.server().dsn(SUPERUSER, own_database)) as superuser:
-        superuser.execute(edit)
-    code = run(Namespace(what="audit", json=True))
-    told = json.loads(capsys.readouterr().out)
-    assert (code, told["ok"], told["broken"]["number"]) == (1, False, number)
-
-
-def test_verify_names_a_row_whose_hashes_were_made_again(own_database):
-    """Whoever edits a row and makes its hash anew breaks the link to the row after it."""
-    from taizhang.core.audit_trail import hash_entry, verify_audit_trail
-
-    for each in range(4):
-        audit.act(number=each)
-    row = AuditEntry.objects.get(number=2)
-    row.actor_name = "别人"
-    with psycopg.connect(databases.server().dsn(SUPERUSER, own_database)) as superuser:
-        superuser.execute(
-            "UPDATE audit_auditentry SET actor_name = %s, hash = %s WHERE number = 2",
-            [row.actor_name, hash_entry(row, row.previous_hash)],
-        )
-    assert (verify_audit_trail().broken.number, verify_audit_trail().broken.because) == (3, "link")
+    assert verify_audit_trail().ok
+    assert find_break("UPDATE audit_auditentry SET details = '{}' WHERE number >= 8") == 8
+    assert find_break("DELETE FROM audit_auditentry WHERE number = 6") == 6
+    assert find_break("UPDATE audit_auditentry SET actor_name = '别人' WHERE number = 2") == 2
+    # A hash that is made again for the edited row breaks the link to the next one.
+    edited = AuditEntry.objects.get(number=2)
+    new_hash = hash_entry(edited, edited.previous_hash)
+    assert find_break("UPDATE audit_auditentry SET hash = %s WHERE number = 2", new_hash) == 3
+    assert verify_audit_trail().broken.because == "link"

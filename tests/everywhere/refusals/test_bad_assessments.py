@@ -49,50 +49,43 @@ def cast(db: None):
     return assemble()
 
 
-def test_a_period_not_ended(cast):
+def test_a_period_is_not_closed_too_early_without_a_scheme_or_on_facts_that_have_changed(cast):
     set_up(cast)
+    officer = by(cast.district_officer)
     with refused_in_chinese("assessments.period-open", saying="2018年第1季度"):
         close_period(office=cast.district, period=Q1, by=by(cast.district_officer, Q1.last))
-
-
-def test_a_period_without_a_scheme(cast):
-    set_up(cast)
+    march = Period.parse("2018-M03")
+    quarterly = SchemeVersion.objects.get()
     with refused_in_chinese("assessments.no-scheme", saying="2018年3月"):
-        close_period(office=cast.district, period=Period.parse("2018-M03"), by=by(cast.district_officer))
-    other = Period.parse("2018-M03")
+        close_period(office=cast.district, period=march, by=officer)
     with refused_in_chinese("assessments.other-period", saying="2018年3月"):
-        close_period(
-            office=cast.district, period=other, scheme=SchemeVersion.objects.get(), by=by(cast.district_officer)
-        )
+        close_period(office=cast.district, period=march, scheme=quarterly, by=officer)
 
-
-def test_a_category_without_a_scheme(cast):
-    """The stars of villages, where no organisation is one."""
-    set_up(cast)
-    content = load_scheme(SMALL).content
-    villages = {**content, "overlay": True, "for": ["B"], "trees": [{**content["trees"][0], "categories": ["B"]}]}
-    stars = scheme(code="stars", overlay=True, content=villages)
-    with refused_in_chinese("assessments.nobody"):
-        close_period(office=cast.district, period=Q1, scheme=stars, by=by(cast.district_officer))
-
-
-def test_facts_changed_during_a_close(cast):
-    set_up(cast)
-    rules = load_scheme_file(SchemeVersion.objects.get()).scheme
+    rules = load_scheme_file(quarterly).scheme
     seen = calculate_period(placement(cast.district, CLOSING).path, rules, Q1, CLOSING).results
     visited(cast.joint, 60, cast.street_officer)
     with refused_in_chinese("assessments.facts-changed"):
-        close_period(office=cast.district, period=Q1, seen=seen, by=by(cast.district_officer))
+        close_period(office=cast.district, period=Q1, seen=seen, by=officer)
+
+    content = load_scheme(SMALL).content
+    villages = {**content, "overlay": True, "for": ["B"], "trees": [{**content["trees"][0], "categories": ["B"]}]}
+    stars = scheme(code="stars", overlay=True, content=villages)  # The district has no village.
+    with refused_in_chinese("assessments.nobody"):
+        close_period(office=cast.district, period=Q1, scheme=stars, by=officer)
 
 
-def test_two_closes(cast):
+def test_a_mark_of_ones_own_organisation(cast):
+    set_up(cast)
+    own = MarkEntry(cast.first, Q1, "mark:bonus:award", 1, 1, "表彰")
+    for account in (cast.secretary, cast.member):
+        with refused_in_chinese("assessments.mark-own", saying=account.person.name):
+            give_mark(entry=own, by=by(account))
+
+
+def test_a_closed_period_is_neither_closed_again_nor_marked(cast):
     closed(cast)
     with refused_in_chinese("assessments.closed", saying="孙丽"):
         close_period(office=cast.district, period=Q1, by=by(cast.leader))
-
-
-def test_a_mark_after_the_close(cast):
-    closed(cast)
     late = MarkEntry(cast.joint, Q1, "mark:visit", 90, 100, "补走访")
     with refused_in_chinese("assessments.mark-closed", saying="2018年第1季度"):
         give_mark(entry=late, by=by(cast.street_officer, AFTER))
@@ -100,48 +93,33 @@ def test_a_mark_after_the_close(cast):
         revoke_mark(mark=Mark.objects.all()[0], because="看错", by=by(cast.street_officer, AFTER))
 
 
-def test_an_objection_after_the_window(cast):
+def test_an_objection_is_raised_within_its_window_and_answered_once_by_somebody_impartial(cast):
     assessment = closed(cast)
     with refused_in_chinese("assessments.window", saying="2018年4月9日"):
         objected(cast, assessment, on=AFTER)
-    second(cast, assessment)
-    with refused_in_chinese("assessments.stage"):
-        objected(cast, assessment)
-
-
-@pytest.mark.parametrize(
-    ("part", "code"),
-    [
-        ("street_officer", "assessments.own-mark"),
-        ("secretary", "assessments.own-objection"),
-        ("recorder", "assessments.mark-own"),
-    ],
-)
-def test_an_answer_of_who_scored_who_objected_or_who_belongs_there(cast, part, code):
-    account = getattr(cast, part)
-    objection = objected(cast, closed(cast))
-    with refused_in_chinese(code, saying=account.person.name):
-        answer_objection(objection=objection, upheld=True, answer="属实", by=by(account, AFTER))
-    objection.refresh_from_db()
-    assert (objection.upheld, objection.answer) == (None, "")
-
-
-def test_a_second_preview_too_early_or_with_an_objection_unanswered(cast):
-    assessment = closed(cast)
     with refused_in_chinese("assessments.window-open", saying="2018年4月9日"):
         second(cast, assessment, on=assessment.objections_until)
-    objected(cast, assessment)
+    objection = objected(cast, assessment)
     with refused_in_chinese("assessments.unanswered", saying="1"):
         second(cast, assessment)
 
+    partial = {
+        "assessments.own-mark": cast.street_officer,
+        "assessments.own-objection": cast.secretary,
+        "assessments.mark-own": cast.recorder,
+    }
+    for code, account in partial.items():
+        with refused_in_chinese(code, saying=account.person.name):
+            answer_objection(objection=objection, upheld=True, answer="属实", by=by(account, AFTER))
+    objection.refresh_from_db()
+    assert (objection.upheld, objection.answer) == (None, "")
 
-@pytest.mark.parametrize("part", ["secretary", "recorder", "member"])
-def test_a_mark_of_ones_own_organisation(cast, part):
-    set_up(cast)
-    account = getattr(cast, part)
-    own = MarkEntry(cast.first, Q1, "mark:bonus:award", 1, 1, "表彰")
-    with refused_in_chinese("assessments.mark-own", saying=account.person.name):
-        give_mark(entry=own, by=by(account))
+    answered(cast, objection, upheld=False)
+    with refused_in_chinese("assessments.answered"):
+        answered(cast, objection)
+    second(cast, assessment)
+    with refused_in_chinese("assessments.stage"):
+        objected(cast, assessment)
 
 
 def test_a_member_of_the_panel_scoring_himself(cast):
@@ -186,9 +164,3 @@ def test_what_is_locked(cast):
     source = Fulfilment.objects.filter(duty__organization=cast.first, duty__due_on__lte=Q1.last)[0].source_id
     with refused_in_chinese("duties.sealed", saying="孙丽"):
         unfulfil(source_ids=[source], by=actor)
-
-
-def test_an_answer_given_twice(cast):
-    objection = answered(cast, objected(cast, closed(cast)))
-    with refused_in_chinese("assessments.answered"):
-        answered(cast, objection, upheld=False)

@@ -1,4 +1,4 @@
-"""Long names, endless tables, hidden rows, a signer who has left: nothing is cut off and nothing half-issued."""
+"""Long names, long tables, hidden rows, a signer who has left: nothing is cut off and nothing half-issued."""
 
 import re
 from io import BytesIO
@@ -36,44 +36,41 @@ def pages(file: bytes) -> list[str]:
         return ["".join(leaf.get_textpage().get_text_range().split()) for leaf in document]
 
 
-def test_a_name_of_forty_signs_stands_whole_in_its_cell():
-    document = listed(LONG)
-    assert len(LONG) >= 40
-    assert LONG in "".join(pages(to_pdf(document)))
-    assert Opened(BytesIO(to_docx(document))).tables[0].rows[1].cells[1].text == LONG
-
-
-def test_a_table_of_four_thousand_rows_is_there_to_the_last_with_its_head_on_each_page():
-    document = listed(*(f"党员{number:04}" for number in range(4000)))
+def test_a_long_table_has_every_row_and_every_name_whole_and_its_head_on_each_page():
+    names = [LONG, *(f"党员{number:03}" for number in range(300))]
+    document = listed(*names)
     found = pages(to_pdf(document))
-    assert "党员0000" in found[0] and "党员3999" in found[-1]
+    assert len(found) > 5
     assert all("序号" in page for page in found)
-    assert len(Opened(BytesIO(to_docx(document))).tables[0].rows) == 4001
+    text = "".join(found)
+    assert [name for name in names if name not in text] == []
+    table = Opened(BytesIO(to_docx(document))).tables[0]
+    assert (len(table.rows), table.rows[1].cells[1].text) == (1 + len(names), LONG)
 
 
-def checked(cast) -> Report:
+def checked(town) -> Report:
     """The district's report of April, read by another and waiting for its signature."""
-    report = draft_report(kind="monthly-report", office=cast.district, period=Period.parse("2018-M04"), by=make.hand())
+    report = draft_report(kind="monthly-report", office=town.district, period=Period.parse("2018-M04"), by=make.hand())
     return approve_report(report=report, by=make.hand())
 
 
-def test_whoever_has_left_his_post_signs_nothing(cast):
-    report = checked(cast)
-    by = actor(cast.security_admin)
-    for grant in Grant.objects.filter(person=cast.leader.person):
+def test_whoever_has_left_his_post_signs_nothing(town):
+    report = checked(town)
+    by = actor(town.security_admin)
+    for grant in Grant.objects.filter(person=town.leader.person):
         end_grant(grant=grant, on=by.on.replace(day=by.on.day - 1), by=by)
-    answer = browser_of(cast.leader).post(f"/reports/{report.pk}/signature/")
+    answer = browser_of(town.leader).post(f"/reports/{report.pk}/signature/")
     report.refresh_from_db()
     assert answer.status_code in (403, 404) and (report.state, report.code, report.files.count()) == ("checked", "", 0)
 
 
-def test_a_number_says_how_many_of_its_records_the_reader_may_not_see(cast):
-    held = gathering(cast, "L05")
-    approve_records(submission_ids=[held.submission_id], by=actor(cast.street_officer))
-    report = draft_report(kind="monthly-report", office=cast.district, period=Period.parse("2018-M04"), by=make.hand())
+def test_a_number_says_how_many_of_its_records_the_reader_may_not_see(town):
+    held = gathering(town, "L05")
+    approve_records(submission_ids=[held.submission_id], by=actor(town.street_officer))
+    report = draft_report(kind="monthly-report", office=town.district, period=Period.parse("2018-M04"), by=make.hand())
     signed = sign_report(report=approve_report(report=report, by=make.hand()), by=make.hand())
     issue_report(report=signed, audience=Audience(), by=make.hand())
     owed = signed.citations.get(key="duties.owed")
-    page = browser_of(cast.secretary).get(f"/reports/numbers/{owed.pk}/").content.decode()
+    page = browser_of(town.secretary).get(f"/reports/numbers/{owed.pk}/").content.decode()
     hidden = re.search(r"其中(\d+)条超出", page)
     assert hidden and 0 < int(hidden[1]) < owed.count

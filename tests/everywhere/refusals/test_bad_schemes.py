@@ -30,7 +30,7 @@ WRONG = [
 
 
 @pytest.fixture
-def published(cast, tmp_path):
+def published(town, tmp_path):
     """A function that tries to publish the default quarter with one text put in place of another."""
 
     def attempt(old: str, new: str) -> tuple[Path, SchemeRefused]:
@@ -46,13 +46,13 @@ def published(cast, tmp_path):
     return attempt
 
 
-@pytest.mark.parametrize(("old", "new", "saying"), WRONG, ids=[each[1].strip()[:30] for each in WRONG])
-def test_a_scheme_that_is_wrong_is_told_by_line_and_path(published, old, new, saying):
-    file, refusal = published(old, new)
-    lines = spoken(refusal).splitlines()
-    assert len(lines) == 1 + len(refusal.problems)
-    for line, problem in zip(lines[1:], refusal.problems, strict=True):
-        place = f"{file}:{problem.line}: {problem.path}: "
-        assert problem.line and problem.path and line.startswith(place)
-        is_said_in_chinese(line.removeprefix(place))
-    assert any(saying in line for line in lines)
+def test_a_scheme_that_is_wrong_is_told_by_line_and_path(published):
+    for old, new, saying in WRONG:
+        file, refusal = published(old, new)
+        lines = spoken(refusal).splitlines()
+        assert len(lines) == 1 + len(refusal.problems)
+        for line, problem in zip(lines[1:], refusal.problems, strict=True):
+            place = f"{file}:{problem.line}: {problem.path}: "
+            assert problem.line and problem.path and line.startswith(place)
+            is_said_in_chinese(line.removeprefix(place))
+        assert any(saying in line for line in lines), new

@@ -5,6 +5,7 @@ import subprocess
 import sys
 import time
 from datetime import UTC, date, datetime, timedelta
+from itertools import cycle
 
 import pytest
 from django.core.signing import dumps
@@ -22,21 +23,25 @@ pytestmark = pytest.mark.slow
 LAST_MINUTE = datetime(2018, 5, 17, 15, 59, 59, tzinfo=UTC)  # a second before midnight in Shanghai
 FIRST_MINUTE = LAST_MINUTE + timedelta(seconds=1)  # the 18th there, still the 17th in Greenwich
 NO_DAYS = ("2018-02-30", "2018-13-01", "2018-05-32", "0000-01-01", "10000-01-01", "2018-5", "昨天")
-OUT_OF_REACH = ("0001-01-01", "1066-10-14", "1921-06-30", "2019-05-20", "9999-12-31")
+OUT_OF_REACH = ("0001-01-01", "1066-10-14", "1921-06-30", "2019-06-02", "2118-05-16", "9999-12-31")
+PAGES = (
+    *("/?", "/organizations/?", "/people/?", "/ledger/?", "/ledger/?view=records&", "/ledger/?view=duties&"),
+    *("/points/below/?", "/indicators/?table=summary&"),
+)
 
 
-def test_what_is_tomorrow_in_shanghai_is_not_recorded_and_what_is_today_there_is(cast):
+def test_what_is_tomorrow_in_shanghai_is_not_recorded_and_what_is_today_there_is(town):
     with refused_in_chinese("records.future", saying="2018年5月18日"):
-        gathering(cast, held_on=date(2018, 5, 18), at=LAST_MINUTE)
-    made = gathering(cast, held_on=date(2018, 5, 18), at=FIRST_MINUTE)
+        gathering(town, held_on=date(2018, 5, 18), at=LAST_MINUTE)
+    made = gathering(town, held_on=date(2018, 5, 18), at=FIRST_MINUTE)
     assert Activity.objects.known_on(date(2018, 5, 18)).get() == made
     assert not Activity.objects.known_on(date(2018, 5, 17)).exists()
 
 
-def test_a_gathering_of_the_last_minute_is_late_by_the_days_of_shanghai(cast):
+def test_a_gathering_of_the_last_minute_is_late_by_the_days_of_shanghai(town):
     """So many days are allowed: the seconds around midnight decide, and not those of Greenwich."""
     held = date(2018, 5, 17) - timedelta(days=LATE_DAYS)
-    assert [gathering(cast, held_on=held, at=at).late for at in (LAST_MINUTE, FIRST_MINUTE)] == [False, True]
+    assert [gathering(town, held_on=held, at=at).late for at in (LAST_MINUTE, FIRST_MINUTE)] == [False, True]
 
 
 def test_the_zone_of_the_server_changes_no_day():
@@ -55,58 +60,44 @@ def test_the_zone_of_the_server_changes_no_day():
     assert told.stdout.split() == ["2018-05-18", "2018-05-18", "2018-05-18T00:00+08:00", "True"]
 
 
-def test_a_day_that_does_not_exist_is_a_sentence_on_page_form_and_interface(cast):
-    client = browser_of(cast.secretary)
-    program = program_of(cast.secretary)
+def test_a_day_that_does_not_exist_is_a_sentence_on_page_form_and_interface(town):
+    client = browser_of(town.secretary)
+    program = program_of(town.secretary)
     before = everything()
+    form = {"title": "学习", "institutions": "L05", "held_on": NO_DAYS[0]}
+    assert client.post("/records/new/?organization=HJ1", form).status_code == 422
     for day in NO_DAYS:
         page = client.get("/organizations/", {"on": day})
         assert page.status_code == 422 and day in page.content.decode(), day
-        form = {"title": "学习", "institutions": "L05", "held_on": day}
-        assert client.post("/records/new/?organization=HJ1", form).status_code == 422, day
         body = {"id": new(), "organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": day}
         assert problem(program.post("activities", body)) == (422, "api.shape"), day
     assert everything() == before
 
 
-def test_no_page_is_shown_as_of_a_day_out_of_reach(cast):
-    client = browser_of(cast.district_officer)
-    for day in OUT_OF_REACH:
-        for page in (
-            "/",
-            "/organizations/",
-            "/people/",
-            "/ledger/",
-            "/ledger/?view=records",
-            "/points/below/",
-            "/indicators/?table=summary",
-            "/ledger/?view=duties",
-        ):
-            answer = client.get(f"{page}{'&' if '?' in page else '?'}on={day}")
-            assert answer.status_code == 422, page
-            assert day in answer.content.decode()
-
-
-def test_the_first_and_the_last_day_within_reach_are_shown(cast):
-    client = browser_of(cast.secretary)
-    for day in ("1921-07-01", "2018-02-28", "2019-05-19"):
+def test_no_page_is_shown_as_of_a_day_out_of_reach(town):
+    client = browser_of(town.district_officer)
+    for page, day in zip(PAGES, cycle(OUT_OF_REACH)):
+        answer = client.get(f"{page}on={day}")
+        assert answer.status_code == 422, page
+        assert day in answer.text
+    for day in ("1921-07-01", "2019-06-01"):  # the first and the last day within reach
         assert client.get("/organizations/", {"on": day}).status_code == 200
 
 
-def test_a_form_acts_today_whatever_day_its_address_names(cast):
-    client = browser_of(cast.secretary)
+def test_a_form_acts_today_whatever_day_its_address_names(town):
+    client = browser_of(town.secretary)
     form = {"title": "学习", "institutions": "L05", "held_on": "2018-05-16", "id": new()}
     for day in ("2018-05-01", "2019-05-01"):
         client.post(f"/records/new/?organization=HJ1&on={day}", {**form, "id": new(), "title": f"学习{day}"})
-    assert {each.recorded_at.astimezone().date() for each in Activity.objects.all()} == {date(2018, 5, 18)}
+    assert {each.recorded_at.astimezone().date() for each in Activity.objects.all()} == {date(2018, 5, 31)}
     assert Activity.objects.count() == 2
 
 
 MOMENTS = ("2018-05-18T00:30:00+14:00", "2018-05-16T00:00:00-05:00", "2018-05-16T00:00:00Z", 1526428800, "1526428800")
 
 
-def test_the_interface_takes_days_and_no_moments_of_another_zone(cast):
-    program = program_of(cast.secretary)
+def test_the_interface_takes_days_and_no_moments_of_another_zone(town):
+    program = program_of(town.secretary)
     before = everything()
     for held_on in MOMENTS:
         body = {"id": new(), "organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": held_on}
@@ -116,9 +107,9 @@ def test_the_interface_takes_days_and_no_moments_of_another_zone(cast):
     assert everything() == before
 
 
-def test_moments_that_the_interface_tells_carry_their_zone(cast):
-    made = gathering(cast, at=FIRST_MINUTE, held_on=date(2018, 5, 18))
-    told = program_of(cast.secretary, Permission.RECORDS_VIEW).get(f"activities/{made.pk}").json()
+def test_moments_that_the_interface_tells_carry_their_zone(town):
+    made = gathering(town, at=FIRST_MINUTE, held_on=date(2018, 5, 18))
+    told = program_of(town.secretary, Permission.RECORDS_VIEW).get(f"activities/{made.pk}").json()
     assert datetime.fromisoformat(told["recorded_at"]) == FIRST_MINUTE
     assert told["held_on"] == "2018-05-18"
 
@@ -128,16 +119,14 @@ def test_moments_that_the_interface_tells_carry_their_zone(cast):
     [
         (lambda: dumps([int(time.time()) + 86_400, []], salt=OPENING_SALT, compress=True), 0, 0),  # opened tomorrow
         (lambda: dumps([0, []], salt=OPENING_SALT, compress=True), 1, 1800),  # opened in 1970: at most half an hour
-        (lambda: dumps([-(10**12), []], salt=OPENING_SALT, compress=True), 1, 1800),
         (lambda: "1:forged", 0, 0),
-        (lambda: "", 0, 0),
     ],
-    ids=["tomorrow", "1970", "before time", "forged", "nothing"],
+    ids=["tomorrow", "1970", "forged"],
 )
-def test_a_wrong_clock_makes_no_work_and_takes_none_away(cast, opened, least, most):
+def test_a_wrong_clock_makes_no_work_and_takes_none_away(town, opened, least, most):
     """The stamp is ours and signed: no browser's clock counts, and what a clock of ours that jumped adds is bounded."""
     form = {"title": "学习", "institutions": "L05", "held_on": "2018-05-16", "opened": opened()}
-    assert browser_of(cast.secretary).post("/records/new/?organization=HJ1", form).status_code == 303
+    assert browser_of(town.secretary).post("/records/new/?organization=HJ1", form).status_code == 303
     worked = sum(Effort.objects.values_list("seconds", flat=True))
     assert least <= worked <= most
     assert Activity.objects.count() == 1

@@ -1,16 +1,19 @@
 """Identifiers that no form of ours offered: whatever a forged form names, nobody reaches what is not his."""
 
 from datetime import date
+from itertools import cycle
 
 import pytest
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.actions.waivers import withdraw_waiver
-from taizhang.domain.duties.models import Duty, Fulfilment
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.groups import assign_to_group, create_group
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry
-from taizhang.domain.orgs.actions.placements import move_organization, split_organization
+from taizhang.domain.orgs.actions.placements import split_organization
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
@@ -27,6 +30,7 @@ from tests.support.factories.records import Upload
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.web.api.programs import new, problem, program_of
+from tests.web.cast import hold, someone
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)
@@ -41,82 +45,65 @@ def duty_of(organization, institution: str = "L05") -> Duty:
     return Duty.objects.get(organization=organization, institution=institution, occurrence="2018-M05")
 
 
-def file_of(cast, organization, by) -> Evidence:
+def file_of(town, organization, by) -> Evidence:
     return keep(upload=Upload("签到.txt", b"abc"), organization=organization, draft_id=uuid7(), by=actor(by))
 
 
 # What a record may name.
 
 
-def test_people_of_another_branch_are_not_marked_absent(cast):
-    stranger = members(cast.second)[0]
+def test_a_member_of_another_branch_takes_part_only_as_a_guest_and_gets_no_points(town):
+    stranger = members(town.second)[0].pk
     with refused_in_chinese("records.not-on-roll"):
-        gathering(cast, absences={stranger.pk: ("absent", "病假")})
-
-
-@pytest.mark.parametrize("what", ["chair", "owner"])
-def test_people_of_another_branch_lead_nothing_and_are_given_no_work(cast, what):
-    stranger = members(cast.second)[0].pk
-    named = (
-        {"chair_id": stranger} if what == "chair" else {"decisions": (DecisionEntry(text="修缮", owner_id=stranger),)}
-    )
+        gathering(town, absences={stranger: ("absent", "病假")})
     with refused_in_chinese("records.stranger"):
-        gathering(cast, **named)
+        gathering(town, chair_id=stranger)
+    with refused_in_chinese("records.stranger"):
+        gathering(town, decisions=(DecisionEntry(text="修缮", owner_id=stranger),))
+
+    own = members(town.first)[2].pk
+    decision = DecisionEntry(text="修缮", owner_id=own)
+    activity = gathering(town, chair_id=stranger, guests=frozenset([stranger]), decisions=(decision,))
+    approve_records(submission_ids=[activity.submission_id], by=actor(town.street_officer))
+    assert activity.chair_id == stranger
+    assert Attendance.objects.get(activity=activity, person_id=stranger).guest
+    assert [PointEntry.objects.filter(person_id=person).exists() for person in (own, stranger)] == [True, False]
 
 
-def test_a_guest_may_take_the_chair_and_a_member_of_the_branch_may_be_given_work(cast):
-    guest = members(cast.second)[0].pk
-    own = members(cast.first)[2].pk
-    activity = gathering(
-        cast, chair_id=guest, guests=frozenset([guest]), decisions=(DecisionEntry(text="修缮", owner_id=own),)
-    )
-    assert activity.chair_id == guest
-
-
-def test_a_guest_gets_no_points_where_he_is_a_guest(cast):
-    guest = members(cast.second)[0].pk
-    activity = gathering(cast, guests=frozenset([guest]))
-    approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer))
-    assert Attendance.objects.get(activity=activity, person_id=guest).guest
-    assert not PointEntry.objects.filter(person_id=guest).exists()
-
-
-def test_a_duty_of_another_branch_is_not_met(cast):
+def test_a_duty_is_neither_met_by_a_wrong_gathering_nor_restored_without_a_waiver(town):
     with refused_in_chinese("records.unknown-duty"):
-        gathering(cast, decision_duty_ids=(duty_of(cast.second).pk,))
-
-
-def test_a_gathering_meets_no_duty_of_an_institution_that_it_was_not(cast):
-    other = Duty.objects.filter(organization=cast.first, institution="L14").first()
+        gathering(town, decision_duty_ids=(duty_of(town.second).pk,))
+    other = Duty.objects.filter(organization=town.first, institution="L14").first()
     with refused_in_chinese("records.duty-institution"):
-        gathering(cast, "L05", decision_duty_ids=(other.pk,))
-    assert not Fulfilment.objects.exists()
+        gathering(town, "L05", decision_duty_ids=(other.pk,))
+    with refused("duties.not-waived"):
+        withdraw_waiver(duty=other, because="试", by=actor(town.street_officer))
 
 
-def test_a_file_of_another_branch_or_of_another_record_is_not_taken(cast):
-    foreign = file_of(cast, cast.second, cast.other_secretary)
+def test_a_file_of_another_branch_or_of_another_record_is_not_taken(town):
+    foreign = file_of(town, town.second, town.other_secretary)
     with refused_in_chinese("records.evidence"):
-        gathering(cast, evidence_ids=(foreign.pk,))
-    own = file_of(cast, cast.first, cast.secretary)
-    gathering(cast, evidence_ids=(own.pk,))
+        gathering(town, evidence_ids=(foreign.pk,))
+    own = file_of(town, town.first, town.secretary)
+    gathering(town, evidence_ids=(own.pk,))
     with refused_in_chinese("records.evidence"):
-        gathering(cast, evidence_ids=(own.pk,), held_on=date(2018, 5, 15))
+        gathering(town, evidence_ids=(own.pk,), held_on=date(2018, 5, 15))
 
 
-def test_handing_in_drops_nobody_elses_draft(cast):
+def test_handing_in_drops_nobody_elses_draft(town):
     theirs = save_draft(
-        id=uuid7(), organization=cast.second, person=cast.other_secretary.person, body={"title": "草稿"}, at=MOMENT
+        id=uuid7(), organization=town.second, person=town.other_secretary.person, body={"title": "草稿"}, at=MOMENT
     )
-    gathering(cast, draft_id=theirs.pk)
-    gathering(cast, id=theirs.pk, held_on=date(2018, 5, 15))
+    gathering(town, draft_id=theirs.pk)
+    gathering(town, id=theirs.pk, held_on=date(2018, 5, 15))
     assert Draft.objects.filter(pk=theirs.pk).exists()
 
 
-def test_a_draft_of_somebody_else_is_neither_read_nor_written_nor_thrown_away(cast):
+def test_a_draft_of_somebody_else_is_neither_read_nor_written_nor_thrown_away(town):
     theirs = save_draft(
-        id=uuid7(), organization=cast.first, person=cast.recorder.person, body={"title": ["秘密草稿"]}, at=MOMENT
+        id=uuid7(), organization=town.first, person=town.recorder.person, body={"title": ["秘密草稿"]}, at=MOMENT
     )
-    client = browser_of(cast.secretary)
+    client = browser_of(town.secretary)
     page = client.get(f"/records/new/?organization=HJ1&draft={theirs.pk}").content.decode()
     assert "秘密草稿" not in page
     client.post(f"/records/drafts/{theirs.pk}/", {"organization": "HJ1", "title": "改写"})
@@ -125,11 +112,11 @@ def test_a_draft_of_somebody_else_is_neither_read_nor_written_nor_thrown_away(ca
     assert theirs.body == {"title": ["秘密草稿"]}
 
 
-def test_the_identifier_of_another_branchs_record_overwrites_nothing(cast):
-    theirs = gathering(cast, of=cast.second, by=cast.other_secretary)
+def test_the_identifier_of_another_branchs_record_overwrites_nothing(town):
+    theirs = gathering(town, of=town.second, by=town.other_secretary)
     with refused_in_chinese("records.another-organization"):
-        gathering(cast, id=theirs.pk, title="改写")
-    answer = browser_of(cast.secretary).post(
+        gathering(town, id=theirs.pk, title="改写")
+    answer = browser_of(town.secretary).post(
         "/records/new/?organization=HJ1", {"id": str(theirs.pk), "institutions": "L05", "held_on": "2018-05-16"}
     )
     assert answer.status_code == 404
@@ -165,83 +152,42 @@ ELSEWHERE = (
 )
 
 
-@pytest.fixture
-def elsewhere(cast):
-    """What belongs to the first branch, and an office over a unit to which that branch does not belong."""
-    from taizhang.domain.access.roles import Role
-    from taizhang.domain.orgs.names import placement
-    from tests.web.cast import hold, someone
-
-    file = file_of(cast, cast.first, cast.secretary)
-    record = gathering(cast, evidence_ids=(file.pk,))
-    cast.unit_officer = someone("officer", "外单位干部")
-    hold(cast.unit_officer, Role.OFFICE, placement(cast.unit, DAY))
-    there = {
+def test_nobody_reaches_the_rows_of_a_branch_outside_their_scope(town):
+    file = file_of(town, town.first, town.secretary)
+    record = gathering(town, evidence_ids=(file.pk,))
+    town.unit_officer = someone("officer", "外单位干部")
+    hold(town.unit_officer, Role.OFFICE, placement(town.unit, DAY))
+    clients = {who: browser_of(getattr(town, who)) for who in ("other_secretary", "unit_officer", "audit_admin")}
+    keys = {
         "record": record.pk,
         "file": file.pk,
         "submission": record.submission_id,
-        "duty": duty_of(cast.first).pk,
-        "person": cast.member.person_id,
+        "duty": duty_of(town.first).pk,
+        "person": town.member.person_id,
     }
-    return cast, there
+    for (who, method, address), day in zip(ELSEWHERE, cycle(("2018-05-17", "2010-06-01"))):
+        url = address.format(**keys)
+        for asked in (url,) if "?" in url else (url, f"{url}?on={day}"):
+            answer = clients[who].generic(method, asked, "because=x", "application/x-www-form-urlencoded")
+            assert answer.status_code in (403, 404), (asked, answer.status_code)
+    assert clients["unit_officer"].post("/reviews/approvals/", {"id": record.submission_id}).status_code in (303, 422)
+    assert Activity.objects.get(pk=record.pk).submission.state == "submitted"
 
-
-@pytest.mark.parametrize(("who", "method", "address"), ELSEWHERE)
-def test_nobody_reaches_what_is_not_his(elsewhere, who, method, address):
-    cast, there = elsewhere
-    client = browser_of(getattr(cast, who))
-    for more in ("", "?on=2018-05-17", "?on=2010-06-01"):
-        url = address.format(**there)
-        url = url if "?" in url else url + more
-        answer = client.generic(method, url, "because=x", "application/x-www-form-urlencoded")
-        assert answer.status_code in (403, 404), (url, answer.status_code)
-    assert Activity.objects.get(pk=there["record"]).submission.state == "submitted"
-
-
-def test_a_batch_of_forged_identifiers_approves_nothing_of_another_office(elsewhere):
-    cast, there = elsewhere
-    chosen = {"id": there["submission"]}
-    answer = browser_of(cast.unit_officer).post("/reviews/approvals/", chosen)
-    assert answer.status_code in (303, 422)
-    assert not PointEntry.objects.exists()
-
-
-def test_a_form_never_acts_as_of_another_day(elsewhere):
-    """A branch that moved away is not decided upon by the office to which it once belonged."""
-    cast, there = elsewhere
-    office = browser_of(cast.street_officer)
-    move_organization(
-        organization=cast.first,
-        under=cast.unit,
-        on=date(2018, 5, 17),
-        because="隶属调整",
-        by=actor(cast.district_officer),
-    )
-    for more in ("", "?on=2018-05-16"):
-        for address in (f"/reviews/{there['submission']}/approval/", f"/duties/{there['duty']}/waiver/"):
-            assert office.post(address + more, {"because": "试"}).status_code == 404
-        assert office.get(f"/reviews/{there['submission']}/{more}").status_code == 404
-    assert not PointEntry.objects.exists()
-
-
-def test_points_of_another_branch_are_neither_seen_nor_reversed(elsewhere):
-    cast, there = elsewhere
-    approve_records(submission_ids=[there["submission"]], by=actor(cast.street_officer))
-    entry = PointEntry.objects.of_organization(cast.first.pk).first()
-    for who in ("other_secretary", "unit_officer", "system_admin", "audit_admin"):
-        client = browser_of(getattr(cast, who))
+    approve_records(submission_ids=[record.submission_id], by=actor(town.street_officer))
+    entry = PointEntry.objects.of_organization(town.first.pk).first()
+    for client in clients.values():
         assert client.get(f"/points/{entry.pk}/").status_code in (403, 404)
         assert client.post(f"/points/{entry.pk}/reversal/", {"because": "试"}).status_code in (403, 404)
-    assert PointEntry.objects.of_organization(cast.first.pk).standing().filter(pk=entry.pk).exists()
+    assert PointEntry.objects.standing().filter(pk=entry.pk).exists()
 
 
 # What actions themselves refuse, whatever door they are called through.
 
 
-def test_nobody_approves_or_takes_back_the_approval_of_his_own(cast):
-    activity = gathering(cast, by=cast.street_officer)
-    own = actor(cast.street_officer)
-    other = actor(cast.district_officer)
+def test_nobody_approves_or_takes_back_the_approval_of_his_own(town):
+    activity = gathering(town, by=town.street_officer)
+    own = actor(town.street_officer)
+    other = actor(town.district_officer)
     with refused_in_chinese("reviews.own"):
         approve_records(submission_ids=[activity.submission_id], by=own)
     with refused_in_chinese("reviews.own"):
@@ -251,44 +197,36 @@ def test_nobody_approves_or_takes_back_the_approval_of_his_own(cast):
         undo_approvals(submission_ids=[activity.submission_id], because="试", by=own)
 
 
-def test_a_group_is_led_and_filled_by_members_of_its_branch_only(cast):
-    stranger = members(cast.second)[0]
+def test_a_group_or_a_new_branch_is_formed_only_of_the_members_of_its_branch(town):
+    stranger = members(town.second)[0]
     with refused_in_chinese("orgs.group-leader"):
-        create_group(organization=cast.first, name="一组", starts_on=FOUNDED, by=actor(cast.secretary), leader=stranger)
-    group = create_group(organization=cast.first, name="一组", starts_on=FOUNDED, by=actor(cast.secretary))
+        create_group(organization=town.first, name="一组", starts_on=FOUNDED, by=actor(town.secretary), leader=stranger)
+    group = create_group(organization=town.first, name="一组", starts_on=FOUNDED, by=actor(town.secretary))
     with refused_in_chinese("orgs.group-strangers"):
-        assign_to_group(group=group, people=[stranger], on=DAY, by=actor(cast.secretary))
-
-
-def test_nothing_is_split_off_with_nobody_or_with_strangers(cast):
-    new = OrganizationEntry("NEW", "新支部", "新", Kind.BRANCH, Category.COMMUNITY, DAY, cast.community, "试")
-    by = actor(cast.street_officer)
-    with refused_in_chinese("orgs.split-nobody"):
-        split_organization(organization=cast.first, entry=new, people=[], on=DAY, by=by)
-    with refused_in_chinese("orgs.split-strangers"):
-        split_organization(organization=cast.first, entry=new, people=[members(cast.second)[0]], on=DAY, by=by)
-
-
-def test_a_duty_that_was_not_waived_is_not_taken_back(cast):
-    with refused("duties.not-waived"):
-        withdraw_waiver(duty=duty_of(cast.first), because="试", by=actor(cast.street_officer))
+        assign_to_group(group=group, people=[stranger], on=DAY, by=actor(town.secretary))
+    entry = OrganizationEntry("NEW", "新支部", "新", Kind.BRANCH, Category.COMMUNITY, DAY, town.community, "试")
+    for code, people in (("orgs.split-nobody", []), ("orgs.split-strangers", [stranger])):
+        with refused_in_chinese(code):
+            split_organization(
+                organization=town.first, entry=entry, people=people, on=DAY, by=actor(town.street_officer)
+            )
 
 
 # Whom a register may name.
 
 
-def test_no_transfer_names_a_member_of_another_branch(cast):
+def test_no_transfer_names_a_member_of_another_branch(town):
     register("transfers")
-    stranger = cast.secretary.person
-    values = {"name": "转〔2018〕1号", "member": str(stranger.pk), "to": "第二支部", "branch": cast.second.code}
-    browser = browser_of(cast.other_secretary)
-    own = {"organization": cast.second.code}
+    stranger = town.secretary.person
+    values = {"name": "转〔2018〕1号", "member": str(stranger.pk), "to": "第二支部", "branch": town.second.code}
+    browser = browser_of(town.other_secretary)
+    own = {"organization": town.second.code}
     page = browser.post("/registers/transfers/new/", {"id": new(), "opened_on": DAY, **own, **values})
     grid = browser.post("/registers/transfers/grid/", {f"new-0-{code}": text for code, text in (own | values).items()})
     for answer in (page, grid):
         assert answer.status_code == 422 and f"“{stranger.pk}”" in answer.content.decode()
-    sent = program_of(cast.other_secretary).post("registers/transfers/entries", {"id": new(), **own, "values": values})
+    sent = program_of(town.other_secretary).post("registers/transfers/entries", {"id": new(), **own, "values": values})
     assert problem(sent) == (422, "registers.person")
-    run = offer(workbook(list(values), list(values.values())), cast.second, "transfers")
+    run = offer(workbook(list(values), list(values.values())), town.second, "transfers")
     assert [fault["column"] for fault in run.refused] == ["member"]
-    assert not Entry.objects.exists() and stranger in members(cast.first)
+    assert not Entry.objects.exists() and stranger in members(town.first)

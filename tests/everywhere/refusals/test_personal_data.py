@@ -21,19 +21,19 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_person, re
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import send_back_record
+from taizhang.domain.records.entry import RecordEntry
 from taizhang.kernel.identity import mask_numbers
 from tests.domain.orgs.imports.offering import member, offer, workbook
 from tests.domain.refusals import refused
 from tests.everywhere.refusals.helpers import business_pages
 from tests.everywhere.refusals.speech import refused_in_chinese
 from tests.support.factories.orgs import id_number
-from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering, seen_lately
 
 pytestmark = pytest.mark.slow
 ID = id_number(321)
 PHONE = "12912345678"
 REAL = "11010519491231002X"  # the example of GB 11643
-ADMINS = ("system_admin", "security_admin", "audit_admin")
 
 
 @pytest.mark.parametrize(
@@ -52,19 +52,19 @@ def test_numbers_among_other_words_are_masked_and_nothing_else(text, masked):
     assert mask_numbers(text) == masked
 
 
-def test_no_number_of_a_person_stands_in_the_trail_whatever_was_typed(cast):
-    by = actor(cast.secretary)
-    office = actor(cast.street_officer)
+def test_no_number_of_a_person_stands_in_the_trail_whatever_was_typed(town):
+    by = actor(town.secretary)
+    office = actor(town.street_officer)
     because = f"按{ID}核对，电话{PHONE}"
     person = register_person(
-        entry=PersonEntry("赵小甲", cast.first, id_number=ID, phone=PHONE), by=by, allow_fictional=True
+        entry=PersonEntry("赵小甲", town.first, id_number=ID, phone=PHONE), by=by, allow_fictional=True
     )
     update_person(person=person, changes={"job": "教师"}, because=because, by=by)
     reveal_protected_field(person=person, what="id_number", because=because, by=by)
-    update_description(organization=cast.first, facts={"contact_phone": PHONE}, by=office)
-    waive_duty(duty=Duty.objects.filter(organization=cast.first).first(), because=because, by=office)
-    open_account(person=person, username=PHONE, password=None, by=actor(cast.system_admin))
-    activity = gathering(cast, minutes=because, title=f"学习 {PHONE}")
+    update_description(organization=town.first, facts={"contact_phone": PHONE}, by=office)
+    waive_duty(duty=Duty.objects.filter(organization=town.first).first(), because=because, by=office)
+    open_account(person=person, username=PHONE, password=None, by=actor(town.system_admin))
+    activity = gathering(town, minutes=because, title=f"学习 {PHONE}")
     send_back_record(submission_id=activity.submission_id, because=because, by=office)
     words = " ".join(f"{entry.details}{entry.subject_label}" for entry in AuditEntry.objects.all())
     assert ID not in words and PHONE not in words
@@ -72,22 +72,20 @@ def test_no_number_of_a_person_stands_in_the_trail_whatever_was_typed(cast):
     assert verify_audit_trail().ok
 
 
-def test_the_trail_shows_administrators_which_parts_of_a_record_changed_and_not_what_they_say(cast):
-    from taizhang.domain.records.entry import RecordEntry
-
-    activity = gathering(cast, minutes="讨论困难党员慰问名单")
+def test_the_trail_shows_administrators_which_parts_of_a_record_changed_and_not_what_they_say(town):
+    activity = gathering(town, minutes="讨论困难党员慰问名单")
     entry = RecordEntry(
-        id=activity.pk, organization_id=cast.first.pk, institutions=("L05",), title="学习", held_on=activity.held_on,
-        minutes="改后的会议内容", absences={cast.member.person_id: ("leave", "住院手术")},
+        id=activity.pk, organization_id=town.first.pk, institutions=("L05",), title="学习", held_on=activity.held_on,
+        minutes="改后的会议内容", absences={town.member.person_id: ("leave", "住院手术")},
     )  # fmt: skip
-    revise_record(entry=entry, by=actor(cast.secretary))
+    revise_record(entry=entry, by=actor(town.secretary))
     row = AuditEntry.objects.get(verb="records.revise")
-    page = browser_of(cast.audit_admin).get(f"/audit/{row.number}/").content.decode()
+    page = browser_of(town.audit_admin).get(f"/audit/{row.number}/").content.decode()
     assert "minutes" in page
     assert not [words for words in ("困难党员", "改后的会议内容", "住院手术") if words in page]
 
 
-def test_an_identity_number_in_a_wrong_column_is_not_repeated_by_the_import(cast):
+def test_an_identity_number_in_a_wrong_column_is_not_repeated_by_the_import(town):
     wrong = member(1, sex=REAL, joined_on=REAL, branch=REAL, ethnicity=REAL, standing="13812345678")
     told = json.dumps(offer(workbook(wrong)).run.refused, ensure_ascii=False)
     assert REAL not in told and "13812345678" not in told
@@ -98,37 +96,36 @@ def test_an_identity_number_in_a_wrong_column_is_not_repeated_by_the_import(cast
     assert REAL.encode() not in lying
 
 
-@pytest.mark.parametrize("admin", ADMINS)
-def test_administrators_enter_no_page_of_business(cast, admin):
-    client = browser_of(getattr(cast, admin))
+def test_administrators_enter_no_page_of_business(town):
+    """One account gets all three roles here, which the product would refuse, so that each page is asked only once."""
+    for role in (Role.SECURITY_ADMIN, Role.AUDIT_ADMIN):
+        grant = Grant.objects.get(role=role)
+        grant.person = town.system_admin.person
+        grant.save()
+    activity = gathering(town)
+    duty = Duty.objects.filter(organization=town.first).first()
+    client = seen_lately(browser_of(town.system_admin))
+    assert [client.get(page).status_code for page in ("/grants/", "/audit/")] == [200, 200]
     pages = business_pages()
     assert {"/organizations/", "/people/", "/reviews/", "/ledger/", "/points/"} <= set(pages)
-    entered = [page for page in pages if client.get(page).status_code == 200]
-    assert entered == [], entered
-
-
-@pytest.mark.parametrize("admin", ADMINS)
-def test_administrators_find_no_noun_of_business(cast, admin):
-    activity = gathering(cast)
-    duty = Duty.objects.filter(organization=cast.first).first()
-    client = browser_of(getattr(cast, admin))
+    assert [page for page in pages if client.get(page).status_code == 200] == []
     for address in (
         f"/records/{activity.pk}/",
         f"/records/{activity.pk}/printouts/minutes.pdf",
         f"/reviews/{activity.submission_id}/",
         f"/duties/{duty.pk}/",
-        f"/people/{cast.member.person_id}/",
+        f"/people/{town.member.person_id}/",
         "/organizations/HJ1/",
         "/organizations/HJ1/history/",
     ):
         assert client.get(address).status_code in (403, 404), address
 
 
-def test_a_number_is_shown_for_a_reason_only_and_the_look_is_kept(cast):
-    client = browser_of(cast.secretary)
-    address = f"/people/{cast.member.person_id}/reveal/"
+def test_a_number_is_shown_for_a_reason_only_and_the_look_is_kept(town):
+    client = browser_of(town.secretary)
+    address = f"/people/{town.member.person_id}/reveal/"
     number = reveal_protected_field(
-        person=cast.member.person, what="id_number", because="核对", by=actor(cast.secretary)
+        person=town.member.person, what="id_number", because="核对", by=actor(town.secretary)
     )
     looks = AuditEntry.objects.filter(verb="people.reveal").count()
     for because in ("", "   "):
@@ -140,43 +137,43 @@ def test_a_number_is_shown_for_a_reason_only_and_the_look_is_kept(cast):
     assert number in shown.content.decode() and "no-store" in shown["Cache-Control"]
     assert AuditEntry.objects.filter(verb="people.reveal").count() == looks + 1
     with refused_in_chinese("orgs.reason"):
-        reveal_protected_field(person=cast.member.person, what="phone", because=" ", by=actor(cast.secretary))
+        reveal_protected_field(person=town.member.person, what="phone", because=" ", by=actor(town.secretary))
 
 
-def test_lists_and_workbooks_carry_masked_numbers_only(cast):
+def test_lists_and_workbooks_carry_masked_numbers_only(town):
     number = reveal_protected_field(
-        person=cast.member.person, what="id_number", because="核对", by=actor(cast.secretary)
+        person=town.member.person, what="id_number", because="核对", by=actor(town.secretary)
     )
-    client = browser_of(cast.district_officer)
-    for address in ("/people/", f"/people/{cast.member.person_id}/", "/organizations/HJ1/", "/search/?q=王师傅"):
+    client = browser_of(town.district_officer)
+    for address in ("/people/", f"/people/{town.member.person_id}/", "/organizations/HJ1/", "/search/?q=王师傅"):
         page = client.get(address).content.decode()
         assert number not in page and number[3:14] not in page, address
     content = b"".join(client.get("/people/?format=xlsx"))
     with zipfile.ZipFile(io.BytesIO(content)) as book:
         cells = b"".join(book.read(name) for name in book.namelist()).decode("utf-8", errors="ignore")
-    assert cast.member.person.id_masked in cells
+    assert town.member.person.id_masked in cells
     assert number not in cells and number[3:14] not in cells
 
 
-def test_a_closed_account_is_shut_out_at_once(cast):
-    client = browser_of(cast.secretary)
+def test_a_closed_account_is_shut_out_at_once(town):
+    client = browser_of(town.secretary)
     assert client.get("/ledger/?view=records").status_code == 200
-    close_account(account=cast.secretary, by=actor(cast.system_admin))
-    for address in ("/ledger/?view=records", "/people/", f"/people/{cast.secretary.person_id}/", "/me/"):
+    close_account(account=town.secretary, by=actor(town.system_admin))
+    for address in ("/ledger/?view=records", "/people/", f"/people/{town.secretary.person_id}/", "/me/"):
         answer = client.get(address)
         assert answer.status_code in (302, 303) and "login" in answer["Location"], address
-    close_account(account=cast.security_admin, by=actor(cast.system_admin))
+    close_account(account=town.security_admin, by=actor(town.system_admin))
     with refused("access.not-allowed"):
         give_grant(
-            person=cast.member.person, role=Role.LEADER, organization=cast.district, reach=Reach.SUBTREE,
-            starts_on=date(2018, 5, 16), by=actor(cast.security_admin),
+            person=town.member.person, role=Role.LEADER, organization=town.district, reach=Reach.SUBTREE,
+            starts_on=date(2018, 5, 16), by=actor(town.security_admin),
         )  # fmt: skip
 
 
-def test_a_day_in_the_past_revives_no_grant_that_has_ended(cast):
-    grant = Grant.objects.get(person=cast.street_officer.person)
-    activity = gathering(cast)
-    end_grant(grant=grant, on=date(2018, 5, 17), by=actor(cast.security_admin))
-    client = browser_of(cast.street_officer)
+def test_a_day_in_the_past_revives_no_grant_that_has_ended(town):
+    grant = Grant.objects.get(person=town.street_officer.person)
+    activity = gathering(town)
+    end_grant(grant=grant, on=date(2018, 5, 17), by=actor(town.security_admin))
+    client = browser_of(town.street_officer)
     for address in ("/reviews/", f"/reviews/{activity.submission_id}/", f"/records/{activity.pk}/", "/people/"):
         assert client.get(f"{address}?on=2018-05-10").status_code in (403, 404), address

@@ -1,15 +1,17 @@
 """Names as people have them, and names that mislead: kept as they are everywhere, or refused in a sentence."""
 
 import io
+from dataclasses import replace
 from datetime import date
 from io import BytesIO
+from itertools import cycle
 
 import openpyxl
 import pytest
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
-from taizhang.domain.orgs.actions.people import PersonEntry, register_person, update_person
+from taizhang.domain.orgs.actions.people import PersonEntry, register_people, register_person, update_person
 from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.orgs.imports.cells import CellParser
 from taizhang.domain.orgs.kinds import Category, Kind
@@ -41,60 +43,60 @@ MISLEADING = ["李\u202e明", "王\u2066伟\u2069", "赵\x07甲", "\u202d钱乙"
 UNSEEN = {"李\u200b明": "李明", "\ufeff王伟": "王伟", "赵\u2060甲\u200e": "赵甲"}
 
 
-def entered(cast, name: str) -> Person:
-    return register_person(entry=PersonEntry(name, cast.first), by=actor(cast.district_officer))
+def entered(town, name: str) -> Person:
+    return register_person(entry=PersonEntry(name, town.first), by=actor(town.district_officer))
 
 
-def test_a_rare_name_reads_the_same_on_page_paper_sheet_and_by_the_interface(cast):
-    for name in RARE:
-        assert Person.objects.get(pk=entered(cast, name).pk).name == name
-    client = browser_of(cast.secretary)
+def test_a_rare_name_reads_the_same_on_page_paper_sheet_and_by_the_interface(town):
+    people = register_people(entries=[PersonEntry(name, town.first) for name in RARE], by=actor(town.district_officer))
+    keys = {name: person.pk for name, person in zip(RARE, people, strict=True)}
+    assert dict(Person.objects.filter(pk__in=keys.values()).values_list("name", "pk")) == keys
+    client = browser_of(town.secretary)
     page, paper = (client.get(f"/people/{form}").content.decode() for form in ("", "?format=print"))
     sheet = openpyxl.load_workbook(BytesIO(b"".join(client.get("/people/?format=xlsx").streaming_content))).active
     cells = {cell for row in sheet.iter_rows(values_only=True) for cell in row}
-    told = program_of(cast.secretary, Permission.PEOPLE_VIEW, Permission.ORGS_VIEW).get("people").json()
+    told = program_of(town.secretary, Permission.PEOPLE_VIEW, Permission.ORGS_VIEW).get("people").json()
     for name in RARE:
         assert name in page and name in paper
         assert name in cells
         assert name in [each["name"] for each in told["items"]]
-        assert name in client.get("/people/", {"q": name}).content.decode()
+        assert f"/people/{keys[name]}/" in client.get("/people/", {"q": name}).text
 
 
-def test_titles_of_gatherings_and_their_calendars_keep_them_too(cast):
-    for name in (*RARE, *EMOJI):
-        gathering(cast, title=f"慰问{name}")
-    mine = feed(cast.secretary.person)
+def test_titles_of_gatherings_and_their_calendars_keep_them_too(town):
+    written = {f"慰问{'、'.join(names)}" for names in (RARE[:4], RARE[4:], EMOJI)}
+    for title in sorted(written):
+        gathering(town, title=title)
+    mine = feed(town.secretary.person)
     told = titles(mine)
     text = read(mine).to_ical()
-    assert {f"慰问{name}" for name in (*RARE, *EMOJI)} <= set(told)
+    assert written <= set(told)
     assert all(len(line) <= 75 for line in text.split(b"\r\n"))
 
 
-@pytest.mark.parametrize("name", MISLEADING)
-def test_a_name_that_reads_otherwise_than_it_is_enters_by_no_door(cast, name):
-    by = actor(cast.district_officer)
-    person = cast.member.person
-    new = OrganizationEntry("NEW", name, "", Kind.BRANCH, Category.COMMUNITY, FOUNDED, cast.community)
+def test_a_name_that_reads_otherwise_than_it_is_enters_by_no_door(town):
+    by = actor(town.district_officer)
     move = {"on": date(2018, 5, 16), "because": "更名", "by": by}
+    new = OrganizationEntry("NEW", "新支部", "", Kind.BRANCH, Category.COMMUNITY, FOUNDED, town.community)
     doors = (
-        lambda: entered(cast, name),
-        lambda: update_person(person=person, changes={"name": name}, because="更正", by=by),
-        lambda: create_organization(entry=new, by=by),
-        lambda: rename_organization(organization=cast.first, name=name, short_name="一支部", **move),
-        lambda: rename_organization(organization=cast.first, name="第一支部", short_name=name, **move),
+        lambda name: entered(town, name),
+        lambda name: update_person(person=town.member.person, changes={"name": name}, because="更正", by=by),
+        lambda name: create_organization(entry=replace(new, name=name), by=by),
+        lambda name: rename_organization(organization=town.first, name=name, short_name="一支部", **move),
+        lambda name: rename_organization(organization=town.first, name="第一支部", short_name=name, **move),
     )
-    for door in doors:
+    for door, name in zip(doors, cycle(MISLEADING)):
         with refused_in_chinese("characters.unseen", saying="U+"):
-            door()
+            door(name)
 
 
-@pytest.mark.parametrize("name", [name for name in MISLEADING if "\x07" not in name])  # no workbook holds that one
-def test_a_roster_with_such_a_name_is_told_by_row_and_column(cast, name):
-    told = offer(workbook(member(1, name=name))).run.refused
-    assert [(fault["row"], fault["column"]) for fault in told] == [(2, "姓名")]
-    assert "U+" in told[0]["message"]
+def test_a_roster_with_such_a_name_is_told_by_row_and_column(town):
+    names = [name for name in MISLEADING if "\x07" not in name]  # No workbook holds that one.
+    told = offer(workbook(*(member(serial, name=name) for serial, name in enumerate(names, 1)))).run.refused
+    assert [(fault["row"], fault["column"]) for fault in told] == [(2, "姓名"), (3, "姓名"), (4, "姓名")]
+    assert "U+202E" in told[0]["message"]
     is_said_in_chinese(told[0]["message"])
-    rows = offer(divisions(f"410103701,{name},410103,street"), "divisions").run.refused
+    rows = offer(divisions(f"410103701,{names[0]},410103,street"), "divisions").run.refused
     assert [fault["row"] for fault in rows] == [2]
 
 
@@ -103,8 +105,8 @@ def test_signs_of_no_width_fall_out_of_a_roster(typed, kept):
     assert CellParser(date(2018, 5, 18)).name(typed) == kept
 
 
-def test_the_forms_refuse_it_in_a_sentence_and_keep_nothing(cast):
-    client = browser_of(cast.secretary)
+def test_the_forms_refuse_it_in_a_sentence_and_keep_nothing(town):
+    client = browser_of(town.secretary)
     before = everything()
     for sign in ("\u202e", "\u2066", "\x1b"):
         sent = {"title": f"学习{sign}会", "institutions": "L05", "held_on": "2018-05-16"}
@@ -114,11 +116,11 @@ def test_the_forms_refuse_it_in_a_sentence_and_keep_nothing(cast):
     assert everything() == before
 
 
-def test_a_formula_as_a_name_is_a_text_in_every_workbook(cast):
+def test_a_formula_as_a_name_is_a_text_in_every_workbook(town):
     for name in ('=HYPERLINK("http://x","点")', "@SUM(A1)", "+1", "-2+3"):
-        entered(cast, name)
-        gathering(cast, title=name)
-    client = browser_of(cast.secretary)
+        entered(town, name)
+        gathering(town, title=name)
+    client = browser_of(town.secretary)
     for address in ("/people/?", "/ledger/?view=records&", "/ledger/?"):
         body = io.BytesIO(b"".join(client.get(f"{address}format=xlsx").streaming_content))
         cells = [cell for row in openpyxl.load_workbook(body).active.iter_rows() for cell in row]

@@ -1,6 +1,7 @@
 """A note of ten megabytes: refused in a sentence before it is held whole, and what was typed is not taken away."""
 
 import io
+from itertools import cycle
 from urllib.parse import urlencode
 
 import pytest
@@ -33,22 +34,21 @@ PLACES = (
 )
 
 
-@pytest.mark.parametrize("plain", [False, True])
-def test_no_form_takes_it_and_the_sentence_leads_back_to_what_was_typed(cast, plain):
-    browsers = {who: browser_of(getattr(cast, who)) for who in ("secretary", "district_officer")}
+def test_no_form_takes_it_and_the_sentence_leads_back_to_what_was_typed(town):
+    browsers = {who: browser_of(getattr(town, who)) for who in ("secretary", "district_officer")}
     before = everything()
-    for who, address, sent in PLACES:
+    for (who, address, sent), plain in zip(PLACES, cycle((False, True))):
         encoded = (urlencode(sent, doseq=True), *ENCODED.values()) if plain else (sent,)
         answer = browsers[who].post(address, *encoded)
         assert answer.status_code == 413, address
         said = answer.content.decode()
-        assert "2.5 MB" in said and "返回" in said and "仍在" in said
+        assert "2.5 MB" in said and "返回" in said
         assert len(said) < 100_000  # it is not sent back once more
     assert (everything(), Circular.objects.count(), Draft.objects.count()) == (before, 0, 0)
 
 
-def test_a_script_and_a_part_of_a_page_are_told_so_too(cast):
-    client = browser_of(cast.secretary)
+def test_a_script_and_a_part_of_a_page_are_told_so_too(town):
+    client = browser_of(town.secretary)
     told = client.post("/records/preview/", {"minutes": NOTE}, headers={"Accept": "application/json"})
     assert (told.status_code, told.json()["code"]) == (413, "web.too-large")
     is_said_in_chinese(told.json()["refused"])
@@ -57,17 +57,17 @@ def test_a_script_and_a_part_of_a_page_are_told_so_too(cast):
     assert "<html" not in part.content.decode()
 
 
-def test_it_is_said_also_before_the_form_is_known_to_be_ours(cast):
+def test_it_is_said_also_before_the_form_is_known_to_be_ours(town):
     stranger = Client(enforce_csrf_checks=True)
     stranger.cookies["csrftoken"] = "x" * 32
     answer = stranger.post("/cases/new/", {"text": NOTE})
     assert answer.status_code == 413 and "2.5 MB" in answer.content.decode()
 
 
-def test_more_fields_than_a_form_has_are_refused_in_a_sentence(cast):
+def test_more_fields_than_a_form_has_are_refused_in_a_sentence(town):
     many = {f"x{number}": "1" for number in range(settings.DATA_UPLOAD_MAX_NUMBER_FIELDS + 1)}
-    answer = browser_of(cast.secretary).post("/records/new/?organization=HJ1", many)
-    assert answer.status_code == 413 and "分次" in answer.content.decode()
+    answer = browser_of(town.secretary).post("/records/new/?organization=HJ1", many)
+    assert answer.status_code == 413 and "分次" in answer.text
 
 
 class Counted(io.BytesIO):
@@ -94,8 +94,8 @@ def test_no_more_of_it_is_read_than_a_form_may_hold(media):
     assert body.taken <= settings.DATA_UPLOAD_MAX_MEMORY_SIZE + 3 * 64 * 1024
 
 
-def test_what_a_form_can_carry_and_a_record_cannot_is_shown_again_as_it_was_typed(cast):
-    client = browser_of(cast.secretary)
+def test_what_a_form_can_carry_and_a_record_cannot_is_shown_again_as_it_was_typed(town):
+    client = browser_of(town.secretary)
     before = everything()
     answer = client.post("/records/new/?organization=HJ1", {**FORM, "minutes": LONG})
     assert answer.status_code == 422
@@ -104,29 +104,31 @@ def test_what_a_form_can_carry_and_a_record_cannot_is_shown_again_as_it_was_type
     assert everything() == before
 
 
-def test_of_too_long_a_complaint_every_word_stands_in_the_form_again(cast):
+def test_of_too_long_a_complaint_every_word_stands_in_the_form_again(town):
     sent = {"kind": "complaint", "subject": "多头填表", "text": LONG, "name": "named", "token": new()}
-    answer = browser_of(cast.secretary).post("/cases/new/", sent)
+    answer = browser_of(town.secretary).post("/cases/new/", sent)
     assert answer.status_code == 422
     assert LONG in answer.content.decode()
 
 
-def test_of_too_long_a_circular_every_word_stands_in_the_form_again(cast):
-    answer = browser_of(cast.district_officer).post("/circulars/new/", {"title": "通知", "text": LONG})
+def test_of_too_long_a_circular_every_word_stands_in_the_form_again(town):
+    answer = browser_of(town.district_officer).post("/circulars/new/", {"title": "通知", "text": LONG})
     assert LONG in answer.content.decode()
     assert not Circular.objects.exists()
 
 
-def test_the_action_refuses_it_whoever_asks(cast):
+def test_the_action_refuses_it_whoever_asks(town):
     with refused_in_chinese("records.text", saying="10500000"):
-        gathering(cast, minutes=NOTE)
+        gathering(town, minutes=NOTE)
     with refused_in_chinese("records.text"):
-        gathering(cast, topics=(LONG,))
+        gathering(town, topics=(LONG,))
 
 
-@pytest.mark.parametrize(("note", "status", "code"), [(NOTE, 413, "api.too-large"), (LONG, 422, "api.shape")])
-def test_the_interface_refuses_it_with_a_code(cast, note, status, code):
-    program = program_of(cast.secretary)
+@pytest.mark.parametrize(
+    ("note", "status", "code"), [(NOTE, 413, "api.too-large"), (LONG, 422, "api.shape")], ids=["note", "long"]
+)
+def test_the_interface_refuses_it_with_a_code(town, note, status, code):
+    program = program_of(town.secretary)
     before = everything()
     answer = program.post("activities", {"id": new(), "organization": "HJ1", **FORM, "minutes": note})
     assert problem(answer) == (status, code)

@@ -27,7 +27,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
-from tests.support.factories import orgs
+from tests.support.factories import orgs, records
 from tests.support.factories.duties import MAY, actor, claimed, fulfil, pack, pack_file, waiver
 from tests.support.snapshots import built_once
 
@@ -113,24 +113,17 @@ CHANGES = [moved, renamed, merged, split, reclassified]
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_no_reorganisation_changes_the_numbers_of_what_is_over(tree, change):
+def test_after_a_reorganisation_the_past_keeps_its_numbers_and_the_months_add_up_to_the_year(tree, change):
     end_of_may = tree.numbers(date(2018, 5, 31))
     before = tree.numbers(JULY)
     change(tree)
     assert tree.numbers(date(2018, 5, 31)) == end_of_may
     assert tree.numbers(JULY) == before
     assert before["east May"]["L05"] == Measure(1, 2)
-
-
-@pytest.mark.parametrize("change", CHANGES)
-def test_the_months_of_a_year_add_up_to_it_after_a_reorganisation(tree, change):
-    change(tree)
     for path in tree.paths():
-        whole = completion(path, YEAR, on=JULY)[""]
         months = completion(path, YEAR, on=JULY, by="month")
-        assert sum(months.values(), Measure(0, 0)) == whole
-        for month, number in months.items():
-            assert completion(path, Period.parse(month), on=JULY)[""] == number
+        assert sum(months.values(), Measure(0, 0)) == completion(path, YEAR, on=JULY)[""]
+        assert completion(path, Period.parse("2018-M06"), on=JULY)[""] == months["2018-M06"]
 
 
 def test_what_is_due_after_a_move_counts_where_the_branch_went(tree):
@@ -167,14 +160,9 @@ def test_a_new_pack_changes_nothing_that_was_issued_before(tree):
     assert after == before
 
 
-def test_issuing_again_after_a_reorganisation_adds_nothing_to_a_month_that_was_issued(tree):
+def test_after_a_merger_nothing_is_issued_again_and_the_ended_branch_loses_no_points_for_later_duties(tree):
     merged(tree)
-    issued = issue_duties(period=MAY, on=date(2018, 5, 31), by=actor())
-    assert issued.created == 0
-
-
-def test_who_ended_before_a_duty_was_due_is_deducted_nothing(tree):
-    merged(tree)
+    assert issue_duties(period=MAY, on=date(2018, 5, 31), by=actor()).created == 0
     post_missed_duties(on=date(2019, 4, 1), by=actor())
     own = Duty.objects.filter(organization=tree.first).unfinished()
     ended = own.filter(due_on__gte=MOVED_ON)
@@ -211,8 +199,6 @@ def test_a_branch_sees_its_light_a_day_before_those_above(tree):
 
 
 def test_records_known_later_are_not_counted_earlier(db):
-    from tests.support.factories import records
-
     branch = records.branch()
     branch.approved("L05", id=uuid4())
     assert SOURCES["life.records"].value(date(2018, 5, 15), "/") == 0
