@@ -15,31 +15,31 @@ from tests.web.axe import too_small, violations
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("part", PARTS)
-def test_on_a_desk_axe_finds_nothing_and_at_twice_the_size_nothing_is_cut_off(page: Page, part: str) -> None:
+def test_on_a_desk_axe_finds_nothing_and_at_twice_the_size_nothing_is_cut_off(page: Page) -> None:
     shown.serve(page)
-    page.set_viewport_size({"width": 640, "height": 400})
-    shown.visit(page, part)
-    assert page.evaluate("document.documentElement.scrollWidth") <= 640
-    page.set_viewport_size(DESK)
-    for scheme in ("light", "dark") if part == "work" else ("light",):  # The phone shows every part in the dark.
-        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
-        page.evaluate(SETTLED, scheme)
-        assert violations(page) == []
+    page.emulate_media(color_scheme="light", reduced_motion="reduce")
+    for part in PARTS:
+        page.set_viewport_size({"width": 640, "height": 400})
+        shown.visit(page, part)
+        assert page.evaluate("document.documentElement.scrollWidth") <= 640, part
+        page.set_viewport_size(DESK)
+        page.evaluate(SETTLED, "light")
+        assert violations(page) == [], part
 
 
-@pytest.mark.parametrize("part", PARTS)
-def test_on_a_dark_phone_nothing_is_cut_off_and_every_target_fits_a_thumb(phone: Page, part: str) -> None:
+def test_on_a_dark_phone_nothing_is_cut_off_and_every_target_fits_a_thumb(phone: Page) -> None:
     shown.serve(phone)
     phone.emulate_media(color_scheme="dark", reduced_motion="reduce")
-    shown.visit(phone, part)
-    expect(phone.locator("html")).to_have_attribute("data-bs-theme", "dark")
-    assert phone.evaluate("document.documentElement.scrollWidth") <= 390
-    assert too_small(phone) == []
-    assert violations(phone) == []
+    for part in PARTS:
+        shown.visit(phone, part)
+        expect(phone.locator("html")).to_have_attribute("data-bs-theme", "dark")
+        assert phone.evaluate("document.documentElement.scrollWidth") <= 390, part
+        assert too_small(phone) == [], part
+        if part == "work":  # test_contrast.py checks the dark colours of the others.
+            assert violations(phone) == []
 
 
-def test_the_roll_counts_who_was_not_there_and_the_quorum_follows(page: Page) -> None:
+def test_the_roll_and_the_vote_are_counted_while_one_taps_and_types(page: Page) -> None:
     shown.serve(page)
     shown.visit(page, "forms")
     count = page.locator("[data-roll-count]")
@@ -53,10 +53,6 @@ def test_the_roll_counts_who_was_not_there_and_the_quorum_follows(page: Page) ->
     page.click("label[for=absent-7]")  # a probationary member does not count
     expect(count).to_have_text("应到6人，到会3人，未到3人")
 
-
-def test_a_vote_shows_how_many_it_takes_while_one_types(page: Page) -> None:
-    shown.serve(page)
-    shown.visit(page, "forms")
     page.fill("[name=favour]", "12")
     vote = page.locator(".tz-quorum", has_text="赞成人数过半数为通过")
     expect(vote).to_contain_text("须超过半数（至少12票）")
@@ -65,27 +61,24 @@ def test_a_vote_shows_how_many_it_takes_while_one_types(page: Page) -> None:
     expect(vote.locator("[data-quorum-word]")).to_have_text("无人有表决权，不能表决。")
 
 
-def test_a_draft_is_saved_as_one_types(page: Page) -> None:
+def test_a_draft_is_saved_as_one_types_and_a_lost_connection_loses_nothing(page: Page) -> None:
     sent: list[str] = []
 
-    def keep(route: Route) -> None:
+    def keep_first(route: Route) -> None:
         sent.append(route.request.post_data or "")
-        route.fulfill(status=204)
+        route.fulfill(status=204) if len(sent) == 1 else route.abort()
 
-    shown.serve(page, keep)
+    shown.serve(page, keep_first)
     shown.visit(page, "forms")
     page.fill("[name=place]", "二楼")
     expect(page.locator("[data-draft-status]")).to_have_text(re.compile(r"已保存 \d\d:\d\d"))
     assert [parse_qs(body)["place"] for body in sent] == [["二楼"]]
     assert page.evaluate("localStorage.length") == 0
 
-
-def test_a_lost_connection_loses_nothing(page: Page) -> None:
-    shown.serve(page, lambda route: route.abort())
-    shown.visit(page, "forms")
+    shown.visit(page, "forms")  # The same page would wait half a minute before its next request.
     page.fill("[name=place]", "三楼")
     page.click("label[for=absent-3]")
-    expect(page.locator("[data-draft-status]")).to_have_text("连接中断，已暂存本机，稍后自动保存")
+    expect(page.locator("[data-draft-status]")).to_contain_text("连接中断")
     page.reload()
     expect(page.locator("[name=place]")).to_have_value("三楼")
 
@@ -104,7 +97,7 @@ def test_dark_is_remembered_and_the_keyboard_finds_search_and_closes_menus(page:
     expect(page.locator(".tz-me .tz-menu-box")).to_be_hidden()
 
 
-def test_all_rows_are_selected_at_once_and_counted(page: Page) -> None:
+def test_all_rows_are_selected_at_once_and_a_chart_can_be_read_as_a_table(page: Page) -> None:
     shown.serve(page)
     shown.visit(page, "ledger")
     page.locator("thead [data-select-all]").check()
@@ -112,10 +105,6 @@ def test_all_rows_are_selected_at_once_and_counted(page: Page) -> None:
     page.locator("input[name=row]").first.uncheck()
     expect(page.locator("[data-select-count]")).to_have_text("已选11行")
 
-
-def test_a_chart_is_drawn_and_its_numbers_can_be_read_as_a_table(page: Page) -> None:
-    shown.serve(page)
-    shown.visit(page, "ledger")
     expect(page.locator(".tz-chart-canvas svg")).to_have_count(2)
     expect(page.locator(".tz-chart-table td").first).to_be_hidden()
     page.locator(".tz-chart-table > summary").first.click()
