@@ -1,22 +1,21 @@
-"""Send the requests of the permission matrix: every route, by every role, about its own organisation and others."""
+"""Send the requests of the permission matrix, and compare their statuses with its rows."""
 
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date
-from itertools import product
-from typing import NamedTuple
 from urllib.parse import urlencode
 
 import pytest
 from django.db import connection, transaction
 from django.test import Client
 
-from taizhang.core.cache import watch_reads
 from taizhang.domain.access.models import Account
+from taizhang.domain.orgs.models import Organization
 from tests.everywhere.authorization import cheap_requests
+from tests.everywhere.authorization.cells import Cell
 from tests.everywhere.authorization.matrix import ROWS, Row
-from tests.everywhere.authorization.rights import ANONYMOUS, BELOW, MIXED, PLACES, ROLES
+from tests.everywhere.authorization.rights import ANONYMOUS, ROLES
 from tests.everywhere.authorization.routes import LIBRARY, enter
 from tests.everywhere.authorization.world import World, world
 from tests.support.plugins.page_cache import clear_caches
@@ -26,24 +25,8 @@ from tests.support.site_routes import Address, addresses, locate
 from tests.support.snapshots import READS, once_built
 
 enter()
-TURNED_AWAY = frozenset({401, 403})
 DENIED = frozenset({401, 403, 404})
 BRIEF = {"Accept": "application/json"}  # a refusal without the page around it
-
-
-class Cell(NamedTuple):
-    """A role, and a place with its relation to that role."""
-
-    letter: str
-    relation: str
-    place: str
-
-
-CELLS = [
-    Cell(letter, relation, place)
-    for letter in (*ROLES, ANONYMOUS)
-    for relation, place in PLACES.get(letter, {BELOW: "first"}).items()
-]
 
 
 class FirstWrite:
@@ -92,57 +75,49 @@ def _build_world() -> tuple[World, dict[str, Account]]:
     return there, there.mixed_accounts()
 
 
-def sign_in_roles(there: World) -> dict[str, Client]:
-    clients = {letter: seen_lately(browser_of(there.account(name))) for letter, name in ROLES.items()}
-    return {**clients, ANONYMOUS: Client()}
+class Browsers(dict[str, Client]):
+    """The browser of each role by its letter, and of each mixed account. Each signs in when it is first needed."""
+
+    def __init__(self, there: World, mixed: dict[str, Account]) -> None:
+        super().__init__({ANONYMOUS: Client()})
+        self.accounts = {letter: getattr(there.cast, name) for letter, name in ROLES.items()} | mixed
+
+    def __missing__(self, asker: str) -> Client:
+        self[asker] = seen_lately(browser_of(self.accounts[asker]))
+        return self[asker]
 
 
-def list_wrong(there: World, one: Address, clients: dict[str, Client]) -> Iterator[str]:
-    """The cells of a route that are not as the table says."""
+def name_first_of_lookups() -> set[str]:
+    """Name one route of each lookup, that is, of all routes that find the same kind of record by the same right."""
+    return set({(ROWS[one.name].keys, ROWS[one.name].right): one.name for one in reversed(routes())}.values())
+
+
+def list_wrong(there: World, one: Address, cells: list[tuple[Cell, str]], browsers: Browsers) -> Iterator[str]:
+    """Ask a route in some cells, and describe those that are not as the table says."""
     row = ROWS[one.name]
-    asked_at = {place: build_request(one, row, there, place) for place in sorted({cell.place for cell in CELLS})}
-    for (letter, client), method in product(clients.items(), one.gate.methods if one.gate else ("GET",)):
-        own = [cell for cell in CELLS if cell.letter == letter]
-        statuses = _ask_each(client, method, [asked_at[cell.place] for cell in own], json=row.json)
-        for cell, status in zip(own, statuses, strict=True):
-            if status >= 500 or (status in DENIED) == row.right.allows(letter, cell.relation):
-                yield f"{one.name} {method} {ROLES.get(letter, letter)} {cell.relation}: {status}"
-
-
-def _ask_each(client: Client, method: str, requests: list[tuple[str, str]], *, json: bool) -> list[int]:
-    """Return the status of each request of one user to one route, without sending those whose status is known.
-
-    A user who is turned away before anything is read, even from the cache, is turned away whichever row they name.
-    """
-    statuses: dict[tuple[str, str], int] = {}
-    for request in dict.fromkeys(requests):
-        with watch_reads() as reads:
-            status = statuses[request] = send_request(client, method, *request, json=json)
-        if status in TURNED_AWAY and not reads.queries and not reads.states:
-            return [statuses.get(other, status) for other in requests]
-    return [statuses[request] for request in requests]
-
-
-def list_wrong_for_mixed(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:
-    """Two roles open what either opens, never the one's permission in the other's reach; a past opens nothing."""
-    for name, (place, cells) in MIXED.items():
-        allowed = row.right.permission != "nobody" and any(row.right.allows(*cell) for cell in cells)  # or its owner
-        for method in one.gate.methods if one.gate else ("GET",):
-            status = send_request(clients[name], method, *build_request(one, row, there, place), json=row.json)
-            if status >= 500 or (status in DENIED) == allowed:
-                yield f"{one.name} {method} {name}: {status}"
+    requests = {place: build_request(one, row, there, place) for place in sorted({cell.place for cell, _ in cells})}
+    for cell, method in cells:
+        status = send_request(browsers[cell.asker], method, *requests[cell.place], json=row.json)
+        if status >= 500 or (status in DENIED) == cell.is_allowed(row.right):
+            yield f"{one.name} {method} by {ROLES.get(cell.asker, cell.asker)} at {cell.place}: {status}"
 
 
 def build_request(one: Address, row: Row, there: World, place: str) -> tuple[str, str]:
     """The address of a route for a noun of a place, and what is sent along."""
     at = there.places[place]
     known_nouns = len(there.kept)
-    body = row.body(at) if row.body else {}
+    body = build_body(row, at)
     query = row.query(at) if callable(row.query) else row.query
     address = locate(one.name, row.keys(there, at) if row.keys else None, query)
     if len(there.kept) > known_nouns:
         clear_caches()  # An account is read only once, and with it the states that would expire the cache.
-    return address, json.dumps(body) if row.json else urlencode(body)
+    return address, body
+
+
+def build_body(row: Row, at: Organization) -> str:
+    """Encode what a request to a route sends along for a place."""
+    body = row.body(at) if row.body else {}
+    return json.dumps(body) if row.json else urlencode(body)
 
 
 def send_request(client: Client, method: str, address: str, body: str, *, json: bool) -> int:

@@ -106,6 +106,7 @@ PLACES = {
 # People with two roles or a past: the place at which they are asked, and the cells of which they must pass any.
 MIXED = {
     "leader_and_secretary": ("second", (("L", BELOW), ("S", BESIDE))),  # secretary of the first branch
+    "leader_with_posts": ("first", (("L", BELOW),)),  # also has every permission of business somewhere else
     "officer_who_left": ("first", (("M", BESIDE),)),  # had the roles of the street and of this branch
 }
 REACH = frozenset({OWN, BELOW})  # nobody reaches what is above, beside or elsewhere

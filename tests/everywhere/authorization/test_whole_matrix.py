@@ -1,26 +1,22 @@
-"""The permission matrix: every route is asked by every role, about its own organisation and about others."""
+"""The permission matrix: every route is asked inside and outside a scope, in the cells that cells.py chooses."""
 
 import pytest
 
-from tests.everywhere.authorization.matrix import ROWS
-from tests.everywhere.authorization.matrix_requests import (
-    apps,
-    list_cases,
-    list_wrong,
-    list_wrong_for_mixed,
-    sign_in_roles,
-)
+from tests.everywhere.authorization.cells import choose_cells
+from tests.everywhere.authorization.matrix_requests import Browsers, apps, list_cases, list_wrong, name_first_of_lookups
 from tests.everywhere.authorization.matrix_requests import built as built
-from tests.support.scenarios.district import browser_of, seen_lately
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+ROUTES_BY_APP = apps()
+FIRST_OF_LOOKUPS = name_first_of_lookups()
 
 
 @pytest.mark.parametrize("app", list_cases())
-def test_every_role_opens_only_its_own_routes_and_two_roles_open_those_of_either(app, built):
+def test_a_route_opens_only_for_those_who_hold_its_right_at_that_place(app, built):
     there, mixed = built
-    clients = sign_in_roles(there)
-    wrong = [line for one in apps()[app] for line in list_wrong(there, one, clients)]
-    clients = {name: seen_lately(browser_of(account)) for name, account in mixed.items()}
-    wrong += [line for one in apps()[app] for line in list_wrong_for_mixed(there, one, ROWS[one.name], clients)]
+    browsers = Browsers(there, mixed)
+    wrong = []
+    for route in ROUTES_BY_APP[app]:
+        cells = choose_cells(route, is_first_of_lookup=route.name in FIRST_OF_LOOKUPS)
+        wrong += list_wrong(there, route, cells, browsers)
     assert not wrong, "\n".join(["", *wrong])

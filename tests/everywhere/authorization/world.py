@@ -43,13 +43,17 @@ class World:
     def mixed_accounts(self) -> dict[str, Account]:
         """The people of rights.MIXED."""
         cast = self.cast
-        both, gone = (access.account(orgs.person(cast.unit_branch)) for _person in range(2))
-        access.grant(both, Role.LEADER, cast.district)
+        both, busy, gone = (access.account(orgs.person(cast.unit_branch)) for _person in range(3))
+        for account in (both, busy):
+            access.grant(account, Role.LEADER, cast.district)
+        access.grant(busy, Role.SECRETARY, cast.second)
+        for role in (Role.OFFICE, Role.DISTRICT_OFFICE):
+            access.grant(busy, role, self.places["other_street"])
         access.grant(gone, Role.OFFICE, cast.street)
         for account in (both, gone):
             access.grant(account, Role.SECRETARY, cast.first, Reach.OWN)
         end_membership(person=gone.person, on=DAY, because="调往外区", by=orgs.SEED)
-        return {"leader_and_secretary": both, "officer_who_left": gone}
+        return {"leader_and_secretary": both, "leader_with_posts": busy, "officer_who_left": gone}
 
     def once(self, kind: str, organization: Organization, make: Any) -> Any:
         """The noun of a kind at an organisation."""
