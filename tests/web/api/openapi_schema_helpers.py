@@ -1,4 +1,4 @@
-"""What test_openapi_schema.py shares with other test files."""
+"""Build requests from the OpenAPI description, for the crawl of the API and for generated requests."""
 
 import io
 import re
@@ -12,6 +12,7 @@ from django.core.signals import request_finished, request_started
 from django.db import close_old_connections
 from schemathesis.checks import CHECKS, load_all_checks
 
+from taizhang.domain.access.actions.keys import CreatedKey
 from taizhang.domain.orgs.imports import storage
 from taizhang.web.api.endpoint import Endpoint
 from taizhang.web.api.openapi import describe_api
@@ -72,7 +73,10 @@ def build_body(call: Endpoint, there: Everything) -> Any:
     return there.sent.get(call.name) or {"id": new(), "because": BECAUSE}
 
 
+def choose_key(call: Endpoint, there: Everything) -> CreatedKey:
+    """Choose the key of the program that records, or of the one that reviews and sees everything."""
+    return there.keys["recorder" if call.permission in OF_BRANCHES else "district_officer"]
+
+
 def build_headers(call: Endpoint, there: Everything) -> dict[str, str]:
-    """Of the program that records, or of the one that reviews and sees everything."""
-    part = "recorder" if call.permission in OF_BRANCHES else "district_officer"
-    return {**Program(there.keys[part]).headers, "If-Match": "*"}
+    return {**Program(choose_key(call, there)).headers, "If-Match": "*"}

@@ -1,0 +1,1 @@
+"""The crawl of the API, and one file for each check."""
