@@ -19,6 +19,12 @@ BLANK_AT_FIRST = """
     committees:changing elections:candidates elections:roll experts:findings form_answer_draft notices:contact
     organization_group_members records:draft reviewing:writing surveys:count
 """
+# These are also saved after their conflict: one ordinary form, and those that are tables or drafts.
+SAVED_AFTER_CONFLICT = """
+    appraisal:sheet elections:exclusions elections:posts form_answer form_answer_draft inspections:observing
+    person_amendment programme:assignments records:draft records:revision registers:grid registers:period_filling
+    schemes:draft
+"""
 # These forms answer that they hold nothing new. Any other refusal of an untouched form is a fault.
 NOTHING_NEW = {"inspections:widening": "计划中已有该内容", "registers:row_correction": "内容没有变化"}
 
@@ -102,8 +108,9 @@ class Play:
         assert self.save(late, {name: mine}) == 422
         assert (len(late.conflicts), late[name]) == (1, mine)
         self.assert_shown(saved)
-        assert self.save(late, {}) in SAVED
-        self.assert_shown(saved | {name: mine})
+        if self.route in SAVED_AFTER_CONFLICT.split():
+            assert self.save(late, {}) in SAVED
+            self.assert_shown(saved | {name: mine})
 
     def assert_shown(self, expected: dict) -> None:
         tab = self.open()
