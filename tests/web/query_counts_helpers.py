@@ -1,4 +1,4 @@
-"""What test_query_counts.py shares with other test files."""
+"""List the pages of the site, let a district grow, and compare the numbers of queries before and after."""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager

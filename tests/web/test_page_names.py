@@ -1,4 +1,4 @@
-"""Each page has one name, in the menu, its heading, its browser title, trails and the site map."""
+"""Trails take the names of pages from one table, and the search box also knows their earlier names."""
 
 import re
 
@@ -6,26 +6,11 @@ import pytest
 from django.urls import resolve
 from lxml import html
 
-from taizhang.web.ui.page_names import NAMES, get_page_name
-from tests.support.factories import registers
+from taizhang.web.ui.page_names import NAMES
 from tests.support.scenarios.district import browser_of
 from tests.support.sources import PACKAGE, list_sources
 
 pytestmark = pytest.mark.slow
-USERS = (
-    "secretary",
-    "recorder",
-    "street_officer",
-    "district_officer",
-    "leader",
-    "member",
-    "system_admin",
-    "security_admin",
-    "audit_admin",
-)
-HEADED_BY_THEIR_OWNER = ("/", "/me/", "/overview/", "/wall/", "/indicators/")  # an organisation, a person or a table
-DEPENDING_ON_THE_ROLE = ("/", "/people/", "/scores/", "/points/")  # in their template
-NAMING_LINKS = "//nav[contains(@class, 'tz-subject-tabs') or @class='tz-trail' or contains(@class, 'tz-related')]//a"
 EARLIER_NAMES = {
     "今天": "/",
     "要办的事": "/inbox/",
@@ -80,34 +65,6 @@ EARLIER_NAMES = {
     "带走一份": "/me/data/",
     "需要帮助的组织": "/",
 }
-
-
-def read_names(page: html.HtmlElement, url: str) -> set[str]:
-    """Read the names in the title and the heading, without what follows them."""
-    parts = page.xpath("//head/title" if url in HEADED_BY_THEIR_OWNER else "//head/title | //h1")
-    return {part.text_content().strip().split(" · ")[0] for part in parts}
-
-
-def test_every_role_meets_each_page_under_one_name(town):
-    registers.register("joining-the-party")
-    registers.register("transfers")
-    wrong = []
-    seen = set()
-    for user in USERS:
-        client = browser_of(getattr(town, user))
-        for link in html.fromstring(client.get("/site-map/").text).xpath("//main//dd/a"):
-            url = link.get("href")
-            assert link.text == get_page_name("/overview/" if (user, url) == ("leader", "/") else url)
-            if url in seen and url not in DEPENDING_ON_THE_ROLE:
-                continue
-            page = html.fromstring(client.get(url, follow=True).text)
-            seen.add(url)
-            if read_names(page, url) != {link.text}:
-                wrong.append((user, link.text, read_names(page, url)))
-            named = [(other.get("href"), other.text) for other in page.xpath(NAMING_LINKS)]
-            wrong += [(user, url, name) for target, name in named if target in NAMES and name != get_page_name(target)]
-    assert wrong == []
-    assert seen == set(NAMES)
 
 
 def test_no_trail_names_a_page_in_words_of_its_own():

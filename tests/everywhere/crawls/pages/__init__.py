@@ -1,0 +1,1 @@
+"""The crawl of the pages, and one file for each check."""
