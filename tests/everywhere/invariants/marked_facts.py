@@ -1,6 +1,7 @@
 """A district in which each private fact carries a mark, and the users who may see each mark.
 
-One member stays in the first branch. Another moves to the second branch, which then moves out of the street.
+One member stays in the first branch. Another moves to the second branch, which then moves out of the street. The joint
+branch has left the street before any of its records was made.
 """
 
 from collections.abc import Iterator
@@ -15,6 +16,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import move_organization
+from taizhang.domain.orgs.models import Exemption
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.entry import RecordEntry
@@ -23,16 +25,19 @@ from taizhang.modules.appraisal.models import TalkNote
 from taizhang.modules.dues.actions.payments import collect_dues
 from taizhang.modules.dues.actions.reliefs import request_relief
 from taizhang.modules.dues.entries import PaymentEntry, ReliefEntry, RollEntry
-from tests.everywhere.authorization import moved_member
+from taizhang.modules.experts.models import Expert
 from tests.everywhere.authorization.apps.merges import duplicate
-from tests.everywhere.authorization.moved_member import LATER, get_mover
 from tests.everywhere.authorization.sweeps import build_address, list_reading_routes
 from tests.everywhere.authorization.world import World, world
+from tests.everywhere.invariants import moved_member
+from tests.everywhere.invariants.moved_member import EARLIER, KEPT, get_mover
 from tests.modules.attempts import local_time
 from tests.support.factories import applicants, dues, orgs, registers
 from tests.support.factories.access import grant
 from tests.support.factories.orgs import SEED, id_number
 from tests.support.scenarios.district import actor
+from tests.support.site_routes import Address
+from tools.surface import UUID
 
 
 class Mark(NamedTuple):
@@ -46,8 +51,9 @@ BRANCH = {"secretary", "recorder"}
 OFFICES = {"street_officer", "district_officer"}
 NEW_HOME = {"other_secretary", "district_officer", "leader"}  # who reaches the second branch after its move
 PHONE = "12900004417"
-NEW_PHONE = "12900007731"
 MOVER_NUMBER = id_number(471)
+JOINT_MOVED_ON = date(2018, 1, 15)  # before everything that the matrix records
+BEFORE_THE_MOVES = date(2018, 1, 10)
 MARKS = {
     "amount of dues": Mark("397.53", BRANCH | {"member"}),
     "income": Mark("19876.5", set()),
@@ -60,8 +66,8 @@ MARKS = {
     "address": Mark("住址标记", set()),
     "sensitive entry": Mark("慰问标记", OFFICES | {"secretary"}),
     "applicant": Mark("申请标记", OFFICES | {"secretary"}),
-    "occupation after the move": Mark("职业标记", NEW_HOME),
-    "telephone number after the move": Mark(f"****{NEW_PHONE[-4:]}", NEW_HOME),
+    "occupation after the move": Mark(moved_member.JOB, NEW_HOME),
+    "telephone number after the move": Mark(f"****{moved_member.PHONE[-4:]}", NEW_HOME),
     # She has an account, and its administrator tells namesakes apart by the masked number.
     "identity number after the move": Mark(f"****{MOVER_NUMBER[-4:]}", NEW_HOME | {"system_admin"}),
     "member of the moved branch": Mark("随迁标记", NEW_HOME | {"audit_admin"}),  # The trail names its subjects.
@@ -86,19 +92,40 @@ measures:
 
 @dataclass
 class MarkedDistrict:
-    """The world, the address of each reading route at the first branch, and the rows that carry or count marks."""
+    """The world, and the rows that carry or count marks."""
 
     world: World
-    addresses: dict[str, str]
+    addresses: dict[str, str]  # of each reading route, at the first branch
     rows: list[Model]
+    joint_addresses: dict[str, str]  # of each viewing route, at the joint branch
+    joint_records: set[str]  # the identifiers of all that the joint branch has recorded since it left
 
 
 def build_district() -> MarkedDistrict:
+    """Build everything except what `moved_member.record_in_new_branch` adds."""
     there = world()
-    grant(there.cast.street_officer, Role.RECORDER, there.cast.street, Reach.OWN)  # All new staff get this role.
-    addresses = {route.name: build_address(there, route, there.cast.first) for route in list_reading_routes()}
+    cast = there.cast
+    grant(cast.street_officer, Role.RECORDER, cast.street, Reach.OWN)  # All new staff get this role.
+    moved_member.record_in_former_branch(there)
+    routes = list_reading_routes()
+    addresses = {route.name: build_address(there, route, cast.first) for route in routes}
+    joint_addresses = {route.name: build_address(there, route, cast.joint) for route in routes if _is_viewing(route)}
+    members = {str(key) for key in cast.joint.memberships.values_list("person", flat=True)}
+    joint_records = set(UUID.findall(" ".join(joint_addresses.values()))) - members
+    move_organization(
+        organization=cast.joint, under=there.places["other_street"], on=JOINT_MOVED_ON, because="区划调整", by=SEED
+    )
+    Exemption.objects.update(ends_on=EARLIER.replace(day=16))  # Else the matrix's exemption would hide her hours.
+    # The matrix makes her the expert of the branch's own consultation, which rightly needs another once she has left.
+    Expert.objects.filter(person=get_mover(there)).update(person=cast.member.person)
     planters = (_plant_details, _plant_dues, _plant_appraisal, _plant_entries, _plant_applicant, _plant_moves)
-    return MarkedDistrict(there, addresses, [row for plant in planters for row in plant(there)])
+    rows = [row for plant in planters for row in plant(there)]
+    return MarkedDistrict(there, addresses, rows, joint_addresses, joint_records)
+
+
+def _is_viewing(route: Address) -> bool:
+    """Check whether a route needs at most a permission to view, since no other permission reaches into the past."""
+    return not route.gate.public and (route.gate.permission is None or route.gate.permission.endswith(".view"))
 
 
 def _plant_details(there: World) -> Iterator[Model]:
@@ -139,6 +166,7 @@ def _plant_appraisal(there: World) -> Iterator[Model]:
     sheet = sheets.open_appraisal(activity=activity, year=2017, by=by)
     lines = {line.person_id: sheets.LineEntry(grade="qualified") for line in sheet.lines.all()}
     lines[cast.member.person_id] = sheets.LineEntry(grade="qualified", comment=MARKS["comment on a grade"].text)
+    lines[get_mover(there).pk] = sheets.LineEntry(grade="qualified", comment=KEPT)
     sheets.save_sheet(appraisal=sheet, entries=lines, by=by)
     sheets.announce_grades(appraisal=sheet, by=by)
     line = sheet.lines.get(person=cast.member.person)
@@ -153,7 +181,7 @@ def _plant_entries(there: World) -> Iterator[Model]:
     day = date(2018, 5, 2)
     yield registers.entry(care, cast.first, day, who=MARKS["sensitive entry"].text, visitor=str(cast.member.person_id))
     ordinary = registers.register(text=CARE.replace("care", "help").replace("慰问", "帮扶"))
-    yield registers.entry(ordinary, cast.second, day, who=MARKS["entry of the moved branch"].text)
+    yield registers.entry(ordinary, cast.second, date(2018, 1, 5), who=MARKS["entry of the moved branch"].text)
     registers.register(text=CARE.replace("version: 1", "version: 2\nsensitive: true"))
 
 
@@ -164,7 +192,7 @@ def _plant_applicant(there: World) -> Iterator[Model]:
 
 
 def _plant_moves(there: World) -> Iterator[Model]:
-    """Move the member and then her new branch. At last she leaves the district, so a roster may enter her again."""
+    """Move the member and then her new branch. That branch enters her identity number."""
     cast = there.cast
     name = MARKS["member of the moved branch"].text
     yield orgs.person(cast.second, name=name, joined_on=date(2001, 5, 4))
@@ -172,7 +200,6 @@ def _plant_moves(there: World) -> Iterator[Model]:
     end_membership(person=departed, on=date(2018, 3, 1), ground=Ending.MOVED_OUT, because="迁居", by=SEED)
     moved_member.move(there)
     move_organization(organization=cast.second, under=cast.unit, on=date(2018, 5, 25), because="调整", by=SEED)
-    by = actor(cast.other_secretary, local_time(f"{LATER} 18:00"))
-    changes = {"job": MARKS["occupation after the move"].text, "phone": NEW_PHONE, "id_number": MOVER_NUMBER}
+    by = actor(cast.other_secretary, local_time(f"{moved_member.LATER} 09:00"))
+    changes = {"id_number": MOVER_NUMBER}
     update_person(person=get_mover(there), changes=changes, because="核对", by=by, allow_fictional=True)
-    end_membership(person=get_mover(there), on=LATER, ground=Ending.MOVED_OUT, because="迁居", by=by)

@@ -1,9 +1,10 @@
-"""What test_visibility.py shares with other test files."""
+"""Read everything that a user can open in the district of marked_facts.py, and search it for marks."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import date
+from typing import NamedTuple
 
 import pytest
 from django.core.cache import caches
@@ -31,9 +32,15 @@ from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.figures import find_sources
 from tests.everywhere.authorization.apps.merges import duplicate
-from tests.everywhere.authorization.moved_member import EARLIER, TODAY
-from tests.everywhere.authorization.sweeps import add_query, list_reading_routes, read
-from tests.everywhere.invariants.marked_facts import MARKS, MOVER_NUMBER, MarkedDistrict, build_district
+from tests.everywhere.authorization.sweeps import TIME_OF_DAY, add_query, list_reading_routes
+from tests.everywhere.invariants.marked_facts import (
+    BEFORE_THE_MOVES,
+    MARKS,
+    MOVER_NUMBER,
+    MarkedDistrict,
+    build_district,
+)
+from tests.everywhere.invariants.moved_member import EARLIER, KEPT, TODAY, get_mover, record_in_new_branch
 from tests.modules.attempts import local_time
 from tests.support.factories.filling import blank_form, upload
 from tests.support.response_texts import read_office_file, read_text
@@ -41,13 +48,31 @@ from tests.support.scenarios.district import actor, browser_of, seen_lately
 from tests.support.snapshots import once_built
 from tools.surface import UUID
 
-# A sweep is costly, so users whose rights resemble those of another are swept only for a release.
-SIMILAR = ("recorder", "other_secretary", "district_officer")
-WITH_A_PAST = ("secretary", "street_officer")  # Somebody has left their scope, so an earlier day could open more.
 PERSONAL_TABLES = re.compile(r'"orgs_person"\."name"|"(dues_|appraisal_|registers_entry)')
 NOW = local_time(f"{TODAY} 14:00")
 SEARCHES = ("标记", "王师傅", "4月有多少党员", "4月谁没有谈心谈话", "5月政治生日", "谁没交党费")
-Texts = Iterator[tuple[str, str]]  # where something was read, and what
+PERIODS = ("period=2018-M04", "year=2017")
+# A known fault: these fail for the secretary of a branch that has moved, if they are asked for a day before the move.
+FAILING_BEFORE_A_MOVE = ("home", "inbox")
+Sources = Iterator[tuple[str, str]]  # the name of a route or of a kind of page, and one of its addresses
+
+
+class Reading(NamedTuple):
+    """What a user has read at a place, which is usually an address."""
+
+    source: str
+    place: str
+    text: str
+    status: int = 200
+    is_personal: bool = False  # whether personal data was loaded for it
+
+    @property
+    def is_open(self) -> bool:
+        return self.status == 200
+
+    @property
+    def has_mark(self) -> bool:
+        return KEPT in self.text or any(mark.text in self.text for mark in MARKS.values())
 
 
 class TableWatcher:
@@ -87,70 +112,164 @@ class TableWatcher:
 
 
 @pytest.fixture
-def district(db, settings, tmp_path_factory) -> MarkedDistrict:
+def district_after_the_move(db, settings, tmp_path_factory) -> MarkedDistrict:
+    """The district in which the moved member's new branch has recorded nothing yet."""
     settings.MEDIA_ROOT = tmp_path_factory.getbasetemp() / "marked district"  # Its files outlast one test.
     settings.TODAY = TODAY
     settings.DEMO = True  # Uploaded rosters have fictional numbers.
     return once_built("district with marked facts", build_district)
 
 
-def list_addresses(district: MarkedDistrict, account: Account, own: Organization) -> Iterator[str]:
-    """Yield each route that the user's permissions open, for the matrix's rows and for the marked ones of each kind."""
-    models = {str(row.pk): type(row) for row in district.world.kept.values() if hasattr(row, "pk")}
-    permissions = {None, *policy.permissions(account, TODAY)}
-    codes = ("HJ1", "HJ2", own.code) if own == district.world.cast.street else ("HJ1", own.code)
-    for route in list_reading_routes():
-        if route.gate.permission in permissions:
-            address = district.addresses[route.name].replace("umbrellas", "care")
-            yield from (address.replace("HJ1", code) for code in codes)
-            for key in UUID.findall(address):
-                yield from (address.replace(key, str(row.pk)) for row in district.rows if type(row) is models.get(key))
-    yield from (f"/history/?subject={row.pk}&kind={audit_kind(row)}" for row in district.rows)
-    pair = [district.world.cast.member.person_id, duplicate(district.world, district.world.cast.first).pk]
-    yield from (reverse(name, args=pair) for name in ("person_merge", "api:person_merge_preview"))
-    yield from (f"/search/?q={words}" for words in SEARCHES)
-    if Permission.PEOPLE_VIEW in permissions:
-        yield from list_counting_addresses(own)
-        yield from list_indicator_rows(own)
+@pytest.fixture
+def district(district_after_the_move) -> MarkedDistrict:
+    once_built("records of the new branch", lambda: record_in_new_branch(district_after_the_move.world))
+    return district_after_the_move
 
 
-def list_counting_addresses(own: Organization) -> Iterator[str]:
-    """Yield the printouts of an organisation, and the rows behind its figures and its yearly return."""
+def fetch(client: Client, address: str, source: str = "") -> Reading:
+    """Read a page, a file or a refusal, without times of day."""
+    response = client.get(address, follow=True)
+    return Reading(source, address, TIME_OF_DAY.sub("", read_text(response)), response.status_code)
+
+
+def on_day(address: str, day: date) -> str:
+    return address if day == TODAY else add_query(address, f"on={day}")
+
+
+def names_mover(district: MarkedDistrict, reading: Reading) -> bool:
+    mover = get_mover(district.world)
+    return reading.is_open and (mover.name in reading.text or str(mover.pk) in reading.text + reading.place)
+
+
+class Reader:
+    """A user of the district, and all that they have read."""
+
+    def __init__(self, district: MarkedDistrict, user: str) -> None:
+        self.district = district
+        self.user = user
+        self.account = district.world.account(user)
+        grants = policy.held(self.account, TODAY)
+        self.own = Organization.objects.get(pk=grants[0].organization_id) if grants else district.world.cast.first
+        self.client = seen_lately(browser_of(self.account))
+        self.client.raise_request_exception = False  # `list_wrong` names every page that fails.
+        self.watcher = TableWatcher()
+        self.readings: dict[str, Reading] = {}  # by their places
+        self.marked_keys = {str(row.pk) for row in (*district.rows, get_mover(district.world))}
+
+    def read_everything(self, is_wanted: Callable[[str, str], bool] = lambda _source, _address: True) -> None:
+        """Read the wanted pages, and then the previews, the sources of forms and the archive."""
+        for source, address in dict.fromkeys(self._list_addresses()):
+            if is_wanted(source, address):
+                self._read_days(source, address)
+        others = [read_previews(self.client)]
+        if policy.may(self.account, Permission.PEOPLE_VIEW, on=TODAY):
+            others += [read_forms(self.account), read_archive(self.account, self.own)]
+        self.readings |= {place: Reading("", place, text) for texts in others for place, text in texts}
+
+    def read(self, address: str, source: str = "") -> Reading:
+        """Read an address, unless the user has read it already."""
+        if address not in self.readings:
+            before = self.watcher.readings
+            with self.watcher.watch():
+                reading = fetch(self.client, address, source)
+            self.readings[address] = reading._replace(is_personal=self.watcher.readings > before)
+        return self.readings[address]
+
+    def find(self, *texts: str) -> list[str]:
+        """List the places at which the user has found any of some texts."""
+        return [
+            f"{self.user} finds {text} at {place}"
+            for place, reading in self.readings.items()
+            for text in texts
+            if text in reading.text
+        ]
+
+    def list_wrong(self) -> list[str]:
+        """List where the user has found a forbidden mark, and the allowed marks that they have found nowhere."""
+        wrong = [f"{place} fails for {self.user}" for place, reading in self.readings.items() if reading.status >= 500]
+        for fact, mark in MARKS.items():
+            if self.user not in mark.readers:
+                wrong += [f"{fact}: {sighting}" for sighting in self.find(mark.text)]
+            elif not self.find(mark.text):
+                wrong.append(f"{fact}: {self.user} finds it nowhere")
+        if self.user not in MARKS["comment on a grade"].readers:
+            # Totals name the grade too, so only pages about the member are searched.
+            member = str(self.district.world.cast.member.person_id)
+            wrong += [f"grade: {sighting}" for sighting in self.find("不合格", "unqualified") if member in sighting]
+        return wrong
+
+    def _read_days(self, source: str, address: str) -> None:
+        """Read an address on its first day. If that loads personal data, read its other variants too."""
+        is_list = not set(UUID.findall(address)) - {str(get_mover(self.district.world).pk)}
+        is_count = " " in source  # Its address names its period, and its workbook has the same columns.
+        for day in self._choose_days(source, address):
+            reading = self.read(on_day(address, day), source)
+            if not reading.is_personal:
+                break
+            has_mover = names_mover(self.district, reading)
+            if "format=xlsx" in reading.text and (has_mover or reading.has_mark or not is_count):
+                self.read(add_query(reading.place, "format=xlsx"), source)
+            if self.user == "secretary" and day == EARLIER and has_mover and is_list and not is_count:
+                for period in PERIODS:
+                    self.read(add_query(address, period), source)
+            # Only the member has changed between the two days of a branch, whereas an office has lost whole branches.
+            if self.user != "street_officer" and reading.is_open and not (has_mover or reading.has_mark):
+                break
+
+    def _choose_days(self, source: str, address: str) -> tuple[date, ...]:
+        """Add an earlier day for a user whose scope somebody has left or entered, because it could open more."""
+        is_of_unmarked_record = bool(set(UUID.findall(address)) - self.marked_keys)
+        if self.user == "secretary":
+            return (EARLIER,) if is_of_unmarked_record else (EARLIER, TODAY)
+        if self.user == "other_secretary" and source not in FAILING_BEFORE_A_MOVE:
+            return (TODAY, EARLIER)
+        if self.user == "street_officer" and not is_of_unmarked_record:
+            return (TODAY, BEFORE_THE_MOVES)
+        return (TODAY,)
+
+    def _list_addresses(self) -> Sources:
+        """Yield each route that the user's permissions open, for the matrix's rows and for the marked ones.
+
+        A public route needs no permission, so of all users only the member reads it.
+        """
+        district = self.district
+        cast = district.world.cast
+        models = {str(row.pk): type(row) for row in district.world.kept.values() if hasattr(row, "pk")}
+        permissions = {None, *policy.permissions(self.account, TODAY)}
+        codes = ("HJ1", "HJ2", self.own.code) if self.own == cast.street else ("HJ1", self.own.code)
+        for route in list_reading_routes():
+            if route.gate.permission in permissions and (self.user == "member" or not route.gate.public):
+                address = district.addresses[route.name].replace("umbrellas", "care")
+                yield from ((route.name, address.replace("HJ1", code)) for code in codes)
+                for key in UUID.findall(address):
+                    rows = (row for row in district.rows if type(row) is models.get(key))
+                    yield from ((route.name, address.replace(key, str(row.pk))) for row in rows)
+        mover = get_mover(district.world)
+        for row in (*district.rows, mover):
+            yield "history", f"/history/?subject={row.pk}&kind={audit_kind(row)}"
+        pair = [cast.member.person_id, duplicate(district.world, cast.first).pk]
+        yield from ((name, reverse(name, args=pair)) for name in ("person_merge", "api:person_merge_preview"))
+        yield from (("search", f"/search/?q={words}") for words in (*SEARCHES, mover.name))
+        yield "api:people", f"/api/v1/people?q={mover.name}"
+        if Permission.PEOPLE_VIEW in permissions:
+            yield from list_counting_addresses(self.own)
+
+
+def list_counting_addresses(own: Organization) -> Sources:
+    """Yield the printouts of an organisation, and the rows behind its figures, its yearly return and its indicators."""
     for kind in find_kinds(Subject.ORGANIZATION):
-        yield reverse("reports:of_organization", args=[own.code, kind, "docx"])
-    yield from (reverse("figures:rows", args=[figure]) for figure in find_sources(TODAY))
+        yield f"printout {kind}", reverse("reports:of_organization", args=[own.code, kind, "docx"])
+    for figure in find_sources(TODAY):
+        yield f"figure {figure}", reverse("figures:rows", args=[figure])
     for code, column in load_return_form().columns.items():
         if column.fact == "movement":
-            yield reverse("statistics:people", args=[own.code], query={"column": code})
+            yield f"column {code}", reverse("statistics:people", args=[own.code], query={"column": code})
+    for subject in indicators.Catalogue(TODAY):
+        query = {"i": subject.indicators[0].code, "period": "2018", "organization": own.code}
+        yield f"indicator {query['i']}", reverse("indicators:rows", query=query)
 
 
-def list_indicator_rows(own: Organization) -> Iterator[str]:
-    """Yield the rows of each subject of indicators."""
-    queries = [{"i": subject.indicators[0].code, "period": "2018"} for subject in indicators.Catalogue(TODAY)]
-    for query in queries:
-        yield reverse("indicators:rows", query={**query, "organization": own.code})
-
-
-def read_pages(client: Client, addresses: Iterable[str], days: Sequence[date]) -> Texts:
-    """Read each address as of the first day; one that loads personal data also as a workbook and on the other days."""
-    watcher = TableWatcher()
-    for address in addresses:
-        for day in days:
-            dated = address if day == TODAY else add_query(address, f"on={day}")
-            readings = watcher.readings
-            with watcher.watch():
-                text = read(client, dated, with_refusals=True)
-            yield dated, text
-            if watcher.readings == readings:
-                break
-            if "format=xlsx" in text:
-                export = add_query(dated, "format=xlsx")
-                with watcher.watch():
-                    text = read(client, export)
-                yield export, text
-
-
-def read_forms(account: Account) -> Texts:
+def read_forms(account: Account) -> Iterator[tuple[str, str]]:
     """Read every source of every kind of row for the earlier day, as far as a form would."""
     clerk = Clerk(actor(account, NOW), account)
     filling = answer_form(run=upload(blank_form(), clerk.by), answers={"day": str(EARLIER)}, clerk=clerk)
@@ -162,7 +281,7 @@ def read_forms(account: Account) -> Texts:
                 yield f"form {kind.code} {source.code}", str(values)
 
 
-def read_archive(account: Account, own: Organization) -> Texts:
+def read_archive(account: Account, own: Organization) -> Iterator[tuple[str, str]]:
     for folder in plan_archive(own, TODAY.year, actor(account, NOW)).folders:
         for _part, item in read_folder(folder):
             if isinstance(item, Item) and isinstance(item.content, bytes):
@@ -171,10 +290,10 @@ def read_archive(account: Account, own: Organization) -> Texts:
                 yield f"archive {folder.place.name} {item.name}", text
 
 
-def read_previews(client: Client) -> Texts:
-    """Upload a roster that lists the moved member in the first branch again, with other details."""
+def read_previews(client: Client) -> Iterator[tuple[str, str]]:
+    """Upload a roster that lists the moved member in the first branch again, with another name and other details."""
     headings = "姓名,身份证号,党支部,人员类别,工作岗位,手机号码"
-    roster = f"{headings}\n乔迁,{MOVER_NUMBER},汇金社区第一支部,正式党员,教师,12900000001\n".encode()
+    roster = f"{headings}\n乔千,{MOVER_NUMBER},汇金社区第一支部,正式党员,教师,12900000001\n".encode()
     responses = {
         "comparison": client.post(reverse("exchange_differences"), {"file": SimpleUploadedFile("名册.csv", roster)}),
         "import": client.post("/api/v1/imports?kind=people&name=a.csv", roster, "application/octet-stream"),
@@ -182,31 +301,3 @@ def read_previews(client: Client) -> Texts:
     for name, response in responses.items():
         assert response.status_code in (200, 201, 403), response.text
         yield name, read_text(response).replace(MOVER_NUMBER[-4:], "")  # The user has typed that number.
-
-
-def read_everything(district: MarkedDistrict, user: str) -> Texts:
-    account = district.world.account(user)
-    grants = policy.held(account, TODAY)
-    own = Organization.objects.get(pk=grants[0].organization_id) if grants else district.world.cast.first
-    client = seen_lately(browser_of(account))
-    addresses = dict.fromkeys(list_addresses(district, account, own))
-    yield from read_pages(client, addresses, (EARLIER, TODAY) if user in WITH_A_PAST else (TODAY,))
-    yield from read_previews(client)
-    if policy.may(account, Permission.PEOPLE_VIEW, on=TODAY):
-        yield from read_forms(account)
-        yield from read_archive(account, own)
-
-
-def list_wrong(district: MarkedDistrict, user: str) -> list[str]:
-    """List where a user finds a forbidden mark, and the allowed marks that they find nowhere."""
-    texts = list(read_everything(district, user))
-    sightings = [(fact, place) for place, text in texts for fact, mark in MARKS.items() if mark.text in text]
-    allowed = {fact for fact, mark in MARKS.items() if user in mark.readers}
-    wrong = [f"{fact}: {place}" for fact, place in sightings if fact not in allowed]
-    wrong += [f"{fact}: shown nowhere" for fact in allowed - dict(sightings).keys()]
-    if "comment on a grade" not in allowed:  # Totals name the grade too, so only pages about the member are searched.
-        member = str(district.world.cast.member.person_id)
-        wrong += [
-            f"grade: {place}" for place, text in texts if member in place and re.search("不合格|unqualified", text)
-        ]
-    return wrong

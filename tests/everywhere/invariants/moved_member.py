@@ -36,7 +36,7 @@ NEW = "新支部标记"
 INCOME = "12345.50"
 NEW_DUES = "246.91"
 PHONE = "12900007731"
-NEW_MARKERS = (NEW, NEW_DUES, f"****{PHONE[-4:]}")
+JOB = "职业标记"
 
 
 def get_mover(world: World) -> Person:
@@ -45,7 +45,7 @@ def get_mover(world: World) -> Person:
 
 
 def record_in_former_branch(world: World) -> None:
-    """Record what stays with the first branch: minutes, a decision, the note of a talk and a comment."""
+    """Record what stays with the first branch: minutes, a decision and the note of a talk."""
     cast = world.cast
     person = get_mover(world)
     day = date(2018, 5, 17)
@@ -53,7 +53,7 @@ def record_in_former_branch(world: World) -> None:
     world.kept["member", cast.first.pk] = update_person(person=person, changes={"name": "乔迁"}, because="更名", by=by)
     private = {"minutes": KEPT, "decisions": (DecisionEntry(text=KEPT),), "place": KEPT}
     _hold_and_approve(world, cast.first, by, title="五月党日", **private)
-    _talk_and_appraise(world, cast.first, KEPT, by)
+    _talk(world, cast.first, KEPT, by)
     dues.assessment(person, "4000", by)
 
 
@@ -64,13 +64,14 @@ def move(world: World) -> None:
 
 
 def record_in_new_branch(world: World) -> None:
-    """Record something of every kind about the member, and at last the end of her membership."""
+    """Record something of every kind about the member. At last she leaves, so a roster may enter her again."""
     cast = world.cast
     person = get_mover(world)
     branch = cast.second
     by = Actor(NEW, local_time(f"{LATER} 18:00"), cast.other_secretary.person_id)
     _hold_and_approve(world, branch, by, title=NEW, minutes=NEW)
-    _talk_and_appraise(world, branch, NEW, by)
+    _talk(world, branch, NEW, by)
+    _appraise(branch, by)
     _collect_dues(person, branch, by)
     bonus = find_manual_rules(LATER, Holder.MEMBER)[0].code
     entry = ManualEntry(organization_id=branch.pk, person_id=person.pk, rule=bonus, happened_on=LATER, because=NEW)
@@ -78,10 +79,10 @@ def record_in_new_branch(world: World) -> None:
     record_home_lesson(person=person, entry=HomeLessonEntry(LATER, time(14), time(17), NEW, NEW), by=by)
     appoint_person(person=person, organization=branch, kind=PostKind.ORGANIZATION, starts_on=date(2018, 6, 1), by=by)
     exempt_person(person=person, ground=Ground.ABROAD, starts_on=date(2018, 6, 22), ends_on=None, by=by)
-    changes = {"phone": PHONE, "job": NEW, "floating_since": LATER, "floating_to": NEW}
+    changes = {"phone": PHONE, "job": JOB, "floating_since": LATER, "floating_to": NEW}
     update_person(person=person, changes=changes, because=NEW, by=by, allow_fictional=True)
     by = Actor(NEW, local_time(f"{TODAY} 00:01"), by.person_id)
-    end_membership(person=person, on=date(2018, 6, 28), ground=Ending.SUSPENDED, because=NEW, by=by)
+    end_membership(person=person, on=date(2018, 6, 28), ground=Ending.MOVED_OUT, because=NEW, by=by)
 
 
 def _hold_and_approve(world: World, branch: Organization, by: Actor, **texts: object) -> None:
@@ -89,17 +90,20 @@ def _hold_and_approve(world: World, branch: Organization, by: Actor, **texts: ob
     activity = submit_record(
         entry=RecordEntry(organization_id=branch.pk, institutions=("L05",), **times, **texts), by=by
     )
-    approve_records(submission_ids=[activity.submission_id], by=actor(world.cast.street_officer, by.at))
+    approve_records(submission_ids=[activity.submission_id], by=actor(world.cast.district_officer, by.at))
 
 
-def _talk_and_appraise(world: World, branch: Organization, marker: str, by: Actor) -> None:
+def _talk(world: World, branch: Organization, marker: str, by: Actor) -> None:
     person = get_mover(world)
     people = {"speaker_id": by.person_id, "person_id": person.pk}
     talks.record_talk(entry=talks.TalkEntry(organization_id=branch.pk, held_on=by.on, text=marker, **people), by=by)
+
+
+def _appraise(branch: Organization, by: Actor) -> None:
     entry = RecordEntry(organization_id=branch.pk, institutions=("L07",), title="民主评议", held_on=by.on)
     activity: Activity = submit_record(entry=entry, by=by)
-    sheet = sheets.open_appraisal(activity=activity, year=2017 if marker == KEPT else 2018, by=by)
-    lines = {line.person_id: sheets.LineEntry(grade="qualified", comment=marker) for line in sheet.lines.all()}
+    sheet = sheets.open_appraisal(activity=activity, year=2018, by=by)
+    lines = {line.person_id: sheets.LineEntry(grade="qualified", comment=NEW) for line in sheet.lines.all()}
     sheets.save_sheet(appraisal=sheet, entries=lines, by=by)
     sheets.announce_grades(appraisal=sheet, by=by)
 
