@@ -92,7 +92,9 @@ class Scope:
         return Scope(tuple(inner for part in self.paths if (inner := _intersect(part, path)) is not None))
 
     def condition(self, field: str = "path") -> Q:
-        """Return one condition on a column of paths; an empty scope has none and must not call this."""
+        """Return one condition on a column of paths. No row meets that of an empty scope."""
+        if not self.paths:
+            return Q(pk__in=())
         return reduce(or_, (part.condition(field) for part in self.paths))
 
 

@@ -125,6 +125,8 @@ def test_parts_within_other_parts_are_left_out(cast):
     access.grant(account, Role.SECRETARY, cast.first, Reach.OWN)
     path = Placement.objects.get(organization=cast.street).path
     assert scope(account, P.RECORDS_VIEW, on=DAY).paths == (Reachable(path, Reach.SUBTREE),)
+    elsewhere = scope(account, P.RECORDS_VIEW, on=DAY).limit_to(Placement.objects.get(organization=cast.unit).path)
+    assert list(Placement.objects.filter(elsewhere.condition())) == []
 
 
 def test_nobody_in_particular_may_nothing(db):

@@ -52,8 +52,6 @@ PERSONAL_TABLES = re.compile(r'"orgs_person"\."name"|"(dues_|appraisal_|register
 NOW = local_time(f"{TODAY} 14:00")
 SEARCHES = ("标记", "王师傅", "4月有多少党员", "4月谁没有谈心谈话", "5月政治生日", "谁没交党费")
 PERIODS = ("period=2018-M04", "year=2017")
-# A known fault: these fail for the secretary of a branch that has moved, if they are asked for a day before the move.
-FAILING_BEFORE_A_MOVE = ("home", "inbox")
 Sources = Iterator[tuple[str, str]]  # the name of a route or of a kind of page, and one of its addresses
 
 
@@ -221,7 +219,7 @@ class Reader:
         is_of_unmarked_record = bool(set(UUID.findall(address)) - self.marked_keys)
         if self.user == "secretary":
             return (EARLIER,) if is_of_unmarked_record else (EARLIER, TODAY)
-        if self.user == "other_secretary" and source not in FAILING_BEFORE_A_MOVE:
+        if self.user == "other_secretary":
             return (TODAY, EARLIER)
         if self.user == "street_officer" and not is_of_unmarked_record:
             return (TODAY, BEFORE_THE_MOVES)
