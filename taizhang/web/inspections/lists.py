@@ -89,6 +89,11 @@ def _filter_by_state(rows: VisitQuerySet, state: str) -> VisitQuerySet:
     return chosen.get(state, rows.cancelled())
 
 
+def _filter_by_year(rows: VisitQuerySet, year: int) -> VisitQuerySet:
+    # Django compares with the first and the last day of the year, and there are no days before the year 1.
+    return rows.filter(visits_on__year=year) if year >= date.min.year else rows.none()
+
+
 def _search(rows: VisitQuerySet, text: str) -> VisitQuerySet:
     """Find the visits to an organisation by name, code or pinyin, and those by purpose."""
     return rows.filter(Q(purpose__icontains=text) | matches_words(text, "org_place__search"))
@@ -111,7 +116,7 @@ class VisitFilter(Filter):
     )
     day: date | None = condition(_("Day"), "visits_on", default=None, type="date")
     period: Period | None = condition(_("Period"), VisitQuerySet.in_period, default=None, type="hidden")
-    year: int | None = condition(_("Year"), "visits_on__year", default=None, type="hidden")
+    year: int | None = condition(_("Year"), _filter_by_year, default=None, type="hidden")
 
 
 @dataclass(frozen=True)

@@ -37,7 +37,6 @@ RARE = (
 )
 WITH_RARE = ("/indicators/", "/api/v1/indicators", "/overview/", "/wall/", "/search/", "/reports/", "/audit/")
 WHATEVER_THE_QUERY = (403, 405)
-KNOWN_FAULT = "/visits/?year=0"
 BRIEF = {"Accept": "application/json"}  # a refusal without the page around it
 
 
@@ -52,23 +51,18 @@ def list_failing_queries(client: Client, page: str) -> Iterator[str]:
 
 
 @pytest.mark.parametrize(("who", "also"), [("district_officer", ()), ("audit_admin", ("/audit/",))])
-def test_no_address_makes_a_page_fail(cast, who, also):
-    client = seen_lately(browser_of(getattr(cast, who)))
+def test_no_address_makes_a_page_fail(town, who, also):
+    client = seen_lately(browser_of(getattr(town, who)))
     client.raise_request_exception = False
     failing = [address for page in also or business_pages() for address in list_failing_queries(client, page)]
-    assert [address for address in failing if not address.startswith(f"{KNOWN_FAULT}&")] == []
+    assert failing == []
 
 
-@pytest.mark.xfail(strict=True, raises=ValueError, reason="The filter builds a date in the year 0.")
-def test_the_list_of_visits_does_not_fail_on_the_year_zero(cast):
-    assert browser_of(cast.district_officer).get(KNOWN_FAULT).status_code < 500
-
-
-def test_a_control_sign_in_a_form_is_refused_in_a_sentence_and_nothing_is_written(cast):
-    activity = gathering(cast)
-    duty = Duty.objects.filter(organization=cast.first, claims__isnull=True).first()
-    office = browser_of(cast.street_officer)
-    secretary = browser_of(cast.secretary)
+def test_a_control_sign_in_a_form_is_refused_in_a_sentence_and_nothing_is_written(town):
+    activity = gathering(town)
+    duty = Duty.objects.filter(organization=town.first, claims__isnull=True).first()
+    office = browser_of(town.street_officer)
+    secretary = browser_of(town.secretary)
     form = {"organization": "HJ1", "title": "a\0b", "held_on": "2018-05-17", "institutions": "L05"}
     before = everything()
     for client, address, sent in (

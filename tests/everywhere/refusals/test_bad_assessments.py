@@ -36,17 +36,8 @@ from tests.domain.assessments.quarter import (
 )
 from tests.domain.assessments.reviewed import G, voting
 from tests.everywhere.refusals.speech import refused_in_chinese
-from tests.support.scenarios.people import assemble
-from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-@built_once
-def cast(db: None):
-    """The cast in its first quarter, of which nothing was owed yet."""
-    return assemble()
 
 
 def test_a_period_is_not_closed_too_early_without_a_scheme_or_on_facts_that_have_changed(cast):
