@@ -1,14 +1,17 @@
 """Relief lowers one member's dues for a limited time, and only while somebody else's approval stands."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from decimal import Decimal
 
 import pytest
 
+from taizhang.core.retention import find_retention_rule
 from taizhang.domain.orgs.models import Person
 from taizhang.modules.dues.actions import reliefs
 from taizhang.modules.dues.members import load_member
 from taizhang.modules.dues.models import Relief
+from taizhang.modules.dues.retention import clear_reasons
+from taizhang.modules.dues.waiting import find_reliefs_to_decide
 from tests.modules.dues.helpers import ask, decide
 from tests.modules.dues.steps import BY, find_refusal, may
 from tests.support.factories import dues
@@ -77,3 +80,28 @@ def test_nobody_approves_their_own_relief(town):
     assert find_refusal(reliefs.decide_relief, relief=relief, accept=True, by=actor(town.street_officer)) == "own"
     declined = decide(relief, accept=False)
     assert find_refusal(reliefs.reopen_relief, relief=declined, by=actor(town.street_officer)) == "own"
+
+
+def test_a_request_is_kept_apart_from_other_members_other_months_and_decided_requests(town, member):
+    dues.assessment(town.recorder.person, by=BY)
+    declined = ask(member, "2018-04", "2018-05")
+    of_recorder = ask(town.recorder.person, "2018-04", "2018-05")
+    earlier = ask(member, "2018-01", "2018-02")
+    decide(declined, accept=False)
+    again = ask(member, "2018-04", "2018-05")
+    assert find_refusal(ask, member, "2018-02", "2018-03") == "relief-twice"
+
+    def list_to_decide(person):
+        return set(find_reliefs_to_decide(again.office_id, person.pk))
+
+    assert list_to_decide(town.street_officer.person) == {of_recorder, earlier, again}
+    assert list_to_decide(member) == {of_recorder}
+    assert not find_reliefs_to_decide(town.unit.pk, town.street_officer.person_id)
+    Relief.objects.filter(pk=earlier.pk).update(recorded_by_id=town.street_officer.person_id)
+    assert list_to_decide(town.street_officer.person) == {of_recorder, again}
+
+    # The reasons are cleared once, and only of relief that ended long enough ago.
+    end_of_march = datetime(2018, 3, 31, tzinfo=UTC)
+    moment = end_of_march + (end_of_march - find_retention_rule("dues-relief").before(end_of_march))
+    assert (clear_reasons(moment), clear_reasons(moment)) == (1, 0)
+    assert list(Relief.objects.filter(because="")) == [earlier]

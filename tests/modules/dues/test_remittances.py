@@ -9,6 +9,8 @@ import pytest
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.actions.checks import check_day, check_positive
 from taizhang.modules.dues.entries import RemittanceEntry
+from taizhang.modules.dues.models import Remittance
+from taizhang.modules.dues.waiting import find_disputed, find_remittances_to_confirm
 from tests.modules.dues.steps import (
     BY,
     TODAY,
@@ -167,3 +169,28 @@ def test_the_share_of_the_central_committee_in_a_takeover_is_at_most_what_is_hel
     merge_first_branch(town)
     taken = take_over(town)
     assert (taken.amount, taken.central) == (800, 800)
+
+
+def test_a_remittance_counts_and_waits_only_for_its_own_receiver_from_its_own_days(town):
+    give(town.member.person, 500, may(10))
+    give(town.other_secretary.person, 500, may(10))
+    confirmed = confirm(send(town.first, 100, may(12)), may(17))
+    declined = decline(send(town.first, 30, may(13)))
+    of_second = send(town.second, 40, may(15))
+    receiver = confirmed.receiver
+
+    assert [load_total(town.first, may(day)).passed_on for day in (11, 12)] == [0, 100]
+    assert [load_total(receiver, may(day)).received for day in (16, 17)] == [0, 100]
+    assert load_total(town.unit).received == 0
+
+    def list_to_confirm(day):
+        return list(find_remittances_to_confirm(receiver.pk, town.street_officer.person_id, may(day)))
+
+    assert (list_to_confirm(14), list_to_confirm(15)) == ([], [of_second])
+    Remittance.objects.filter(pk=of_second.pk).update(recorded_by_id=town.street_officer.person_id)
+    assert list_to_confirm(15) == []
+
+    # Declined money is disputed until its sender has sent some again.
+    assert (list(find_disputed(town.first.pk)), list(find_disputed(town.second.pk))) == ([declined], [])
+    send(town.first, 30)
+    assert list(find_disputed(town.first.pk)) == []
