@@ -16,54 +16,26 @@ from tests.support.factories.duties import DAY, actor, claimed, decision_duty, d
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-def test_a_claim_meets_its_duty_and_says_by_what_and_when():
-    owed = duty()
-    by = actor("李审核")
-    claim = claimed(owed, held_on=date(2018, 5, 16))
-    assert fulfil(claims=[claim], by=by) == {owed.pk}
-    made = Fulfilment.objects.standing().get()
-    assert (made.duty_id, made.source_id, made.held_on) == (owed.pk, claim.source_id, date(2018, 5, 16))
-    assert (made.learnt_at, made.by_name, made.by_person_id) == (claim.learnt_at, "李审核", by.person_id)
-
-
-def test_meeting_twice_is_harmless():
-    owed = duty()
-    first = claimed(owed)
-    second = claimed(owed, approved=2)
-    assert fulfil(claims=[first, second], by=actor()) == {owed.pk}
-    assert fulfil(claims=[second], by=actor()) == set()
-    assert Fulfilment.objects.standing().get().source_id == first.source_id
-
-
-def test_a_duty_needs_as_many_gatherings_as_its_rule_says():
-    owed = duty()
-    Duty.objects.filter(pk=owed.pk).update(needed=2)
-    assert fulfil(claims=[claimed(owed, approved=1)], by=actor()) == set()
-    assert fulfil(claims=[claimed(owed, approved=2)], by=actor()) == {owed.pk}
-
-
-def test_many_duties_are_met_in_one_statement(django_assert_num_queries):
+def test_a_claim_meets_its_duty_once_and_another_claim_keeps_it_met(django_assert_num_queries):
     place = stand("B")
     people(place, 3)
-    owed = [duty(place, code) for code in ("L01", "L04", "L05", "L14")]
-    claims = [claimed(each) for each in owed]
+    owed, other = duty(place), duty(place, "L14")
+    by = actor("李审核")
+    claim = claimed(owed, held_on=date(2018, 5, 16), at=datetime(2018, 5, 18, 15, 59, tzinfo=UTC))  # 23:59 in Zhengzhou
     with django_assert_num_queries(4):  # the check for results and the statement, within a savepoint
-        assert len(fulfil(claims=claims, by=actor())) == 4
-    assert fulfil(claims=[], by=actor()) == set()
+        assert fulfil(claims=[claim, claimed(other)], by=by) == {owed.pk, other.pk}
+    assert fulfil(claims=[claimed(owed, approved=2)], by=by) == set()
+    made = Fulfilment.objects.get(duty=owed)
+    assert (made.source_id, made.held_on, made.learnt_at) == (claim.source_id, claim.held_on, claim.learnt_at)
+    assert (made.by_name, made.by_person_id) == ("李审核", by.person_id)
+    assert [list(Duty.objects.met(date(2018, 5, day))) for day in (17, 18)] == [[], [owed]]
 
-
-def test_what_a_source_met_is_taken_back():
-    made = fulfilment()
-    assert unfulfil(source_ids=[made.source_id], by=actor()) == 1
-    assert unfulfil(source_ids=[made.source_id], by=actor()) == 0
-    assert Duty.objects.unfinished().filter(pk=made.duty_id).exists()
-
-
-def test_a_duty_stays_met_while_another_claim_is_enough_for_it():
-    made = fulfilment()
-    other = claimed(made.duty, approved=1)
-    unfulfil(source_ids=[made.source_id], remaining=[other], by=actor())
-    assert Fulfilment.objects.standing().get(duty=made.duty).source_id == other.source_id
+    remaining = claimed(owed)
+    unfulfil(source_ids=[claim.source_id], remaining=[remaining], by=by)
+    assert Fulfilment.objects.standing().get(duty=owed).source_id == remaining.source_id
+    assert [unfulfil(source_ids=[remaining.source_id], by=by) for _time in range(2)] == [1, 0]
+    assert Duty.objects.met().get() == other
+    assert [each.pk for each in hold(sorted([owed.pk, other.pk], reverse=True))] == sorted([owed.pk, other.pk])
 
 
 def test_a_duty_that_needs_two_is_open_again_when_the_first_is_undone():
@@ -71,25 +43,11 @@ def test_a_duty_that_needs_two_is_open_again_when_the_first_is_undone():
     Duty.objects.filter(pk=owed.pk).update(needed=2)
     first = claimed(owed, approved=1)
     second = claimed(owed, approved=2)
-    fulfil(claims=[first, second], by=actor())
+    assert fulfil(claims=[first], by=actor()) == set()
+    assert fulfil(claims=[first, second], by=actor()) == {owed.pk}
     left = claimed(owed, approved=1, source=second.source_id)
     unfulfil(source_ids=[first.source_id], remaining=[left], by=actor())
     assert not Fulfilment.objects.standing().exists()
-
-
-def test_held_duties_come_in_one_order():
-    place = stand("B")
-    owed = [duty(place, code) for code in ("L14", "L05")]
-    assert [each.pk for each in hold(reversed([each.pk for each in owed]))] == sorted(each.pk for each in owed)
-
-
-def test_what_we_learnt_later_was_not_met_then():
-    made = fulfilment(held_on=date(2018, 5, 16), at=datetime(2018, 5, 18, 15, 59, tzinfo=UTC))  # 23:59 in Zhengzhou
-    duties = Duty.objects.filter(pk=made.duty_id)
-    assert not duties.met(date(2018, 5, 17)).exists()
-    assert duties.unfinished(date(2018, 5, 17)).exists()
-    assert duties.met(date(2018, 5, 18)).exists()
-    assert duties.met().exists()
 
 
 def test_a_decision_becomes_a_duty_of_its_owner():
@@ -125,20 +83,23 @@ def test_duties_of_decisions_lapse_with_the_approval_that_made_them_and_come_bac
     assert Duty.objects.owed().get() == made
 
 
-def test_nobody_takes_back_a_waiver_that_nobody_gave():
+def test_a_waiver_that_lapsed_and_one_that_was_given_are_kept_apart():
     made = decision_duty()
     drop_decisions(decision_ids=[made.source_id], because="人数有误", by=actor())
     with refused("duties.lapsed"):
         withdraw_waiver(duty=made, because="仍需办理", by=actor())
 
-
-def test_what_was_waived_stays_so_whatever_becomes_of_its_approval():
-    made = decision_duty()
+    # What somebody waived stays so, whatever becomes of its approval.
+    lapsed = made
+    made = decision_duty(lapsed.organization.placements.get())
     decided = Decided(made.source_id, made.organization_id, made.title, None, DAY, made.due_on)
     waive_duty(duty=made, because="已无必要", by=actor())
     assert drop_decisions(decision_ids=[made.source_id], because="人数有误", by=actor()) == 0
     from_decisions(decisions=[decided], by=actor())
-    assert Waiver.objects.standing().get(duty=made).because == "已无必要"
+    assert dict(Waiver.objects.standing().values_list("duty", "because")) == {
+        made.pk: "已无必要",
+        lapsed.pk: "人数有误",
+    }
 
 
 def test_a_decision_already_carried_out_keeps_its_duty():

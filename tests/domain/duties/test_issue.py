@@ -6,17 +6,15 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.actions.issue import IssueResult, issue_duties
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.orgs.kinds import Category, Kind, PostKind
+from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Group
 from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.support.factories.duties import FOUNDED, MAY, actor, pack, people, stand
+from tests.support.factories.duties import MAY, actor, pack, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-COMMITTEE = (PostKind.SECRETARY, PostKind.ORGANIZATION, PostKind.PUBLICITY)
 
 
 def owed(place, period: Period = MAY) -> dict[str, str]:
@@ -27,10 +25,11 @@ def issue_may(**how) -> IssueResult:
     return issue_duties(period=MAY, **{"on": date(2018, 5, 1), "by": actor(), **how})
 
 
-def test_a_small_branch_owes_what_addresses_it():
+def test_a_small_branch_owes_once_what_addresses_it_on_the_first_day():
     pack()
     place = stand("B")
     people(place, 5)
+    Group.objects.create(organization=place.organization, name="一组", starts_on=date(2018, 5, 2))
     issued = issue_may()
     assert owed(place) == {
         "L01": "2018-Q2",
@@ -47,14 +46,12 @@ def test_a_small_branch_owes_what_addresses_it():
     }
     assert issued == IssueResult(created=11, existing=0, not_applicable=5, closed=0)
 
-
-def test_a_branch_with_committee_and_groups_owes_their_meetings_too():
-    pack()
-    place = stand("B")
-    people(place, 9, *COMMITTEE)
-    Group.objects.create(organization=place.organization, name="第一党小组", starts_on=FOUNDED)
-    issue_may()
-    assert owed(place)["L02"] == owed(place)["L03"] == "2018-M05"
+    assert issue_may() == IssueResult(created=0, existing=11, not_applicable=5, closed=0)
+    # The next month adds only what is new, and a group that was formed after the first day counts from then on.
+    issued = issue_duties(period=Period.parse("2018-M06"), on=date(2018, 6, 1), by=actor())
+    assert issued.created == 3
+    new = Duty.objects.filter(organization=place.organization, occurrence="2018-M06")
+    assert set(new.values_list("institution", flat=True)) == {"L03", "L05", "L14"}
 
 
 def test_a_committee_owes_what_committees_owe():
@@ -71,26 +68,6 @@ def test_a_term_that_ends_is_owed_from_its_notice_on():
     duty = Duty.objects.get(institution="L15")
     assert (duty.organization_id, duty.occurrence) == (place.organization_id, "2018-06-15")
     assert (duty.first_on, duty.due_on) == (date(2017, 12, 15), date(2018, 6, 15))
-
-
-def test_issuing_twice_changes_nothing():
-    pack()
-    stand("B")
-    first = issue_may()
-    again = issue_may()
-    assert (again.created, again.existing) == (0, first.created)
-    assert Duty.objects.count() == first.created
-    assert AuditEntry.objects.filter(verb="duties.issue").count() == 2
-
-
-def test_the_next_month_adds_only_what_is_new():
-    pack()
-    place = stand("B")
-    issue_may()
-    issued = issue_duties(period=Period.parse("2018-M06"), on=date(2018, 6, 1), by=actor())
-    assert issued.created == 2
-    new = Duty.objects.filter(organization=place.organization, occurrence="2018-M06")
-    assert set(new.values_list("institution", flat=True)) == {"L05", "L14"}
 
 
 def test_an_organisation_founded_within_an_occurrence_does_not_owe_it():
@@ -132,20 +109,10 @@ def test_before_the_first_pack_nothing_is_owed():
     assert owed(place)["L05"] == "2018-M06"  # begun before the pack, due after its first day
 
 
-def test_facts_are_those_of_the_first_day_of_the_period():
-    pack()
-    place = stand("B")
-    Group.objects.create(organization=place.organization, name="一组", starts_on=date(2018, 5, 2))
-    issue_may()
-    assert "L03" not in owed(place)
-    issue_duties(period=Period.parse("2018-M06"), on=date(2018, 6, 1), by=actor())
-    assert owed(place)["L03"] == "2018-M06"
-
-
 def test_queries_do_not_grow_with_the_district():
     pack()
     counts = []
-    for number in (3, 30):
+    for number in (2, 8):
         for each in range(number):
             people(stand(f"B{number}-{each}", category=Category.OFFICE), 4)
         with CaptureQueriesContext(

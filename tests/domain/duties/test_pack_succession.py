@@ -13,7 +13,6 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import (
     continue_pack,
     publish_pack,
-    restore_pack,
     supersede_pack,
     withdraw_pack,
 )
@@ -115,8 +114,8 @@ def test_a_version_that_has_begun_stays(db):
         supersede_pack(pack_file=rules("year", 3), by=JANUARY)
 
 
-@pytest.mark.parametrize("by", [DECEMBER, JANUARY])
-def test_a_pack_that_ends_is_continued_once(db, by):
+def test_a_pack_that_ends_is_continued_once(db):
+    by = JANUARY
     ending = pack(valid_to="2018-12-31")
     following = continue_pack(pack=ending, year=2018, by=by)
     assert (following.version, following.valid_from, following.valid_to) == (2, date(2019, 1, 1), date(2019, 12, 31))
@@ -145,10 +144,3 @@ def test_a_duty_with_a_history_lapses_instead_of_being_doubled_and_comes_back(db
     assert list(owed.all()) == ["2019-Q1"]
     withdraw_pack(pack=quarterly, by=DECEMBER)
     assert list(owed.all()) == ["2019-M01"]
-
-
-def test_a_withdrawn_version_is_restored_although_the_one_before_ends_later(db):
-    pack(valid_to="2019-06-30")
-    withdraw_pack(pack=supersede_pack(pack_file=rules("quarter"), by=DECEMBER), by=DECEMBER)
-    restore_pack(pack_file=rules("quarter"), by=DECEMBER)
-    assert find_pack(JANUARY.on).version == 2

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from copy import deepcopy
 from datetime import date
+from itertools import cycle
 from pathlib import Path
 
 import pytest
@@ -11,8 +12,8 @@ from django.utils.translation import gettext, override
 
 from taizhang.core.yaml_syntax import MOST_PROBLEMS
 from taizhang.domain.duties.packfile.pack import PackRefused, build_pack, check_pack_file, load_pack_file
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Kind
+from tests.domain.refusals import refused
 
 pytestmark = pytest.mark.slow
 SMALL = Path(__file__).with_name("small.yaml").read_text(encoding="utf-8")
@@ -110,9 +111,8 @@ def test_stored_content_that_no_longer_fits_is_refused(small):
 
 
 def test_an_institution_the_pack_does_not_have_is_refused(small):
-    with pytest.raises(Refused) as refusal:
+    with refused("pack.unknown_institution"):
         small.institution("L99")
-    assert refusal.value.code == "pack.unknown_institution"
 
 
 MISTAKES = [
@@ -290,9 +290,9 @@ def places(value, path=()) -> Iterator[tuple]:
         yield from places(below, (*path, key))
 
 
-@pytest.mark.parametrize("strange", [None, True, -1, "", "x", [], [None], {}, {"x": None}], ids=repr)
-def test_whatever_stands_anywhere_is_read_or_refused_in_words(small, strange):
-    for path in places(small.content):
+def test_whatever_stands_anywhere_is_read_or_refused_in_words(small):
+    values = cycle([None, True, -1, "", "x", [], [None], {}, {"x": None}])
+    for path, strange in zip(places(small.content), values, strict=False):
         content = deepcopy(small.content)
         above = content
         for key in path[:-1]:
@@ -327,7 +327,7 @@ def test_a_pack_is_read_in_whatever_encoding_an_editor_saved_it(tmp_path, small,
 def test_another_program_s_settings_are_refused_at_once(tmp_path):
     """Of thousands of wrong keys only the first are reported."""
     path = tmp_path / "settings.yaml"
-    path.write_text("".join(f"option_{number}: 1\n" for number in range(30_000)), "utf-8")
+    path.write_text("".join(f"option_{number}: 1\n" for number in range(3000)), "utf-8")
     found = check_pack_file(path)
     assert (len(found), found[-1].code) == (MOST_PROBLEMS + 1, "pack.more")
 

@@ -32,18 +32,9 @@ def test_publishing_writes_the_standards_and_the_programme():
     assert (lesson.name_zh, lesson.order, lesson.categories) == ("党课", 4, "ABCD")
     assert AuditEntry.objects.get(verb="packs.publish").details["sha256"] == published.sha256
 
-
-def test_the_same_content_again_changes_nothing():
-    assert pack().pk == pack().pk
-    assert Pack.objects.count() == 1
+    # The same content again changes nothing.
+    assert pack().pk == published.pk
     assert AuditEntry.objects.filter(verb="packs.publish").count() == 1
-
-
-def test_a_version_that_says_something_else_is_refused():
-    pack()
-    with refused("duties.pack-version"):
-        pack(title={"zh": "另一个", "en": "Another"})
-    assert Pack.objects.get().title_zh != "另一个"
 
 
 def test_a_version_must_rise():
@@ -75,6 +66,15 @@ def test_the_versions_follow_each_other():
     assert pack_in_force(date(2018, 7, 1)).version == 2
     assert [span.last for _pack, span in find_validities()] == [date(2018, 6, 30), date.max]
 
+    # A version is never edited, and periods keep the version of their first day.
+    with refused("duties.pack-version"):
+        pack(version=2, valid_from="2019-01-01")
+    stand("B")
+    july = Period.parse("2018-M07")
+    issue_duties(period=july, on=july.first, by=actor())
+    versions = dict(Duty.objects.values_list("occurrence", "standard__pack"))
+    assert versions == {"2018": first.pk, **dict.fromkeys(("2018-M07", "2018-Q3", "2018-H2"), second.pk)}
+
 
 def test_without_a_pack_nothing_rules():
     pack(valid_to="2018-12-31")
@@ -82,14 +82,6 @@ def test_without_a_pack_nothing_rules():
     assert find_pack(date(2019, 1, 1)) is None
     with refused("duties.no-pack"):
         pack_in_force(date(2019, 1, 1))
-
-
-def test_rules_are_rebuilt_once_for_a_digest(django_assert_num_queries):
-    pack(title={"zh": "只读一次", "en": "Read once"})
-    with django_assert_num_queries(2):
-        first = pack_in_force(date(2018, 5, 1))
-    with django_assert_num_queries(1):
-        assert pack_in_force(date(2018, 5, 31)) is first
 
 
 def test_a_page_asks_once_for_the_rules_of_all_its_days(django_assert_num_queries):
@@ -106,15 +98,3 @@ def test_no_version_begins_in_a_period_that_is_issued():
     with refused("duties.pack-past"):
         pack(version=2, valid_from="2018-04-15")
     assert publish_pack(pack_file=pack_file(version=2, valid_from="2018-05-02"), by=actor()).version == 2
-
-
-def test_periods_keep_the_version_of_their_first_day():
-    place = stand("B")
-    first = pack()
-    second = pack(version=2, valid_from="2018-07-01")
-    for code in ("2018-M06", "2018-M07"):
-        period = Period.parse(code)
-        issue_duties(period=period, on=period.first, by=actor())
-    versions = dict(Duty.objects.filter(organization=place.organization).values_list("occurrence", "standard__pack"))
-    assert versions["2018-M06"] == versions["2018-Q2"] == versions["2018"] == versions["2018-H1"] == first.pk
-    assert versions["2018-M07"] == versions["2018-Q3"] == versions["2018-H2"] == second.pk

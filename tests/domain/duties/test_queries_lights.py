@@ -27,23 +27,7 @@ def left(place, on: date) -> list[Duty]:
     return [duty for duty in find_current_duties(place.id, on) if not duty.done]
 
 
-def test_each_thing_that_lights_a_branch_is_closed_by_the_branch_at_once(place):
-    for number in range(3):
-        decision_duty(place.place, title=f"第{number}件", decided_on=DAY, due_on=DAY + timedelta(days=number))
-    secretary = place.recorder.later(MORNING)
-    assert calculate_lights(["/"], LATER)[place.id].light is Light.RED
-    lit = {duty.pk: duty for duty in left(place, LATER)}
-    while lit:
-        _key, duty = lit.popitem()
-        if duty.source_id:
-            close_decision(duty=duty, done_on=LATER, words="已办完", by=secretary)
-        else:
-            explain_duties(duty=duty, words="当月没有开成", by=secretary)
-        assert {each.pk for each in left(place, LATER)} == set(lit)
-    assert calculate_lights(["/"], LATER)[place.id].light is Light.GREEN
-
-
-def test_what_lights_an_office_is_closed_by_the_office(place):
+def test_whatever_lights_an_office_or_a_branch_is_closed_by_itself(place):
     office = place.street.organization_id
     late = LATER + timedelta(days=8)
     secretary, reviewer = (who.later(MORNING) for who in (place.recorder, place.reviewer))
@@ -55,3 +39,10 @@ def test_what_lights_an_office_is_closed_by_the_office(place):
     answer_explanations(duties=[duty.pk for duty in owed], words="按未开展记", noted=True, by=reviewer)
     assert calculate_lights(["/"], late)[office].unfinished == before
     assert calculate_lights(["/"], late)[place.id].light is Light.GREEN
+
+    # Decisions light the branch until it closes them.
+    decisions = [decision_duty(place.place, decided_on=DAY, due_on=DAY) for _number in range(3)]
+    assert calculate_lights(["/"], late)[place.id].light is Light.YELLOW
+    for duty in decisions:
+        close_decision(duty=duty, done_on=LATER, words="已办完", by=secretary)
+    assert left(place, late) == []

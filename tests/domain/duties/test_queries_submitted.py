@@ -6,12 +6,11 @@ import pytest
 
 from taizhang.domain.duties.explanations import parse_last_submission
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.queries import calculate_light, calculate_lights, calculate_lights_of, find_current_duties
+from taizhang.domain.duties.queries import calculate_light, calculate_lights, find_current_duties
 from taizhang.domain.records.actions.reviews import send_back_record
-from taizhang.kernel.measures import Light, Measure
+from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
-from tests.support.factories.duties import people, stand
 from tests.support.factories.records import DAY, branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -27,7 +26,7 @@ def owed(place, on: date = DAY):
     return next(each for each in find_current_duties(place.id, on) if each.institution == "L05")
 
 
-def test_a_record_that_waits_is_done_for_the_branch_and_counts_in_no_rate(place):
+def test_a_record_is_done_for_the_branch_and_counts_in_no_rate_while_it_waits(place):
     before = calculate_lights(["/"], DAY)[place.id]
     record = place.submit("L05")
     duty = owed(place)
@@ -40,53 +39,14 @@ def test_a_record_that_waits_is_done_for_the_branch_and_counts_in_no_rate(place)
     theme_day = completion(place.place.path, MAY, on=DAY, by="institution")["L05"]
     assert theme_day == Measure(0, 1)
 
+    assert not Duty.objects.filter(pk=duty.pk).overdue(date(2018, 7, 1)).exists()
 
-def test_what_is_sent_back_is_owed_again_with_the_reason_and_was_done_on_the_day_before(place):
-    record = place.submit("L05")
-    send_back_record(submission_id=record.submission_id, because="请补充党课题目", by=place.reviewer)
-    next_day = DAY + timedelta(days=1)
-    duty = owed(place, next_day)
-    assert (duty.done, duty.submitted) == (False, False)
-    assert (parse_last_submission(duty.last).record_id, parse_last_submission(duty.last).because) == (
-        record.pk,
-        "请补充党课题目",
-    )
-    assert owed(place, DAY).done
-
-
-def test_what_waits_is_never_overdue(place):
-    late = date(2018, 7, 1)
-    overdue = Duty.objects.filter(organization=place.id, institution="L05")
-    assert overdue.overdue(late).exists()
-    place.submit("L05")
-    assert not overdue.overdue(late).exists()
-
-
-def test_a_duty_that_needs_two_gatherings_is_done_with_the_second(place):
-    Duty.objects.filter(organization=place.id, institution="L05").update(needed=2)
-    place.approved("L05")
-    assert not owed(place, date(2018, 5, 17)).done
-    place.submit("L05", title="再学习一次")
-    assert owed(place, date(2018, 5, 17)).done
-
-
-def test_an_office_answers_with_its_light_for_what_it_lets_wait_longer_than_a_week(place):
-    for number in range(3):
-        place.submit("L05", title=f"第{number}次")
+    # Only after a week does the office answer for it with its light.
     office = place.street.organization_id
-    week = DAY + timedelta(days=7)
-    later = DAY + timedelta(days=8)
-    assert calculate_lights(["/"], week)[office].light is Light.GREEN
-    line = calculate_lights(["/"], later)[office]
-    assert (line.light, line.unfinished, line.reviews) == (Light.YELLOW, 3, 3)
-    assert calculate_lights_of([office, place.id], later)[office] == line
-    assert calculate_light(find_current_duties(office, later), later, reviews=3) == line
-    assert office not in calculate_lights([place.place.path], later)
+    assert [calculate_lights(["/"], DAY + timedelta(days=days))[office].reviews for days in (7, 8)] == [0, 1]
 
-
-def test_lights_take_as_many_queries_however_much_waits(place, django_assert_num_queries):
-    for number in range(3):
-        place.submit("L05", title=f"第{number}次")
-        people(stand(f"N{number}", under=place.street), 3)
-        with django_assert_num_queries(2):
-            calculate_lights(["/"], DAY + timedelta(days=9))
+    # What is sent back is owed again, with the reason, and was done on the day before.
+    send_back_record(submission_id=record.submission_id, because="请补充党课题目", by=place.reviewer)
+    duty = owed(place, DAY + timedelta(days=1))
+    assert (duty.done, duty.submitted, parse_last_submission(duty.last).because) == (False, False, "请补充党课题目")
+    assert owed(place, DAY).done

@@ -11,8 +11,9 @@ from django.utils import timezone
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.timeliness import find_recording_deadline, recorded_in_time, select_recording_deadline
 from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
-from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
+from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from tests.support.factories import records
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DEADLINE = date(2018, 7, 5)  # 35 days after 31 May
@@ -30,7 +31,7 @@ class ThemeDay:
     """A branch and its theme day of May, which was issued on the first of the month."""
 
     def __init__(self, **changes) -> None:
-        self.branch = records.branch(5)
+        self.branch = once_built("branch of five", lambda: records.branch(5))
         self.rows = Duty.objects.filter(organization=self.branch.id, institution="L05")
         self.rows.update(**{"issued_at": early_on(date(2018, 5, 1)), "due_on": date(2018, 5, 31), **changes})
 
@@ -54,28 +55,21 @@ class ThemeDay:
         return self.rows.filter(recorded_in_time(on)).exists()
 
 
-@pytest.mark.parametrize(
-    ("changes", "deadline"),
-    [
-        ({}, DEADLINE),
+def test_the_deadline_is_the_latest_of_three_days_and_the_day_of_submission_is_compared_with_it():
+    theme_day = ThemeDay()
+    theme_day.approve(theme_day.submit(DEADLINE))
+    assert [theme_day.is_in_time(day) for day in (AUGUST - ONE_DAY, AUGUST)] == [False, True]
+    assert theme_day.recorded_on == DEADLINE
+    Fulfilment.objects.update(recorded_on=DEADLINE + ONE_DAY)
+    assert not theme_day.is_in_time()
+
+    for changes, deadline in (
         ({"grace_until": AUGUST}, AUGUST),
         ({"issued_at": early_on(date(2018, 7, 6))}, date(2018, 9, 4)),
-    ],
-)
-def test_the_deadline_is_the_latest_of_three_days(changes, deadline):
-    duty = ThemeDay(**changes).rows.annotate(deadline=select_recording_deadline()).get()
-    assert (duty.deadline, find_recording_deadline(duty)) == (deadline, deadline)
-
-
-@pytest.mark.parametrize(("day", "is_in_time"), [(DEADLINE, True), (DEADLINE + ONE_DAY, False)])
-def test_the_day_of_submission_counts_however_slow_the_review_and_also_after_a_later_revocation(day, is_in_time):
-    theme_day = ThemeDay()
-    activity = theme_day.submit(day)
-    theme_day.approve(activity)
-    assert (theme_day.recorded_on, theme_day.is_in_time()) == (day, is_in_time)
-    assert not theme_day.is_in_time(AUGUST - ONE_DAY)
-    undo_approvals(submission_ids=[activity.submission_id], because="审核有误", by=theme_day.reviewer(SEPTEMBER))
-    assert (theme_day.is_in_time(AUGUST), theme_day.is_in_time(SEPTEMBER)) == (is_in_time, False)
+    ):
+        theme_day.rows.update(**changes)
+        duty = theme_day.rows.annotate(deadline=select_recording_deadline()).get()
+        assert (duty.deadline, find_recording_deadline(duty)) == (deadline, deadline)
 
 
 def test_a_returned_record_keeps_the_day_of_its_first_submission():

@@ -15,48 +15,32 @@ from tests.support.factories.duties import actor, duty, fulfilment, seal, stand,
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-def test_a_waived_duty_is_no_longer_owed():
-    made = waiver()
-    assert not Duty.objects.owed().filter(pk=made.duty_id).exists()
-    entry = AuditEntry.objects.get(verb="duties.waive")
-    assert entry.details["because"] == "全体赴外地参加抢险"
-    assert entry.organization_id == made.duty.organization_id
-
-
-@pytest.mark.parametrize("because", ["", "   ", "\n"])
-def test_a_waiver_needs_a_reason(because):
-    with refused("duties.reason"):
-        waive_duty(duty=duty(), because=because, by=actor())
-
-
-def test_a_reason_too_long_to_keep_is_refused():
-    with refused("duties.reason-length"):
-        waive_duty(duty=duty(), because="因" * 401, by=actor())
-
-
 def test_a_duty_that_is_met_cannot_be_waived():
     met = fulfilment()
     with refused("duties.met"):
         waive_duty(duty=met.duty, because="不必", by=actor())
 
 
-def test_waiving_twice_is_harmless_and_waiving_against_another_is_refused():
+def test_a_waiver_needs_a_reason_is_given_once_and_counts_until_it_is_taken_back():
     owed = duty()
-    by = actor("王主任")
-    assert waive_duty(duty=owed, because="抢险", by=by).pk == waive_duty(duty=owed, because="抢险", by=by).pk
+    for because, code in (("", "duties.reason"), (" \n", "duties.reason"), ("因" * 401, "duties.reason-length")):
+        with refused(code):
+            waive_duty(duty=owed, because=because, by=actor())
+
+    other = waiver(duty(owed.organization.placements.get(), "L14"))
+    by = actor("王主任")  # on 20 May
+    assert waive_duty(duty=owed, because="抢险", by=by) == waive_duty(duty=owed, because="抢险", by=by)
     with refused("duties.waived") as refusal:
         waive_duty(duty=owed, because="防汛", by=actor("李主任"))
     assert "王主任" in refusal.value.sentence()
-    assert Waiver.objects.count() == 1
 
-
-def test_a_waiver_taken_back_leaves_both_acts_in_the_audit():
-    made = waiver()
-    withdraw_waiver(duty=made.duty, because="抢险结束", by=actor())
-    assert Duty.objects.owed().filter(pk=made.duty_id).exists()
-    assert AuditEntry.objects.get(verb="duties.unwaive").details["waiver"] == "全体赴外地参加抢险"
+    withdraw_waiver(duty=owed, because="抢险结束", by=actor(at=datetime(2018, 5, 22, 2, tzinfo=UTC)))
+    duties = Duty.objects.filter(pk=owed.pk)
+    assert [duties.owed(date(2018, 5, day)).exists() for day in (19, 20, 21, 22)] == [True, False, False, True]
+    assert Waiver.objects.standing().get() == other
+    assert AuditEntry.objects.get(verb="duties.unwaive").details["waiver"] == "抢险"
     with refused("duties.not-waived"):
-        withdraw_waiver(duty=made.duty, because="再来", by=actor())
+        withdraw_waiver(duty=owed, because="再来", by=actor())
 
 
 def test_a_closed_past_is_not_judged_again():
@@ -83,10 +67,3 @@ def test_nobody_is_let_off_what_locked_results_rest_on():
         with refused("duties.sealed"):
             attempt()
     assert [each.duty_id for each in Waiver.objects.standing()] == [other.pk]
-
-
-def test_a_waiver_counts_from_the_day_it_was_given():
-    made = waiver()  # on 20 May
-    duties = Duty.objects.filter(pk=made.duty_id)
-    assert duties.owed(date(2018, 5, 19)).exists()
-    assert not duties.owed(date(2018, 5, 20)).exists()
