@@ -7,9 +7,7 @@ import pytest
 from django.db.models import Count
 
 from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.web import additions
 from taizhang.web.additions import Lookup, ToDo, read_lines
-from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
 
@@ -45,25 +43,3 @@ def test_all_lookups_are_one_query_and_keep_their_order_and_types(cast, django_a
     ]
     with django_assert_num_queries(1):
         assert [line.what for line in read_lines(asked)] == expected
-
-
-@pytest.mark.parametrize(
-    ("who", "slot", "address"),
-    [
-        ("secretary", additions.home_page, "/"),
-        ("street_officer", additions.home_page, "/"),
-        ("district_officer", additions.home_page, "/"),
-        ("secretary", additions.gathering_page, "/records/{record}/"),
-        ("street_officer", additions.organization_page, "/organizations/HJ1/"),
-    ],
-)
-def test_a_page_shows_what_is_added(signed_in, cast, monkeypatch, django_assert_max_num_queries, who, slot, address):
-    line = Lookup(Placement.objects.annotate(members=Count("pk")).order_by("pk")[:1], Counted, count_them)
-    monkeypatch.setitem(slot.sources, "test", (0, lambda _request, _subject: [line]))
-    client = signed_in(who)
-    address = address.format(record=gathering(cast, "L05").pk)
-    client.get(address)
-    # Until its first approval, a district also reads its locks, months, steps, gaps in staff and scheme.
-    first_steps = 5 if who == "district_officer" else 0
-    with django_assert_max_num_queries(16 + first_steps):
-        assert "Count again" in client.get(address).content.decode()

@@ -74,20 +74,19 @@ def test_a_street_neither_waives_its_own_duty_nor_answers_its_explanation(town):
         waivers.answer_explanations(duties=[own.pk], words="已了解", noted=True, by=overdue)
 
 
-def test_a_street_does_not_withdraw_a_waiver_of_the_district(town):
-    duty = Duty.objects.filter(organization=town.first).earliest("due_on")
-    waivers.waive_duty(duty=duty, because="防汛", by=actor(town.district_officer))
-    assert list_offers(town, "duties:duty", "duties:withdrawal", duty.pk) == [False, True]
-    with refused(ABOVE):
-        waivers.withdraw_waiver(duty=duty, because="仍需完成", by=actor(town.street_officer))
-
-
-def test_a_street_does_not_repeat_its_waiver_that_the_district_withdrew(town):
+def test_a_street_neither_withdraws_a_waiver_of_the_district_nor_repeats_one_that_it_withdrew(town):
     duty = Duty.objects.filter(organization=town.first).earliest("due_on")
     street = actor(town.street_officer)
     district = actor(town.district_officer)
-    for giver, withdrawer in ((district, district), (street, street), (street, district)):
-        waivers.waive_duty(duty=duty, because="防汛", by=giver)
+    waivers.waive_duty(duty=duty, because="防汛", by=district)
+    assert list_offers(town, "duties:duty", "duties:withdrawal", duty.pk) == [False, True]
+    with refused(ABOVE):
+        waivers.withdraw_waiver(duty=duty, because="仍需完成", by=street)
+    waivers.withdraw_waiver(duty=duty, because="仍需完成", by=district)
+
+    # The street may waive again until the district withdraws a waiver of the street.
+    for withdrawer in (street, district):
+        waivers.waive_duty(duty=duty, because="防汛", by=street)
         waivers.withdraw_waiver(duty=duty, because="仍需完成", by=withdrawer)
     with refused(ABOVE):
         waivers.waive_duty(duty=duty, because="防汛", by=street)

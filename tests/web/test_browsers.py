@@ -29,9 +29,8 @@ FILE_LINK = re.compile(
 )
 
 
-@pytest.mark.parametrize(
-    ("agent", "is_too_old"),
-    [
+def test_a_browser_is_too_old_only_if_its_engine_is_known_to_be():
+    for agent, is_too_old in [
         (CHROMIUM.format(101), True),
         (CHROMIUM.format(102), False),
         (CHROMIUM.format(83) + " Qaxbrowser", True),
@@ -51,10 +50,8 @@ FILE_LINK = re.compile(
         (WECHAT, False),
         ("curl/7.88.1", False),
         ("", False),
-    ],
-)
-def test_a_browser_is_too_old_only_if_its_engine_is_known_to_be(agent, is_too_old):
-    assert identify_browser(RequestFactory().get("/", HTTP_USER_AGENT=agent)).is_too_old is is_too_old
+    ]:
+        assert identify_browser(RequestFactory().get("/", HTTP_USER_AGENT=agent)).is_too_old is is_too_old, agent
 
 
 def test_every_frame_has_the_notes_for_browsers():

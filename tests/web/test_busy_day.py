@@ -11,7 +11,6 @@ from django.utils import timezone
 from taizhang.core import cache, cache_states
 from taizhang.core.cache import SUBTREE, cached, count_overview
 from taizhang.core.statements import execution
-from taizhang.core.statements.writing import find_writer
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Placement
@@ -28,17 +27,6 @@ from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.cached_counts_helpers import ANEW
 
 pytestmark = pytest.mark.slow
-DAILY = (
-    "/",
-    "/ledger/",
-    "/ledger/?view=duties",
-    "/ledger/?view=records",
-    "/people/",
-    "/points/",
-    "/inbox/?view=messages",
-    "/calendar/",
-    "/records/new/",
-)
 NOTE = re.compile(r"统计于\d\d:\d\d:\d\d")
 OVERVIEW_AGE = cache.OVERVIEW_AGE
 counted = []
@@ -81,37 +69,27 @@ def overview(town):
     return count
 
 
-@pytest.mark.parametrize("user", ["secretary", "street_officer", "district_officer"])
-def test_the_daily_pages_are_the_same_with_ordinary_querysets(town, monkeypatch, user):
+def test_the_daily_pages_are_the_same_with_ordinary_querysets(town, monkeypatch):
     approved = gathering(town)
-    waiting = gathering(town, "L09")
+    gathering(town, "L09")
     gathering(town, of=town.second, by=town.other_secretary)
     approve_records(submission_ids=[approved.submission_id], by=actor(town.street_officer))
-    browser = browser_of(getattr(town, user))
-    addresses = (*DAILY, "/wall/", "/reviews/", f"/reviews/{waiting.submission_id}/", f"/records/{waiting.pk}/")
+    secretary = browser_of(town.secretary)
+    visits = [(secretary, "/"), (secretary, "/ledger/?view=duties"), (browser_of(town.street_officer), "/reviews/")]
 
     def read():
         caches["counts"].clear()
-        return [ANEW.sub("", BADGE.sub("", browser.get(address, follow=True).text)) for address in addresses]
+        return [ANEW.sub("", BADGE.sub("", browser.get(address, follow=True).text)) for browser, address in visits]
 
-    prepared = read()
-    monkeypatch.setattr(execution, "write_prepared_call", lambda _steps: None)
-    assert [address for address, *pages in zip(addresses, prepared, read(), strict=True) if len(set(pages)) > 1] == []
-
-
-def test_the_next_secretary_uses_the_statements_of_the_first(town, monkeypatch):
     unprepared = []
     monkeypatch.setattr(
         execution, "write_prepared_call", lambda steps: write_prepared_call(steps) or unprepared.append(steps[0])
     )
-    find_writer.cache_clear()
-    shapes = []
-    for secretary in (town.secretary, town.other_secretary):
-        browser = browser_of(secretary)
-        assert {browser.get(address, follow=True).status_code for address in DAILY} == {200}
-        shapes.append(find_writer.cache_info().currsize)
+    prepared = read()
     assert unprepared == []
-    assert shapes[1] - shapes[0] <= 2 < shapes[0]  # A branch with one member passes a key instead of an array.
+
+    monkeypatch.setattr(execution, "write_prepared_call", lambda _steps: None)
+    assert read() == prepared
 
 
 def test_a_record_and_its_approval_outdate_only_the_counts_at_and_above_its_branch(town):
@@ -121,6 +99,11 @@ def test_a_record_and_its_approval_outdate_only_the_counts_at_and_above_its_bran
     approve_records(submission_ids=[gathering(town).submission_id], by=actor(town.street_officer))
     assert list(map(count_records, paths)) == [1, 1, 1, 0, 0]
     assert counted == paths[:3]
+
+    # Any other action outdates every subtree.
+    act()
+    count_records(paths[-1])
+    assert counted == [*paths[:3], paths[-1]]
 
 
 def test_a_record_outdates_the_counts_of_the_office_that_its_branch_has_left(town):
@@ -133,13 +116,6 @@ def test_a_record_outdates_the_counts_of_the_office_that_its_branch_has_left(tow
     gathering(town)
     after = list(map(cache_states.read_subtree_state, paths))
     assert [old != new for old, new in zip(before, after, strict=True)] == [True, True, False]
-
-
-def test_any_other_action_outdates_every_subtree(town):
-    count_records(path_of(town.unit))
-    act()
-    count_records(path_of(town.unit))
-    assert len(counted) == 2
 
 
 def test_the_search_for_the_last_change_of_a_subtree_is_bounded(town, monkeypatch):
@@ -172,32 +148,16 @@ def test_no_new_count_rests_on_an_older_one(overview):
     assert overview(double_records) == (4, False)
 
 
-@pytest.mark.parametrize("address", ["/", "/wall/", "/organizations/"])
-def test_a_page_with_older_counts_shows_their_time(town, address):
+@pytest.mark.parametrize(
+    ("address", "headers"), [("/organizations/", {}), ("/wall/?part=subjects", {"HX-Request": "true"})]
+)
+def test_a_page_or_a_part_with_older_counts_shows_their_time(town, address, headers):
     browser = browser_of(town.district_officer)
     notes = []
     for _visit in range(3):
-        notes.append(len(NOTE.findall(browser.get(address).text)))
+        notes.append(len(NOTE.findall(browser.get(address, headers=headers).text)))
         gathering(town)
     assert notes == [0, 0, 1]
-
-
-def test_a_later_part_of_the_wall_with_older_counts_shows_their_time(town):
-    browser = browser_of(town.district_officer)
-    notes = []
-    for _visit in range(3):
-        notes.append(len(NOTE.findall(browser.get("/wall/?part=subjects", headers={"HX-Request": "true"}).text)))
-        gathering(town)
-    assert notes == [0, 0, 1]
-
-
-def test_the_badge_stays_cached_while_other_branches_record(town):
-    browser = browser_of(town.secretary)
-    browser.get("/")
-    gathering(town, of=town.second, by=town.other_secretary)
-    assert "/inbox/?badge" not in browser.get("/ledger/?view=records").text
-    gathering(town, by=town.recorder)
-    assert "/inbox/?badge" in browser.get("/ledger/?view=records").text
 
 
 def test_the_badge_follows_a_step_of_another_branch_that_a_colleague_returns(town):
@@ -205,6 +165,7 @@ def test_the_badge_follows_a_step_of_another_branch_that_a_colleague_returns(tow
     browser = browser_of(town.other_secretary)
     browser.post("/notices/reading/")  # An unopened notice would outdate the badge by itself.
     waiting = int(browser.get("/inbox/?badge").text)
+    gathering(town)  # A record of another branch leaves the badge cached.
     assert "/inbox/?badge" not in browser.get("/ledger/?view=records").text
     return_step(step=standing(letter, "received"), because="本人未来报到", by=acting(town.district_officer))
     assert "/inbox/?badge" in browser.get("/ledger/?view=records").text

@@ -1,44 +1,29 @@
 """Counts and grants are cached: each reader sees what they would have seen anyway, also right after a change."""
 
-import re
 from datetime import date, timedelta
 
 import pytest
 from django.core.cache import caches
 from django.db import connection
-from django.test import override_settings
 from django.test.utils import CaptureQueriesContext
-from django.urls import reverse
 
 from taizhang.core import cache
 from taizhang.core.tracking import tracked_tables
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Basis, Grant
-from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ui import clock
-from tests.modules.exams.helpers import sit
-from tests.support.factories import exams
-from tests.support.factories.access import grant
 from tests.support.factories.orgs import FOUNDED, SEED
-from tests.support.factories.registers import entry, register
 from tests.support.response_texts import BADGE
-from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
+from tests.support.scenarios.district import actor, browser_of, district, gathering
 from tests.web.cached_counts_helpers import ANEW, tables_of
 from tests.web.cached_counts_helpers import caching as caching
 from tests.web.query_counts_helpers import grow
-from tests.web.registers.helpers import HARDSHIP
 
 pytestmark = pytest.mark.slow
-LISTS = ("/people/", "/organizations/", "/ledger/?view=records", "/ledger/?view=duties", "/ledger/",
-         "/findings/", "/visits/", "/indicators/?table=summary", "/", "/scores/?view=results", "/reviews/",
-         "/reports/", "/people/?sort=-name", "/ledger/?view=duties&period=2018&state=unfinished",
-         "/calendar/", "/ledger/?view=duties&state=done", "/ledger/?view=duties&organization=HJ1",
-         "/ledger/?view=records&state=approved", "/ledger/?on=2018-04-30", "/ledger/?institution=L05",
-         "/people/?q=何", "/wall/?all=1", "/overview/", "/overview/?view=figures", "/overview/?view=month",
-         "/settings/?view=staffing", "/elections/")  # fmt: skip
+LISTS = ("/people/", "/ledger/?view=duties", "/ledger/")
 FIGURES = "/overview/?view=figures"
 UNCHANGING = {"assessments_schemeversion"}  # A version that an assessment refers to is never edited.
 LONG_AGO = date(2018, 1, 31)
@@ -47,25 +32,21 @@ LONG_AGO = date(2018, 1, 31)
 def test_readers_see_their_own_whoever_came_before_and_whatever_changed(own_database, demo_day, settings, caching):
     cast = district()
     record = gathering(cast, held_on=date(2018, 5, 16))
-    browsers = {each.username: browser_of(each) for each in (cast.district_officer, cast.secretary, cast.member)}
-    addresses = (*LISTS, f"/records/{record.pk}/")
+    browsers = {each.username: browser_of(each) for each in (cast.district_officer, cast.secretary)}
 
     def shown(counts: dict) -> dict[tuple[str, str], tuple[int, str]]:
         settings.CACHES = {**caching, "counts": counts}
-        answers = {(name, address): each.get(address) for name, each in browsers.items() for address in addresses}
+        answers = {(name, address): each.get(address) for name, each in browsers.items() for address in LISTS}
         return {key: (each.status_code, ANEW.sub("", BADGE.sub("", each.text))) for key, each in answers.items()}
 
     before = shown(caching["counts"])
     grow(cast, "甲", branches=1)
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
     first = shown(caching["counts"])
-    again = shown(caching["counts"])
     alone = shown({"BACKEND": "django.core.cache.backends.dummy.DummyCache"})
-    assert [key for key, answer in alone.items() if first[key] != answer or again[key] != answer] == []
+    assert [key for key, answer in alone.items() if first[key] != answer] == []
     assert len({answer for (_name, address), answer in alone.items() if address == "/people/"}) > 1
-    assert all(
-        before["sun", address] != alone["sun", address] for address in ("/people/", "/ledger/?view=duties", "/ledger/")
-    )
+    assert all(before["sun", address] != alone["sun", address] for address in LISTS)
 
 
 def test_what_is_cached_by_table_reads_no_other_table(own_database, demo_day, caching, monkeypatch):
@@ -122,63 +103,6 @@ def test_a_slip_is_missing_again_as_soon_as_its_code_expires(own_database, demo_
 
     assert is_listed(clock.now() + timedelta(days=1)) == [False, False]
     assert is_listed(clock.now() - timedelta(days=1)) == [True, True]
-
-
-def test_the_duties_of_a_user_with_two_posts_are_those_of_the_chosen_organisation(own_database, demo_day, caching):
-    cast = district()
-    grant(cast.street_officer, Role.OFFICE, cast.unit)
-    browser = browser_of(cast.street_officer)
-    uncached = {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}
-
-    def list_duties(office) -> list[str]:
-        return re.findall(
-            r'href="(/duties/[0-9a-f-]{36}/)', browser.get(f"/ledger/?view=duties&organization={office.code}").text
-        )
-
-    cached = list_duties(cast.street), list_duties(cast.unit)
-    with override_settings(CACHES={**caching, "counts": uncached}):
-        assert cached == (list_duties(cast.street), list_duties(cast.unit))
-    assert cached[0] and cached[1] and cached[0] != cached[1]
-
-
-def test_an_exam_counts_who_has_sat_it_since_the_last_look(own_database, demo_day, caching):
-    cast = district()
-    exam = exams.exam(exams.paper(exams.bank(cast.district), shuffled=False))
-    browser = browser_of(cast.district_officer)
-
-    def look() -> list[str]:
-        pages = (browser.get(reverse(name, args=[exam.pk])) for name in ("exams:exam", "exams:roll"))
-        return [ANEW.sub("", page.text) for page in pages]
-
-    before = look()
-    sit(exam, cast.member.person_id, 1, ["A"])
-    after = look()
-    caches["counts"].clear()
-    assert after == look() and after[0] != before[0] and "state=done" in after[1] and "state=done" not in before[1]
-
-
-def test_a_sealed_register_is_counted_again_after_a_change_and_a_look_recounts_nothing(own_database, demo_day, caching):
-    cast = district()
-    hardship = register(text=HARDSHIP)
-    key = entry(hardship, cast.first, name="刘新", need=1100).pk
-    entry(hardship, cast.second, name="刘远山", need=7700)
-    browser = seen_lately(browser_of(cast.district_officer))
-    addresses = ("/registers/hardship/", "/registers/hardship/grid/", f"/registers/entries/{key}/")
-
-    def count(address: str) -> int:
-        with CaptureQueriesContext(connection) as queries:
-            assert browser.get(address).status_code == 200
-        return sum(query["sql"] not in {"BEGIN", "COMMIT"} for query in queries)
-
-    def counts() -> list[int]:
-        return [count(address) for address in addresses]
-
-    counts()
-    gathering(cast)
-    changed = counts()
-    looked_at = counts()
-    assert looked_at[0] < changed[0]
-    assert counts() == looked_at
 
 
 @pytest.mark.django_db

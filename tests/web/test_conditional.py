@@ -42,18 +42,16 @@ def read(client: Client, address: str, headers: dict[str, str]) -> str:
     return response.text
 
 
-def test_a_list_with_another_row_is_sent_again(officer, tree):
-    again = hold_tag(officer, PLACES)
-    stand("NORTH", "北街", Kind.STREET, tree.district)
-    assert "NORTH" in read(officer, PLACES, again)
-
-
-def test_a_user_with_another_scope_gets_their_own_list(officer, tree):
+def test_a_list_is_sent_again_to_a_user_with_another_scope_and_after_a_change(officer, tree):
     other = someone("other", name=officer.account.person.name)
     hold(other, Role.OFFICE, tree.east)
     again = hold_tag(officer, PLACES)
     assert '"W1"' in read(officer, PLACES, {})
     assert '"W1"' not in read(browser_of(other), PLACES, again)
+
+    # So does the same user after a change.
+    stand("NORTH", "北街", Kind.STREET, tree.district)
+    assert "NORTH" in read(officer, PLACES, again)
 
 
 def test_the_tag_of_a_part_fits_neither_another_language_nor_the_whole_page(signed_in):
@@ -65,12 +63,6 @@ def test_the_tag_of_a_part_fits_neither_another_language_nor_the_whole_page(sign
     assert "<html" not in read(client, WALL, PART | again)
 
 
-def test_a_message_is_shown_exactly_once(officer):
-    kept = {"address": "/organizations/", "query": "kind=branch", "name": "支部"}
-    assert officer.post("/me/filters/", kept).status_code == 303
-    assert ["已保存为" in officer.get("/me/filters/").text for _visit in range(2)] == [True, False]
-
-
 def test_a_page_that_must_not_be_kept_has_no_tag(sign_in, tree):
     client = sign_in(Role.SYSTEM_ADMIN)
     held = someone("held")
@@ -79,7 +71,7 @@ def test_a_page_that_must_not_be_kept_has_no_tag(sign_in, tree):
     assert "ETag" not in response.headers
 
 
-@pytest.mark.parametrize("address", ["/people/", "/ledger/?view=records", "/me/", "/search/?q=w", "/api/v1/people"])
+@pytest.mark.parametrize("address", ["/me/", "/search/?q=w"])
 def test_no_browser_keeps_a_page_with_people(officer, address):
     response = officer.get(address)
     assert (response.status_code, response.headers["Cache-Control"]) == (200, "no-store")

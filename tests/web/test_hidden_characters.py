@@ -20,11 +20,14 @@ def keep(client, name):
     return client.post("/me/filters/", {"address": PLACES, "query": "kind=branch", "name": name})
 
 
-@pytest.mark.parametrize("word", ["东街\u200b", "\ufeff东街", "东\u202e街", "东\u2066街\u2069", "东\x07街"])
-def test_words_looked_for_are_cleaned_of_what_nobody_sees(sign_in, word):
-    page = sign_in(Role.DISTRICT_OFFICE).get(PLACES, {"q": word, "kind": "branch"}).content.decode()
+def test_signs_that_nobody_sees_are_neither_looked_for_nor_kept(sign_in):
+    client = sign_in(Role.DISTRICT_OFFICE)
+    page = client.get(PLACES, {"q": "\ufeff东\u202e\x07\u2066街\u2069\u200b", "kind": "branch"}).text
     assert "东街第一支部" in page
     assert "西街第一支部" not in page
+
+    keep(client, "\u200b支\ufeff\u2060部\u200e")
+    assert SavedFilter.objects.get().name == "支部"
 
 
 @pytest.mark.parametrize("sign", ["\u202e", "\u2066", "\x1b"])
@@ -35,12 +38,6 @@ def test_a_form_that_turns_the_reading_is_refused_in_a_sentence(sign_in, sign):
     assert answer.status_code == 422  # no way back by itself: the browser keeps what was typed
     assert f"U+{ord(sign):04X}。请返回上一页，已填写的内容仍在。" in answer.content.decode()
     assert "名称" not in answer.text.partition("<main")[2]  # The name might as well be that of a person.
-
-
-@pytest.mark.parametrize("sign", ["\u200b", "\ufeff", "\u2060", "\u200e"])
-def test_signs_of_no_width_are_not_kept(sign_in, sign):
-    keep(sign_in(Role.DISTRICT_OFFICE), f"{sign}支{sign}部{sign}")
-    assert SavedFilter.objects.get().name == "支部"
 
 
 @pytest.mark.parametrize("name", ["👨‍👩‍👧 一家", "𠮷野 𪚥", "🇨🇳"])

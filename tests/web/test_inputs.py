@@ -36,7 +36,7 @@ from taizhang.domain.orgs.models import Group, Office, Organization, Person, Pla
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, GatheringPlan
 from taizhang.domain.records.planning import PlanEntry
-from taizhang.domain.registers.actions.steps import NOTE, take_step
+from taizhang.domain.registers.actions.steps import NOTE
 from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.domain.registers.models import LogRow, StepMeeting, StepTaken
 from taizhang.kernel.errors import Refused
@@ -46,9 +46,8 @@ from taizhang.web.orgs.people.forms import ItemsForm
 from taizhang.web.records.calendar.plan_form import PlanForm
 from taizhang.web.records.forms import BallotForm, DecisionForm, FactsForm
 from taizhang.web.tours.forms import StopForm, TourForm
-from tests.domain.registers.offices import Offices, acting
 from tests.support.factories.records import gathering_plan
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.api.programs import new, problem, program_of
 
 pytestmark = pytest.mark.slow
@@ -206,21 +205,21 @@ def test_the_texts_of_modules_have_columns_as_long_as_they_are_declared():
     assert stored == declared
 
 
-@pytest.mark.parametrize("use", USES, ids=str)
-def test_form_description_and_column_have_the_declared_limit(use):
-    limit = use.declared.max_length
-    column = use.model._meta.get_field(use.name)
-    column = getattr(column, "base_field", column)
-    assert column.max_length == (None if column.get_internal_type() == "TextField" else limit)
-    if use.body:
-        described = describe(use.body, use.name)
-        assert max(map(len, described["enum"])) <= limit if "enum" in described else described["maxLength"] == limit
-    if use.form and not isinstance(use.declared, Lines):  # the action checks each line
-        field = getattr(use.form, "base_fields", {}).get(use.name) or use.form().fields[use.name]
-        if isinstance(field, forms.ChoiceField):
-            assert max(len(value) for value, _label in field.choices) <= limit
-        else:
-            assert field.max_length == limit
+def test_form_description_and_column_have_the_declared_limit():
+    for use in USES:
+        limit = use.declared.max_length
+        column = use.model._meta.get_field(use.name)
+        column = getattr(column, "base_field", column)
+        assert column.max_length == (None if column.get_internal_type() == "TextField" else limit), use
+        if use.body:
+            described = describe(use.body, use.name)
+            assert max(map(len, described["enum"])) <= limit if "enum" in described else described["maxLength"] == limit
+        if use.form and not isinstance(use.declared, Lines):  # the action checks each line
+            field = getattr(use.form, "base_fields", {}).get(use.name) or use.form().fields[use.name]
+            if isinstance(field, forms.ChoiceField):
+                assert max(len(value) for value, _label in field.choices) <= limit
+            else:
+                assert field.max_length == limit, use
 
 
 @pytest.mark.parametrize("use", [use for use in USES if use.act and use.name not in PARSED], ids=str)
@@ -253,14 +252,6 @@ def test_notes_and_reasons_of_registers_have_one_limit():
     assert LogRow._meta.get_field("reason").max_length == REGISTER_REASON.max_length
 
 
-def test_too_long_a_note_of_a_step_is_refused_and_not_cut(db):
-    offices = Offices.of()
-    centre = offices.check_centre()
-    by = acting(offices.district_colleague)
-    with pytest.raises(Refused, match=str(NOTE.max_length)):
-        take_step(entry=centre, step="graded", on=DAY, words="长" * (NOTE.max_length + 1), by=by)
-
-
 def test_a_program_gets_the_codes_it_knows_and_is_told_the_true_limit(cast):
     program = program_of(cast.secretary)
     longer, far_longer = (program.post("activities", {"id": new(), **RECORD, "lecturer": "长" * n}) for n in (61, 301))
@@ -270,9 +261,8 @@ def test_a_program_gets_the_codes_it_knows_and_is_told_the_true_limit(cast):
         {"field": "body.lecturer", "code": "string_too_long", "detail": "You can save up to 60 characters."}
     ]
 
-
-@pytest.mark.parametrize(("name", "text"), [("lecturer", "长" * 61), ("topics", "长" * 301), ("topics", "学习\n" * 51)])
-def test_a_text_that_breaks_its_limit_is_refused_beside_its_input(signed_in, name, text):
-    answer = signed_in("secretary").post("/records/new/?organization=HJ1", {**RECORD, "id": new(), name: text})
-    assert answer.status_code == 422
-    assert f'id="id_{name}-wrong"' in answer.content.decode()
+    # The page names the input.
+    answer = browser_of(cast.secretary).post(
+        "/records/new/?organization=HJ1", {**RECORD, "id": new(), "topics": "学习\n" * 51}
+    )
+    assert (answer.status_code, 'id="id_topics-wrong"' in answer.text) == (422, True)

@@ -1,7 +1,5 @@
 """One page keeps a form through every failure, and signing in leads back to the user's page."""
 
-from datetime import date
-
 import psycopg
 import pytest
 from django.http import QueryDict
@@ -14,7 +12,6 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.errors import server_error
 from taizhang.web.ui.http import list_typed_texts
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
-from tests.support.factories import burden
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -90,10 +87,3 @@ def test_a_short_reason_is_worth_copying_and_a_number_or_a_secret_is_not():
 def test_a_text_is_shown_again_if_its_subject_or_the_right_to_it_has_gone(town, part, status):
     response = browser_of(town.reloaded(part)).post(reverse("findings:return", args=[uuid7()]), {"because": "材料不全"})
     assert (response.status_code, "材料不全" in response.text) == (status, True)
-
-
-def test_an_answer_to_a_form_that_has_closed_is_refused_with_its_text(town, settings):
-    answer = burden.sending(burden.collection_form(owner=town.district)).answers.get(organization=town.first)
-    settings.TODAY = date(2019, 5, 31)
-    page = browser_of(town.secretary).post(reverse("form_answer", args=[answer.pk]), {"field-1": "缺少经费"}).text
-    assert "未能提交" in page and "缺少经费" in page

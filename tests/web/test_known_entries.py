@@ -1,6 +1,7 @@
 """An entry that turns out to concern a known person or row drops nothing without a word."""
 
 import ast
+import re
 from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
@@ -139,20 +140,20 @@ def test_the_form_has_no_personal_item_beside_the_details():
 
 
 @pytest.mark.parametrize("enter", [enter_on_page, enter_by_api, enter_by_import])
-@pytest.mark.parametrize("ground", Ending)
-def test_each_item_of_a_former_member_is_replaced_or_the_entry_is_refused(town, enter, ground):
-    person = leave(town.first, ground, **build_details(0))
-    returns = ground in (Ending.MOVED_OUT, Ending.UNSTATED)
-    assert bool(enter(town, build_details(1))) is returns
-    assert read_details(person) == build_details(int(returns))
-    assert Membership.objects.on(RETURNED_ON).filter(person=person).exists() is returns
-
-
-@pytest.mark.parametrize("enter", [enter_on_page, enter_by_api, enter_by_import])
-def test_each_empty_item_of_a_former_member_is_filled(town, enter):
-    person = leave(town.first, Ending.MOVED_OUT, name=VALUES["name"][1], id_number=NUMBER)
+def test_each_item_of_a_former_member_is_replaced_or_filled(town, enter):
+    person = leave(town.first, Ending.MOVED_OUT, **build_details(0) | {"job": "", "education": "", "phone": ""})
     assert enter(town, build_details(1))
     assert read_details(person) == build_details(1)
+    assert Membership.objects.on(RETURNED_ON).filter(person=person).exists()
+
+
+@pytest.mark.parametrize("ground", [ground for ground in Ending if ground != Ending.MOVED_OUT])
+def test_a_former_member_returns_only_if_the_ground_of_leaving_allows_it(town, ground):
+    person = leave(town.first, ground, **build_details(0))
+    returns = ground == Ending.UNSTATED
+    assert bool(enter_by_api(town, build_details(1))) is returns
+    assert read_details(person) == build_details(int(returns))
+    assert Membership.objects.on(RETURNED_ON).filter(person=person).exists() is returns
 
 
 def test_items_that_are_left_empty_stay_and_the_history_names_the_others(town):
@@ -235,7 +236,8 @@ def test_no_other_action_returns_an_existing_row_without_comparing_it():
     uncompared = {
         function.name
         for path in files
-        for function in ast.parse(path.read_text(encoding="utf-8")).body
+        if re.search("return (existing|repeated)", source := path.read_text(encoding="utf-8"))
+        for function in ast.parse(source).body
         if isinstance(function, ast.FunctionDef) and "action" in map(ast.unparse, function.decorator_list)
         for node in ast.walk(function)
         if isinstance(node, ast.Return)

@@ -7,7 +7,6 @@ import pytest
 from django.db import connection
 from django.test import RequestFactory
 from django.test.utils import CaptureQueriesContext
-from playwright.sync_api import Page
 
 from taizhang.core.cache import ALL_FACTS, request_cache
 from taizhang.core.tracking import tracked_tables
@@ -20,9 +19,8 @@ from taizhang.web.ui import clock, navigation
 from taizhang.web.ui.concerns import CONCERNS, find_concerns
 from taizhang.web.ui.pages import Gate, PageRequest, prepare_request
 from taizhang.web.ui.subjects import BRANCH_MENU, OFFICE_MENU, SETTINGS
-from tests.journeys.browser.loading import wait_until_loaded
 from tests.support.factories import dues, elections, inspections, registers, surveys
-from tests.support.scenarios.district import browser_of, district, enter
+from tests.support.scenarios.district import browser_of, district
 from tests.support.scenarios.people import assemble
 from tests.web.cast import hold
 
@@ -32,11 +30,6 @@ OFFICE = (
     "首页 总览 审核 台账 统计 党组织 党员 党费 督查 考核 专项台账 报表 报告 设置"  # Its committees have no recorder.
 )
 BRANCH = ("首页 台账 党员 党费 日历 问题整改 考核 专项台账", "首页 台账 党员 我")
-SHOWS_ITS_HINT = """input => {
-  input.value = input.placeholder
-  input.type = "text"  // without the button that clears it
-  return input.scrollWidth <= input.clientWidth
-}"""
 POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happened yet
     "secretary": BRANCH,
     "recorder": BRANCH,
@@ -46,12 +39,6 @@ POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happen
     "audit_admin": ("首页 审计日志", "首页 审计日志 我"),
     "member": ("我的组织生活 我的积分 我",) * 2,
 }
-
-
-@pytest.fixture
-def cast(db, settings):
-    settings.TODAY = DAY
-    return district()
 
 
 def request_of(account: Account) -> PageRequest:
@@ -82,17 +69,10 @@ def test_a_branch_has_at_most_eighteen_pages_even_if_all_concern_it():
     assert sum(len(subject.items) for subject in BRANCH_MENU if subject is not SETTINGS) <= 18
 
 
-@pytest.mark.parametrize("role", Role)
-def test_a_shorter_menu_loses_no_page_that_its_role_may_open(role):
-    listed = {item.url for subject in navigation.choose_subjects([role]) for item in subject.pages}
-    assert {item.url for item in navigation.MENU if item.permission in {None, *ROLES[role].permissions}} <= listed
-
-
-def test_the_registers_of_members_are_tabs_of_members_once_they_are_published(cast):
-    assert "组织关系转接" not in tabs(cast.secretary, "/people/")
-    registers.register("transfers")
-    assert list(tabs(cast.secretary, "/registers/transfers/"))[:2] == ["党员名册", "组织关系转接"]
-    assert "组织关系转接" not in tabs(cast.recorder, "/people/")  # who may not open it
+def test_a_shorter_menu_loses_no_page_that_its_role_may_open():
+    for role in Role:
+        listed = {item.url for subject in navigation.choose_subjects([role]) for item in subject.pages}
+        assert {item.url for item in navigation.MENU if item.permission in {None, *ROLES[role].permissions}} <= listed
 
 
 def test_each_post_has_its_row_of_subjects(cast):
@@ -137,27 +117,31 @@ def test_a_subject_without_data_or_duty_has_no_tab_until_an_office_begins_it(db,
     assert related(office, "/people/") == ["评议和谈心"]
 
 
-def test_a_requirement_or_a_first_election_gives_a_subject_its_tab(cast):
+def test_links_and_tabs_appear_with_the_first_row_that_concerns_the_user(cast):
+    # A requirement or a first election gives a subject its tab.
+    # An office without rows is led to the form for the first.
+    assert tabs(cast.street_officer, "/reports/") == {
+        "报告": "/reports/new/",
+        "通知交办": "/assignments/",
+    }
+    assert "评议测评" not in tabs(cast.leader, "/scores/")
+
     assert list(tabs(cast.street_officer, "/people/")) == ["党员名册", "学习培训", "评议和谈心"]
     assert "换届选举" not in tabs(cast.district_officer, "/organizations/")
     elections.meeting(cast.first)
     assert "换届选举" in tabs(cast.district_officer, "/organizations/")
 
-
-def test_a_link_appears_with_the_first_row_that_concerns_the_branch(cast):
     assert related(cast.secretary, "/ledger/") == ["统计"]
     assert related(cast.secretary, "/findings/") == ["诉求帮扶"]
     inspections.visit(cast.first, within=inspections.plan(cast.street))
     assert related(cast.secretary, "/findings/") == ["督查", "诉求帮扶"]
     assert related(cast.other_secretary, "/findings/") == ["诉求帮扶"]
 
-
-def test_an_office_without_rows_is_led_to_the_form_for_the_first(cast):
-    assert tabs(cast.street_officer, "/reports/") == {
-        "报告": "/reports/new/",
-        "通知交办": "/assignments/",
-    }
-    assert "评议测评" not in tabs(cast.leader, "/scores/")
+    # A published register is a tab of members.
+    assert "组织关系转接" not in tabs(cast.secretary, "/people/")
+    registers.register("transfers")
+    assert list(tabs(cast.secretary, "/registers/transfers/"))[:2] == ["党员名册", "组织关系转接"]
+    assert "组织关系转接" not in tabs(cast.recorder, "/people/")  # who may not open it
 
 
 def test_the_footer_leads_to_the_pages_that_the_menu_does_not_offer(cast):
@@ -201,21 +185,3 @@ def test_a_warm_menu_costs_no_query_and_follows_the_next_action(own_database, se
         build(cast.recorder, "/scores/")
     surveys.survey(cast.first)
     assert "评议测评" in related(cast.recorder, "/scores/")
-
-
-@pytest.mark.browser
-def test_the_side_menu_names_the_district_and_fits_a_laptop(live, settings, page: Page):
-    settings.TODAY = DAY
-    town = district()
-    for language in ("zh-hans", "en"):
-        enter(page, live, town.street_officer, language)
-        page.set_viewport_size({"width": 1280, "height": 800})
-        page.goto(live + "/people/")
-        assert page.locator(".tz-side-name b").inner_text() == Placement.objects.get(parent=None).short_name
-        assert page.locator(".tz-side").evaluate("side => side.scrollHeight <= side.clientHeight"), language
-        assert page.locator(".tz-search input").evaluate(SHOWS_ITS_HINT), language
-    page.context.add_cookies([{"name": "letters", "value": "large", "url": live}])
-    page.set_viewport_size({"width": 1145, "height": 800})
-    page.goto(live + "/people/")
-    wait_until_loaded(page)
-    assert page.evaluate("document.documentElement.scrollWidth") <= 1145

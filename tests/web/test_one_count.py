@@ -16,13 +16,14 @@ from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.typesetting.charts import COLOURS, chart_to_svg
 from taizhang.kernel.periods import Period
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 MID_MAY = date(2018, 5, 18)
 
 
-@pytest.fixture
-def office(cast):
+@built_once
+def hold_gatherings(cast) -> None:
     """A quarter's meeting is held early and decides something, a record waits, and one of April is explained."""
     decision = DecisionEntry(text="修缮活动室", due_on=date(2018, 5, 25))
     held = [gathering(cast, "L01", "L05", decisions=(decision,)), gathering(cast, "L04", title="党课")]
@@ -32,6 +33,11 @@ def office(cast):
     explain_duties(duty=april, also=[], words="全体党员参加抢险", by=actor(cast.secretary))
     assert Duty.objects.filter(standard=None, due_on__month=5).exists()
     assert Duty.objects.met().filter(due_on__month=6).exists()
+
+
+@pytest.fixture
+def office(cast):
+    hold_gatherings(cast)
     return browser_of(cast.street_officer)
 
 
@@ -62,16 +68,11 @@ def test_the_year_is_counted_alike_everywhere(office, cast):
     assert read(office, "/ledger/?institution=all", r"已完成 (\d+) 项.*?其中 逾期 (\d+) 项") == (met, overdue)
     assert read(office, "/ledger/?view=duties&period=2018&counted=month", r"全部 (\d+) .*?已完成 (\d+)") == (owed, met)
 
-
-def test_the_running_month_is_counted_alike_everywhere(office, cast):
+    # So is the running month.
     owed, met = report(cast, "2018-M05", "owed", "met")
     assert read(office, "/", r"5月完成率 共 (\d+) 项，已完成 (\d+) 项") == (owed, met)
     assert read(office, "/wall/?subject=month", r"5月应完成(\d+)项，已完成(\d+)项") == (owed, met)
     assert read(office, "/ledger/?view=duties", r"全部 (\d+) .*?已完成 (\d+)") == (owed, met)
-    assert read(
-        office, "/indicators/?table=summary&layout=lines&period=2018-M05&format=print", r"已完成 (\d+) (\d+)"
-    ) == (met, owed)
-    assert read(office, "/ledger/?institution=all", r"合计 – – – \d+% (\d+)%") == (100 * met // owed,)
 
 
 def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):

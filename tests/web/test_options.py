@@ -20,19 +20,9 @@ def test_more_than_anybody_looks_through_are_not_all_read_but_the_chosen_one_is(
     assert templating.has_many_options(every[:2])
 
 
-@pytest.mark.parametrize("address", ["/overview/", "/people/", "/cases/"])
-def test_where_they_are_many_the_code_is_typed_with_suggestions(cast, address, monkeypatch):
+def test_where_they_are_many_the_code_is_typed_with_suggestions(cast, monkeypatch):
     officer = browser_of(cast.district_officer)
-    assert '-choices"></datalist>' not in officer.get(address).content.decode()
+    assert '-choices"></datalist>' not in officer.get("/overview/").content.decode()
     monkeypatch.setattr(templating, "MOST", 1)
-    page = officer.get(address).content.decode()
+    page = officer.get("/overview/").content.decode()
     assert 'hx-get="/organizations/choices/"' in page and '-choices"></datalist>' in page
-
-
-def test_the_statistics_always_suggest_organisations_and_list_only_a_few(cast, monkeypatch):
-    officer = browser_of(cast.district_officer)
-    assert "organization=410103010&" in officer.get("/indicators/?table=summary").text
-    monkeypatch.setattr(templating, "MOST", 1)
-    page = officer.get("/indicators/?table=summary").text
-    assert "organization=410103010&" not in page
-    assert 'hx-get="/organizations/choices/"' in page

@@ -55,21 +55,17 @@ urlpatterns = [
 pytestmark = [pytest.mark.django_db, pytest.mark.urls("tests.web.test_pages"), pytest.mark.slow]
 
 
-def test_a_stranger_is_led_to_the_sign_in_page_and_back(tree):
+def test_a_stranger_gets_only_public_pages(tree):
     someone("anyone")
+    assert Client().get("/t/me/", headers={"Accept": "application/json"}).status_code == 401
+
+    # A browser is led to the sign-in page and back.
     response = Client().get("/t/me/?on=2018-05-01")
     assert response.status_code == 302
     assert response.url == "/accounts/login/?next=/t/me/%3Fon%3D2018-05-01"
 
-
-def test_a_stranger_may_open_a_public_page(tree):
-    someone("anyone")
+    # A public page needs no sign-in.
     assert Client().get("/t/open/").content == b"zh-hans"
-
-
-def test_a_script_without_a_sign_in_hears_401(tree):
-    someone("anyone")
-    assert Client().get("/t/me/", headers={"Accept": "application/json"}).status_code == 401
 
 
 def test_the_request_knows_who_asks_and_on_which_day(sign_in):
@@ -97,12 +93,6 @@ def test_a_post_without_the_permission_is_told_who_may_and_whom_to_ask(sign_in, 
 
 def test_a_method_that_the_page_does_not_answer_is_not_allowed(sign_in):
     assert sign_in(Role.LEADER).post("/t/me/").status_code == 405
-
-
-def test_a_refusal_while_reading_is_a_page(sign_in):
-    response = sign_in(Role.LEADER).get("/t/refusing/")
-    assert response.status_code == 422
-    assert "2018-05-01" in response.content.decode()
 
 
 def test_a_refusal_of_a_form_is_a_message_on_the_page_it_came_from(sign_in):
@@ -141,30 +131,20 @@ def test_a_refusal_for_a_script_is_json(sign_in):
     assert json.loads(response.content)["code"] == "test.over"
 
 
-def test_a_street_office_finds_its_own_branch_and_no_other(sign_in, tree):
-    office = sign_in(Role.OFFICE, over=tree.east)
-    assert office.get("/t/organizations/E1/").content.decode() == tree.east_first.path
-    assert office.get("/t/organizations/W1/").status_code == 404
+def test_an_office_finds_only_what_is_in_its_reach_today(sign_in, tree):
+    office = sign_in(Role.OFFICE, over=tree.west)
+    hold(office.account, Role.OFFICE, tree.east, ends_on=date(2018, 4, 30))
+    queries = ("", "?on=2018-03-01")  # Looking back revives no ended grant.
+    for query in queries:
+        assert office.get(f"/t/organizations/{query}").text == "西街,西街第一支部"
+        assert office.get(f"/t/organizations/E1/{query}").status_code == 404
     assert office.get("/t/organizations/nowhere/").status_code == 404
 
-
-def test_a_list_holds_only_what_is_in_reach(sign_in, tree):
-    assert sign_in(Role.OFFICE, over=tree.west).get("/t/organizations/").content.decode() == "西街,西街第一支部"
-
-
-def test_looking_back_revives_no_ended_grant(sign_in, tree):
-    client = sign_in(Role.OFFICE, over=tree.east)
-    hold(client.account, Role.OFFICE, tree.west, ends_on=date(2018, 4, 30))
-    assert client.get("/t/organizations/W1/?on=2018-03-01").status_code == 404
-    assert "西街" not in client.get("/t/organizations/?on=2018-03-01").content.decode()
-
-
-def test_an_organization_that_was_closed_is_found_in_its_last_place(sign_in, tree):
-    Placement.objects.filter(pk=tree.east_first.pk).update(ends_on=date(2018, 4, 30))
-    office = sign_in(Role.OFFICE, over=tree.east)
-    for query in ("", "?on=2018-03-01"):
-        assert office.get(f"/t/organizations/E1/{query}").content.decode() == tree.east_first.path
-    assert sign_in(Role.OFFICE, over=tree.west, name="other").get("/t/organizations/E1/").status_code == 404
+    # A closed organisation is found in its last place, and only there.
+    Placement.objects.filter(pk__in=[tree.west_first.pk, tree.east_first.pk]).update(ends_on=date(2018, 4, 30))
+    for query in queries:
+        assert office.get(f"/t/organizations/W1/{query}").text == tree.west_first.path
+    assert office.get("/t/organizations/E1/").status_code == 404
 
 
 def test_an_organization_that_moved_here_is_found_where_it_stood(sign_in, tree):

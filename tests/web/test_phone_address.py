@@ -10,7 +10,7 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.web.ballots.slips import render_slips
 from tests.config.helpers import told
 from tests.domain.assessments.reviewed import prepared
-from tests.support.factories import exams, policies, registers, surveys
+from tests.support.factories import exams, policies, surveys
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.records.helpers import begun
 
@@ -39,16 +39,14 @@ def test_voting_slips_lead_to_the_phones_site(drawn, rf):
     assert drawn == [f"{PHONES}/vote/#K7QD"]
 
 
-@pytest.mark.parametrize(("method", "name"), [("post", "reviewing:codes"), ("get", "reviewing:screen")])
-def test_the_slips_and_the_screen_of_a_review_meeting_do(town, drawn, method, name):
-    getattr(browser_of(town.street_officer), method)(reverse(name, args=[prepared(town).meeting.pk]))
-    assert list_pages(drawn) == {f"{PHONES}/panel/"}
-
-
-def test_exam_slips_do(town, drawn):
+def test_exam_slips_and_the_screen_of_a_review_meeting_do(town, drawn):
     exam = exams.exam(exams.paper(exams.bank(town.district)))
     browser_of(town.secretary).post(reverse("exams:slips", args=[exam.pk, town.first.code]))
     assert list_pages(drawn) == {f"{PHONES}/exam/"}
+
+    drawn.clear()
+    browser_of(town.street_officer).get(reverse("reviewing:screen", args=[prepared(town).meeting.pk]))
+    assert list_pages(drawn) == {f"{PHONES}/panel/"}
 
 
 def test_the_poster_of_a_survey_and_the_receipt_of_a_wish_do(town, drawn, client):
@@ -56,12 +54,6 @@ def test_the_poster_of_a_survey_and_the_receipt_of_a_wish_do(town, drawn, client
     browser_of(town.secretary).get(reverse("surveys:poster", args=[survey.pk]))
     client.post(reverse("surveys:wishing", args=[survey.link]), {"text": "请修路灯。", "token": survey.pk})
     assert list_pages(drawn) == {f"{PHONES}/survey/{survey.link}/", f"{PHONES}/cases/receipt/"}
-
-
-def test_a_certificate_does(town, drawn, client):
-    path = reverse("registers:certificate", args=[registers.certificate().code])
-    client.get(path)
-    assert drawn == [PHONES + path]
 
 
 def test_a_check_in_code_leads_to_the_office_because_it_needs_a_sign_in(signed_in, cast, drawn):

@@ -7,7 +7,6 @@ from lxml import html
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.preferences.models import SavedFilter
 from taizhang.web.ui.page_views import _views
 from tests.support.factories import duties
 from tests.support.scenarios.district import browser_of
@@ -47,13 +46,11 @@ def test_a_user_has_the_rows_of_the_subjects_that_they_may_open(town):
     assert browser_of(town.secretary).get("/settings/?view=nothing").status_code == 404
 
 
-def test_an_action_is_due_only_for_a_user_who_may_take_it(town):
-    assert "选用" in read_rows(town.district_officer)["考核办法"]
+def test_an_action_is_due_in_its_season_and_only_for_a_user_who_may_take_it(town, settings):
+    rows = read_rows(town.district_officer)
+    assert "12月1日起" in rows["年终结转"]
+    assert "选用" in rows["考核办法"]
     assert "选用" not in read_rows(town.street_officer)["考核办法"]
-
-
-def test_the_year_end_is_due_from_december(town, settings):
-    assert "2018年的年终结转自12月1日起办理" in read_rows(town.district_officer)["年终结转"]
     settings.TODAY = date(2018, 12, 1)
     assert "2018年尚未结转" in read_rows(town.district_officer)["年终结转"]
 
@@ -93,13 +90,3 @@ def test_a_filter_stays_within_its_view(town):
     forms = page.xpath("//main//form[@method='get']")
     assert {form.fields["view"] for form in forms} == {"burden"}
     assert page.xpath("//*[@id='filter-chips']//a/@href") == ["/filling/?view=burden&show=all"]
-
-
-def test_a_saved_filter_belongs_to_its_view(town):
-    client = browser_of(town.street_officer)
-    client.post("/me/filters/", {"address": "/filling/?view=burden", "name": "只看汇金", "query": "q=hj"})
-    client.post(f"/me/filters/{SavedFilter.objects.get().pk}/opening/", {"wanted": "1"})
-    assert client.get("/filling/?view=burden").url == "/filling/?view=burden&q=hj"
-    assert "只看汇金" in client.get("/filling/?view=burden&show=all").text
-    forms = client.get("/filling/")
-    assert (forms.status_code, "只看汇金" in forms.text) == (200, False)

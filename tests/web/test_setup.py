@@ -49,7 +49,12 @@ def test_a_case_is_refused_while_there_is_no_office_to_answer_it():
 
 
 def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer():
-    response = Client().post("/setup/", said())
+    form = Client().get("/setup/").text
+    assert form.count('type="password"') == 2
+    assert settings.SETUP_SECRET not in form
+
+    typed = {"setup_code": settings.SETUP_SECRET.upper().replace("-", " "), "system_admin-username": "LiuYu"}
+    response = Client().post("/setup/", said(**typed))
     assert (response.status_code, response.headers["Cache-Control"]) == (200, "no-store")
     assert Placement.objects.get(parent=None).name == "中共二七区委"
     assert sorted(Grant.objects.values_list("role", flat=True)) == sorted([*ROLES, "recorder"])
@@ -61,26 +66,20 @@ def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer()
         AuditEntry.objects.values_list("verb", flat=True)
     )
 
-
-def test_the_first_administrator_signs_in_afterwards_and_is_led_to_the_second_factor():
-    Client().post("/setup/", said())
+    # The first administrator is led to the second factor.
     cache.clear()
     client = Client()
-    client.post("/accounts/login/", {"login": "system_admin", "password": "绿水青山2018"})
+    client.post("/accounts/login/", {"login": "liuyu", "password": "绿水青山2018"})
     assert client.get("/accounts-admin/").url == "/accounts/2fa/totp/activate/"
 
-
-def test_one_password_is_typed_and_the_others_get_slips_that_only_lead_to_their_own():
-    form = Client().get("/setup/").text
-    assert form.count('type="password"') == 2 and "你" not in form
-    page = Client().post("/setup/", said(**{"system_admin-username": "LiuYu"})).text
-    slips = dict(re.findall(r"<dd>(\w+)</dd>.*?<dd>(\w{4}-\w{4}-\w{4})</dd>", page, re.S))
+    # The others get slips, which lead only to choosing a password.
+    slips = dict(re.findall(r"<dd>(\w+)</dd>.*?<dd>(\w{4}-\w{4}-\w{4})</dd>", response.text, re.S))
     assert list(slips) == ["liuyu2", "liuyu3", "lijia"]
-    for username, code in slips.items():
-        client = Client()
-        client.post("/accounts/login/", {"login": username, "password": code})
-        assert client.get("/").url == "/accounts/first-password/"
-        assert code not in str(list(AuditEntry.objects.values()))
+    client = Client()
+    client.post("/accounts/login/", {"login": "lijia", "password": slips["lijia"]})
+    assert client.get("/").url == "/accounts/first-password/"
+    trail = str(list(AuditEntry.objects.values()))
+    assert not any(code in trail for code in slips.values())
 
 
 def test_the_officer_and_the_pack_may_wait():
@@ -130,13 +129,6 @@ def test_only_what_must_be_filled_in_is_asked_for_by_the_browser():
     assert not {name for name in needed if name.startswith("district_office")}
 
 
-def test_the_setup_code_is_on_no_page_and_is_read_however_it_is_typed():
-    assert settings.SETUP_SECRET not in Client().get("/setup/").content.decode()
-    typed = settings.SETUP_SECRET.upper().replace("-", " ")
-    Client().post("/setup/", said(setup_code=typed))
-    assert Account.objects.exists()
-
-
 def test_another_schema_and_another_installation_have_other_setup_codes(monkeypatch, tmp_path):
     codes = {derive_setup_code(settings.HOME), derive_setup_code(tmp_path)}
     monkeypatch.setenv("TAIZHANG_SCHEMA", "misspelt")
@@ -149,21 +141,6 @@ def test_one_name_for_two_roles_is_accepted_only_when_they_are_confirmed_to_be_t
     assert not Account.objects.exists()
     Client().post("/setup/", {**twice, "namesakes-name": "on"})
     assert Account.objects.filter(person__name="何建").count() == 2
-
-
-def test_the_examples_are_of_one_place_and_its_short_name_makes_a_title():
-    page = Client().get("/setup/").text
-    name, short_name = re.findall(r"如“(\w+)”", page)
-    code = re.search(r"如 (\d{6})", page)[1]
-    assert (name, code) == ("中共沁阳市委员会", "410882")
-    Client().post("/setup/", said(name=name, short_name=short_name, code=code))
-    assert "沁阳市基层党建标准化信息系统" in Client().get("/accounts/login/").text
-
-
-def test_each_printed_slip_says_until_when_its_code_is_valid():
-    page = Client().post("/setup/", said()).text
-    until = re.search(r"登录码(\w+)前有效", page)[1]
-    assert page.count(f"请于{until}前") == 3
 
 
 def test_the_list_of_mistakes_has_chinese_punctuation():

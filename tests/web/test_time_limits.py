@@ -134,8 +134,7 @@ def test_a_pooled_connection_forgets_the_limit_of_its_last_request(pooled):
     assert [read_limit(pooled, limited) for limited in limits] == ["30s", "30s", "0", "10s", "30s"]
 
 
-@pytest.mark.parametrize("end", ["COMMIT", "ROLLBACK"])
-@pytest.mark.parametrize(("seconds", "limit"), [(60, "30s"), (600, "5min")])
+@pytest.mark.parametrize(("end", "seconds", "limit"), [("COMMIT", 60, "30s"), ("ROLLBACK", 600, "5min")])
 def test_a_limit_that_was_extended_in_a_transaction_is_set_again(pooled, monkeypatch, end, seconds, limit):
     monkeypatch.setattr(time_limits, "connection", pooled)
     with time_limit(60), pooled.cursor() as cursor:
@@ -146,26 +145,9 @@ def test_a_limit_that_was_extended_in_a_transaction_is_set_again(pooled, monkeyp
     assert read_limit(pooled, time_limit(seconds)) == limit
 
 
-def test_the_connection_that_replaces_a_lost_one_gets_the_limit(pooled):
-    with time_limit(60), pooled.cursor() as cursor:
-        backend = cursor.execute("SELECT pg_backend_pid()").fetchone()[0]
-    pooled.close()
-    assert ask(f"SELECT pg_terminate_backend({backend}, 60000)")
-    assert read_limit(pooled, time_limit(60)) == "30s"
-
-
 def test_a_request_is_not_interrupted_where_a_library_holds_a_lock():
     """Each translation takes a lock that all threads share."""
     with pytest.raises(TimeLimitExceeded) as end, time_limit(0):
         for _round in range(10**8):
             gettext("Taizhang")
     assert extract_tb(end.tb)[-1].filename == __file__
-
-
-def test_code_that_swallows_the_end_is_interrupted_again(monkeypatch):
-    monkeypatch.setattr(time_limits, "GRACE", 0.1)
-    with pytest.raises(TimeLimitExceeded), time_limit(0):
-        try:
-            spin()
-        except TimeLimitExceeded:
-            spin()

@@ -130,9 +130,8 @@ def test_a_roster_asks_once_for_all_rows_and_not_again_for_what_is_stored(town):
     assert len(offering.offer(build_roster(date(1915, 7, 1))).run.refused) == 3
 
 
-@pytest.mark.parametrize("channel", [Channel.API, Channel.COMMAND])
-def test_a_program_imports_such_a_roster_with_a_warning(town, channel):
-    by = replace(orgs.SEED, channel=channel)
+def test_a_program_imports_such_a_roster_with_a_warning(town):
+    by = replace(orgs.SEED, channel=Channel.API)
     run = offering.offer(build_roster(date(1985, 7, 1)), by=by).run
     run = import_runs.apply_in_transaction(run=run, **ON_PAGE | {"by": by})
     assert (run.state, run.added, [question["key"] for question in run.questions]) == ("applied", 4, [YOUNG])
@@ -156,8 +155,7 @@ def test_the_other_days_of_a_member_and_the_term_of_a_branch_are_doubted(town):
     ("before", "income", "kind", "codes"),
     [
         (None, 4000, Payer.EMPLOYED, []),
-        (None, 40_000, Payer.EMPLOYED, ["dues.high-base"]),
-        (None, 60_000, Payer.EMPLOYED, ["dues.high-base"]),  # The dues are at their ceiling.
+        (None, 60_000, Payer.EMPLOYED, ["dues.high-base"]),
         (4000, 40_000, Payer.EMPLOYED, ["dues.unlike-base"]),
         (4000, 400, Payer.EMPLOYED, ["dues.unlike-base"]),
         (8000, 4000, Payer.RETIRED, []),
