@@ -11,9 +11,3 @@ def ask_box(client, words: str) -> html.HtmlElement:
 def read_headline(client, words: str) -> str:
     """Return the sentence of an answer. That of one number ends with `label：text` and the word of its unit."""
     return (ask_box(client, words).findtext(".//h2") or "").strip()
-
-
-def read_lines(page: html.HtmlElement) -> dict[str, list[str]]:
-    """Return the cells of a table of indicators by the keys of its rows."""
-    rows = page.xpath(".//table[contains(@class, 'tz-pivot')]/tbody/tr")
-    return {row.get("data-key"): [cell.text_content().strip() for cell in row.xpath("td")] for row in rows}

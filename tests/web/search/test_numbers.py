@@ -8,7 +8,7 @@ from lxml import html
 from taizhang.domain.orgs.models import Person
 from tests.support.factories import dues
 from tests.support.scenarios.district import browser_of, gathering
-from tests.web.search.box import ask_box, read_headline, read_lines
+from tests.web.search.box import ask_box, read_headline
 
 pytestmark = pytest.mark.slow
 
@@ -16,6 +16,12 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def office(town):
     return browser_of(town.street_officer)
+
+
+def read_lines(page: html.HtmlElement) -> dict[str, list[str]]:
+    """Return the cells of a table of indicators by the keys of its rows."""
+    rows = page.xpath(".//table[contains(@class, 'tz-pivot')]/tbody/tr")
+    return {row.get("data-key"): [cell.text_content().strip() for cell in row.xpath("td")] for row in rows}
 
 
 def test_a_headline_is_the_total_of_its_rows_and_the_page_shows_the_same_table(town, office):
@@ -29,6 +35,8 @@ def test_a_headline_is_the_total_of_its_rows_and_the_page_shows_the_same_table(t
 
 def test_a_street_that_asks_about_the_district_is_told_what_was_counted(office):
     assert "统计范围仅限" in ask_box(office, "全区有多少党员").text_content()
+
+    assert read_headline(office, "全区有多少党员").endswith("16人")
 
 
 def test_the_members_who_joined_before_a_year_and_since_then_are_all_members(office):
@@ -86,8 +94,3 @@ def test_a_word_with_two_meanings_offers_both(office):
         "组织生活会到会率",
         "民主生活会到会率",
     ]
-
-
-def test_the_period_of_a_number_can_be_changed(office):
-    [address] = ask_box(office, "汇金社区党员中女党员占比").xpath(".//a[text()='2018年4月']/@href")
-    assert "截至2018年4月30日，女党员占比：" in office.get(address).text

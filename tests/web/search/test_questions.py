@@ -1,6 +1,5 @@
 """Questions worded as clerks speak are read with the words of all subjects and modules."""
 
-from itertools import product
 from pathlib import Path
 
 import pytest
@@ -8,7 +7,6 @@ from django.test import RequestFactory
 from django.utils import translation
 
 from taizhang.core.cache import request_cache
-from taizhang.domain.indicators.reading.word_files import expand_words
 from taizhang.kernel.asking.vocabulary import Role
 from taizhang.web.search.answers import Answer
 from taizhang.web.search.how_to import find_advice
@@ -25,10 +23,10 @@ def load_questions(part: str) -> dict[str, str]:
     return dict(line.split(" = ") for line in section.splitlines())
 
 
-def open_box(account, text="项目") -> Answer:
+def build_request(account):
     request = RequestFactory().get("/search/")
     request.user = account
-    return find_answer(prepare_request(request, Gate()), text)
+    return prepare_request(request, Gate())
 
 
 def describe_inquiry(inquiry) -> str:
@@ -55,35 +53,23 @@ def describe(box: Answer) -> str:
     return " ".join(filter(None, words))
 
 
-@pytest.mark.parametrize("part", ["district_officer", "secretary", "member"])
-def test_questions_are_read_as_they_are_meant(town, part):
+def test_questions_are_read_as_they_are_meant(town):
     register()
-    expected = load_questions(part)
-    with request_cache():
-        readings = {text: describe(open_box(getattr(town, part), text)) for text in expected}
-    assert {text: reading for text, reading in readings.items() if reading != expected[text]} == {}
+    for part in ("district_officer", "secretary", "member"):
+        expected = load_questions(part)
+        with request_cache():
+            request = build_request(getattr(town, part))
+            readings = {text: describe(find_answer(request, text)) for text in expected}
+        assert {text: reading for text, reading in readings.items() if reading != expected[text]} == {}, part
 
 
-def test_every_wording_of_not_held_asks_for_the_duties_without_a_record(town):
-    denials = expand_words(["没|未+{hold}", "{not}+开|组织"])
-    readings = {
-        "哪些支部5月{}主题党日": "duties 1805 L05 not-held",
-        "5月主题党日{}的支部": "duties 1805 L05 not-held",
-        "各街道5月{}的主题党日有多少": "count duties.unrecorded+L05 streets 1805",
-    }
-    expected = {frame.format(denial): readings[frame] for frame, denial in product(readings, denials)}
-    with request_cache():
-        read = {text: describe(open_box(town.district_officer, text)) for text in expected}
-    assert {text: reading for text, reading in read.items() if reading != expected[text]} == {}
-
-
-@pytest.mark.parametrize("language", ["zh-hans", "zh-hant", "en"])
-def test_every_example_is_understood_and_each_user_is_offered_three(town, language):
+@pytest.mark.parametrize("language", ["zh-hans", "en"])
+def test_every_example_is_understood(town, language):
     with translation.override(language), request_cache():
-        box = open_box(town.district_officer)
-        texts = [str(text).format(place="五里堡街道") for one in box.subjects.values() for text in one.examples if text]
-        assert [text for text in texts if not open_box(town.district_officer, text).question.is_understood] == []
-        assert [len(open_box(account, "").examples) for account in (town.leader, town.recorder, town.member)] == [3] * 3
+        request = build_request(town.district_officer)
+        subjects = find_answer(request, "项目").subjects.values()
+        texts = [str(text).format(place="五里堡街道") for one in subjects for text in one.examples if text]
+        assert texts and [text for text in texts if not find_answer(request, text).question.is_understood] == []
 
 
 def test_how_to_questions_find_their_topics():

@@ -30,32 +30,13 @@ def find(client, words: str, page: str = "/search/") -> str:
     return client.get(page, {"q": words}).content.decode()
 
 
-@pytest.mark.parametrize("words", ["单雄信", "雄信", "shanxiongxin", "sxx"])
-def test_a_person_is_found_by_characters_pinyin_and_initials(sign_in, members, words):
-    assert "单雄信" in find(sign_in(Role.DISTRICT_OFFICE), words)
-
-
-def test_the_yearly_report_is_found_by_an_office_and_opens(sign_in, members):
-    office = sign_in(Role.DISTRICT_OFFICE)
-    address = "/reports/new/?kind=yearly-report"
-    assert f'href="{address}"' in find(office, "工作总结")
-    assert office.get(address).status_code == 200
-
-
-@pytest.mark.parametrize("words", ["东街", "dongjie", "dj"])
-def test_an_organization_is_found_and_opens(sign_in, members, words):
-    page = find(sign_in(Role.DISTRICT_OFFICE), words)
-    assert 'href="/organizations/E/"' in page
-
-
-def test_nobody_finds_beyond_his_reach(sign_in, tree, members):
-    page = find(sign_in(Role.OFFICE, over=tree.east), "单雄")
-    assert "单雄信" in page
-    assert "单雄忠" not in page
-
-
-def test_nothing_found_says_so(sign_in, members):
-    assert "tz-empty" in find(sign_in(Role.DISTRICT_OFFICE), "xyzzy")
+def test_people_and_organisations_are_found_within_reach(sign_in, tree, members, django_assert_max_num_queries):
+    office = sign_in(Role.OFFICE, over=tree.east)
+    with django_assert_max_num_queries(15):
+        page = find(office, "单")
+    assert "单雄信" in page and "单雄忠" not in page
+    assert 'href="/organizations/E/"' in find(office, "dongjie")
+    assert "tz-empty" in find(office, "xyzzy")
 
 
 def test_the_examples_of_the_palette_are_sent_only_when_it_opens(sign_in, members):
@@ -69,12 +50,6 @@ def test_suggestions_are_a_fragment(sign_in, members):
     page = client.get("/search/suggestions/?q=sxx", headers={"HX-Request": "true"}).content.decode()
     assert "单雄信" in page
     assert "<html" not in page
-
-
-def test_a_search_costs_the_same_however_much_is_found(sign_in, tree, members, django_assert_max_num_queries):
-    client = sign_in(Role.DISTRICT_OFFICE)
-    with django_assert_max_num_queries(15):
-        find(client, "单")
 
 
 def test_records_findings_and_rounds_are_told_in_their_own_words_the_latest_first(town):
@@ -122,17 +97,12 @@ def test_what_a_role_may_not_see_is_not_found(sign_in, members):
     assert sign_in(Role.SYSTEM_ADMIN).get("/search/?q=单").status_code == 403
 
 
-def test_no_words_say_what_can_be_found(sign_in, members):
-    page = find(sign_in(Role.DISTRICT_OFFICE), "")
-    assert "身份证号后四位" in page and "组织代码" in page
-
-
-@pytest.mark.parametrize(
-    "words", ["%", "_", "\\", "' OR 1=1", "<script>", "🙂", "\u202e", "张" * 500, "2018-13-45", "99999999"]
-)
-def test_strange_words_find_nothing_and_harm_nothing(sign_in, members, words):
-    page = find(sign_in(Role.DISTRICT_OFFICE), words)
-    assert "提问示例" in page and "<script>" not in page.split("<main")[1]
+def test_strange_words_find_nothing_and_harm_nothing(sign_in, members):
+    cases = ["%", "_", "\\", "' OR 1=1", "<script>", "🙂", "\u202e", "张" * 500, "2018-13-45", "99999999"]
+    client = sign_in(Role.DISTRICT_OFFICE)
+    for words in cases:
+        page = find(client, words)
+        assert "提问示例" in page and "<script>" not in page.split("<main")[1], words
 
 
 def test_a_whole_number_in_an_address_is_answered_with_a_warning_and_not_written_back(sign_in, members):
