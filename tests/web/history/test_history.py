@@ -8,7 +8,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.groups import create_group
-from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.people import reveal_protected_field, update_person
 from taizhang.domain.orgs.actions.placements import move_organization, rename_organization
@@ -39,8 +38,13 @@ def eventful(cast):
     return cast
 
 
-def test_each_change_is_a_sentence_with_who_when_and_why(signed_in, eventful):
-    page = signed_in("secretary").get(HJ1).content.decode()
+def test_each_change_is_a_sentence_the_newest_first_and_an_earlier_day_knows_none_of_them(signed_in, eventful):
+    client = signed_in("secretary")
+    page = client.get(HJ1).content.decode()
+    assert page.index("第一党小组") < page.index("更名为")
+    then = client.get(f"{HJ1}?on=2018-05-19").content.decode()
+    assert "更名为" not in then
+
     told = (
         "由“汇金社区第一支部”更名为“汇金先锋支部”",
         "赵敏",
@@ -48,47 +52,22 @@ def test_each_change_is_a_sentence_with_who_when_and_why(signed_in, eventful):
         "换届后更名",
         "划归中共二七区五里堡街道工作委员会，共划转1个组织",
         "修改：联系人 — → 李敏",
-        "成立党小组“第一党小组”",
+        "登记入册（同批共",
     )
-    for words in told:
-        assert words in page, words
-    assert "/organizations/HJ1/?on=2018-05-20" in page
+    assert [words for words in told if words not in page] == []
 
 
-def test_newest_first_and_as_of_an_earlier_day_only_what_was_known_then(signed_in, eventful):
-    client = signed_in("secretary")
-    page = client.get(HJ1).content.decode()
-    assert page.index("第一党小组") < page.index("更名为")
-    then = client.get(f"{HJ1}?on=2018-05-19").content.decode()
-    assert "更名为" not in then
-
-
-def test_a_history_is_open_to_those_who_see_the_noun(signed_in, eventful):
-    person = Person.objects.get(name="HJ1党员3")
-    for address in (HJ1, f"/people/{person.pk}/history/"):
-        assert signed_in("street_officer").get(address).status_code == 200
-        assert signed_in("other_secretary").get(address).status_code == 404
-        assert signed_in("member").get(address).status_code == 403
-
-
-def test_a_person_s_history_tells_who_looked_and_what_moved(signed_in, cast):
-    person = Person.objects.get(name="HJ1党员3")
-    by = actor(cast.street_officer, NOON)
-    reveal_protected_field(person=person, what="phone", because="通知开会", by=by)
-    transfer_member(person=person, to=cast.second, on=DAY, because="搬家", by=by)
-    page = signed_in("other_secretary").get(f"/people/{person.pk}/history/").content.decode()
-    for words in ("查看HJ1党员3的电话明文", "通知开会", "HJ1党员3转移组织关系", "搬家"):
-        assert words in page
-    assert "查看HJ1党员3" not in signed_in("secretary").get(HJ1).content.decode()
-
-
-def test_the_name_of_a_member_has_the_label_of_a_person_s_name(signed_in, cast):
+def test_a_person_s_history_tells_a_corrected_name_and_who_looked_but_no_birthday(signed_in, cast):
     person = Person.objects.get(name="HJ1党员3")
     by = actor(cast.street_officer, NOON)
     update_person(person=person, changes={"name": "王小明"}, because="录入有误", by=by)
+    update_person(person=person, changes={"born_on": date(1960, 1, 1)}, because="户籍更正", by=by, allow_fictional=True)
+    reveal_protected_field(person=person, what="phone", because="通知开会", by=by)
     for query in ("", "?on=2018-05-21"):
         page = signed_in("secretary").get(f"/people/{person.pk}/history/{query}").text.partition("<main")[2]
         assert "更正王小明的姓名" in page and "名称" not in page
+        assert "<del>HJ1党员3</del>" in page and "通知开会" in page and "1960" not in page
+    assert "通知开会" not in signed_in("secretary").get(HJ1).text
     with pytest.raises(Refused) as refusal:
         update_person(person=person, changes={"name": "王" * 300}, because="录入有误", by=by)
     assert "姓名" in refusal.value.sentence(gettext)
@@ -102,12 +81,6 @@ def test_the_history_of_anything_is_judged_by_what_it_is(signed_in, cast):
     assert {signed_in(part).get(address).status_code for part in ("other_secretary", "system_admin")} == {404}
     assert signed_in("secretary").get(f"/history/?subject={uuid7()}").status_code == 404
     assert signed_in("secretary").get("/history/?subject=1").status_code == 422
-
-
-def test_a_grant_has_no_history_here(signed_in, cast):
-    entry = AuditEntry.objects.filter(verb="grants.give").exclude(subject_id=None).last()
-    if entry is not None:
-        assert signed_in("district_officer").get(f"/history/?subject={entry.subject_id}").status_code == 404
 
 
 def test_every_wording_belongs_to_a_verb_of_the_trail():

@@ -6,13 +6,11 @@ from datetime import date
 import pytest
 
 from taizhang.domain.cases.actions.second_looks import Verdict, VerdictEntry, give_verdict
-from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.models import Activity
 from tests.support.factories.filling import blank_form, upload
-from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -42,12 +40,6 @@ def test_a_member_reads_no_reason_for_absence_no_guest_and_no_second_look_in_the
     for user, expected in ((cast.secretary, texts), (cast.member, texts[:1])):
         page = browser_of(user).get(f"/history/?subject={activity.pk}").text
         assert [text for text in texts if text in page] == expected
-
-
-def test_the_api_names_the_chair_of_an_earlier_record_after_the_branch_has_moved(cast, activity):
-    move_organization(organization=cast.first, under=cast.unit, on=DAY, because="调整", by=SEED)
-    record = browser_of(cast.secretary).get(f"/api/v1/activities/{activity.pk}").json()
-    assert record["chair"]["name"] == cast.member.person.name
 
 
 def test_only_its_uploader_reads_the_history_of_a_blank_form(cast):

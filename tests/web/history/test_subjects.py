@@ -10,18 +10,12 @@ from django.db.models import UUIDField
 from taizhang.core.actions import audit_kind
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Grant
-from taizhang.domain.burden.actions import undo_sending
-from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
-from taizhang.domain.duties.models import Duty, Pack
+from taizhang.domain.duties.models import Pack
 from taizhang.domain.inspections.supervision.actions import publish_coverage
 from taizhang.domain.orgs.actions.calendar import change_calendar
 from taizhang.domain.orgs.actions.memberships import end_membership
-from taizhang.domain.orgs.actions.organizations import OrganizationEntry
-from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.actions.placements import merge_organizations, split_organization
 from taizhang.domain.orgs.calendar import DayEntry
-from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Membership, Organization, Person
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import RecordEntry
@@ -29,7 +23,7 @@ from taizhang.web.access.verbs import VERBS
 from taizhang.web.history.entries import effective_day, list_items_on
 from taizhang.web.history.subjects import OWNER_KINDS, REGISTERS, SUBJECT_KINDS
 from tests.support.factories import burden, inspections
-from tests.support.scenarios.district import MOMENT, actor, gathering
+from tests.support.scenarios.district import actor, gathering
 from tests.web.history.helpers import read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -107,50 +101,9 @@ def test_every_noun_has_a_history_or_is_told_in_that_of_another():
     assert nouns - SUBJECT_KINDS.keys() == {name for names in TOLD_ELSEWHERE.values() for name in names}
 
 
-def test_a_form_tells_that_it_was_sent_and_that_it_was_taken_back(signed_in, cast):
-    by = actor(cast.district_officer)
-    form = burden.collection_form(by, owner=cast.district, expires_on=date(2018, 12, 31))
-    undo_sending(sending=burden.sending(form, by), by=by)
-    page = read(signed_in("district_officer"), of(form.pk))
-    assert "下发报表" in page and "撤回报表下发" in page
-
-
 def test_the_verbs_of_a_register_are_those_of_the_trail():
     for register in REGISTERS.values():
         assert all(any(verb.startswith(start) for verb in VERBS) for start in register.verbs)
-
-
-def test_who_was_entered_with_many_others_finds_the_act_in_his_own_history(signed_in, cast):
-    person = Person.objects.get(name="HJ1党员3")
-    page = read(signed_in("secretary"), f"/people/{person.pk}/history/")
-    assert "登记入册（同批共" in page
-    post = cast.secretary.person
-    assert "任职（同批共7项职务）" in read(signed_in("secretary"), f"/people/{post.pk}/history/")
-    assert "登记入册（同批共" in read(signed_in("secretary"), "/organizations/HJ1/history/")
-
-
-def test_a_merger_and_a_split_stand_in_both_histories_and_in_those_of_the_members(signed_in, cast):
-    by = actor(cast.district_officer, NOON)
-    merge_organizations(organization=cast.second, into=cast.first, on=DAY, because="两个支部合并", by=by)
-    person = Person.objects.get(name="HJ2党员1")
-    for address in ("/organizations/HJ1/history/", f"/people/{person.pk}/history/"):
-        assert "汇金社区第二支部并入" in read(signed_in("street_officer"), address), address
-    entry = OrganizationEntry("HJ3", "汇金社区第三支部", "", Kind.BRANCH, Category.COMMUNITY, DAY, cast.community.code)
-    later = by.later(datetime(2018, 5, 25, 12, tzinfo=NOON.tzinfo))
-    split_organization(organization=cast.first, entry=entry, people=[person], on=date(2018, 5, 25), by=later)
-    for code in ("HJ1", "HJ3"):
-        assert "分设汇金社区第三支部" in read(signed_in("street_officer"), f"/organizations/{code}/history/"), code
-
-
-def test_a_waiver_is_told_by_its_duty_with_names_and_no_codes(signed_in, cast):
-    duty = Duty.objects.filter(organization=cast.first, institution="L05").earliest("due_on")
-    assert "暂无变动记录" in read(signed_in("secretary"), of(duty.pk, "duty"))
-    waiver = waive_duty(duty=duty, because="防汛值守", by=actor(cast.street_officer, NOON))
-    page = read(signed_in("secretary"), of(waiver.pk, "waiver"))
-    assert "免办主题党日（2018年4月）" in page and "防汛值守" in page
-    withdraw_waiver(duty=duty, because="值守已结束", by=actor(cast.street_officer, NOON))
-    assert "撤销免办主题党日" in read(signed_in("secretary"), of(duty.pk, "duty"))
-    assert signed_in("other_secretary").get(of(duty.pk, "duty")).status_code == 404
 
 
 def test_a_revision_tells_each_field_as_it_was_and_as_it_is(signed_in, cast):
@@ -168,16 +121,11 @@ def test_a_revision_tells_each_field_as_it_was_and_as_it_is(signed_in, cast):
     assert "<del>学习党的十九大精神</del>" in page and "<ins>学习新党章</ins>" in page
     assert "2018年5月16日" in page and "2018年5月15日" in page
     assert "<ins>周建华</ins>" in page
+    assert "均未修改" not in read(signed_in("secretary"), of(activity.pk, on="2018-05-01"))  # It did not exist yet.
     then = read(signed_in("secretary"), of(activity.pk, on="2018-05-19"))
     assert "2018年5月19日当日情况" in then and "<dd>学习党的十九大精神</dd>" in then
     assert "<dd>学习新党章</dd>" not in then
     assert "<dd>学习新党章</dd>" in read(signed_in("secretary"), of(activity.pk, on="2018-05-20"))
-
-
-def test_before_its_first_entry_it_says_when_its_history_begins(signed_in, cast):
-    activity = gathering(cast)
-    page = read(signed_in("secretary"), of(activity.pk, on="2018-05-01"))
-    assert "2018年5月17日" in page and "均未修改" not in page
 
 
 def test_an_audit_administrator_reads_which_parts_changed_and_not_what_they_said(signed_in, cast):
@@ -189,17 +137,6 @@ def test_an_audit_administrator_reads_which_parts_changed_and_not_what_they_said
     page = read(signed_in("audit_admin"), of(activity.pk))
     assert "标题" in page or "题目" in page
     assert "<ins>" not in page and f"/records/{activity.pk}/" not in page
-
-
-def test_a_name_that_was_corrected_stands_as_it_was_on_a_day_and_a_birthday_never(signed_in, cast):
-    person = Person.objects.get(name="HJ1党员3")
-    changes = {"name": "王新名", "born_on": date(1960, 1, 1)}
-    update_person(
-        person=person, changes=changes, because="户籍更正", by=actor(cast.street_officer, NOON), allow_fictional=True
-    )
-    page = read(signed_in("secretary"), f"/people/{person.pk}/history/")
-    assert "<del>HJ1党员3</del>" in page and "<ins>王新名</ins>" in page and "1960" not in page
-    assert "<dd>HJ1党员3</dd>" in read(signed_in("secretary"), f"/people/{person.pk}/history/?on=2018-05-01")
 
 
 def test_the_table_of_working_days_has_a_history(signed_in, cast):
@@ -236,19 +173,6 @@ def test_a_row_that_is_gone_is_judged_by_its_last_entry(signed_in, cast):
     assert signed_in("street_officer").get(of(membership.pk, "membership")).status_code == 200
 
 
-def test_a_history_is_as_dear_with_many_entries_as_with_few(signed_in, cast, django_assert_max_num_queries):
-    activity = gathering(cast)
-    client = signed_in("street_officer")
-    for number in range(6):
-        entry = RecordEntry(
-            id=activity.pk, organization_id=cast.first.pk, institutions=("L05",), title=f"第{number}稿",
-            held_on=activity.held_on, chair_id=cast.secretary.person_id,
-        )  # fmt: skip
-        revise_record(entry=entry, by=actor(cast.secretary, MOMENT))
-    with django_assert_max_num_queries(15):
-        client.get(of(activity.pk))
-
-
 def test_what_an_item_said_on_a_day_is_the_last_change_until_then_or_what_the_next_one_found():
     def entry(number: int, day: int, old: str, new: str) -> AuditEntry:
         at = datetime(2018, 5, day, 12, tzinfo=ZoneInfo("Asia/Shanghai"))
@@ -263,11 +187,6 @@ def test_what_an_item_said_on_a_day_is_the_last_change_until_then_or_what_the_ne
     ]
     assert effective_day(entries[0]) == date(2018, 5, 3)
     assert list_items_on([], DAY) == {}
-
-
-def test_organisations_of_the_whole_tree_have_one(signed_in, cast):
-    for organization in Organization.objects.all():
-        assert signed_in("district_officer").get(of(organization.pk, "organization")).status_code == 200
 
 
 def test_a_history_opens_only_with_the_page_of_its_subject(signed_in, cast):

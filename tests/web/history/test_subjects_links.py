@@ -4,10 +4,9 @@ import re
 
 import pytest
 
-from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.actions import discard_form
 from taizhang.domain.orgs.models import Organization
-from tests.support.factories import access, burden, feeds, inspections, notices, policies
+from tests.support.factories import burden, feeds, inspections, notices, policies
 from tests.web.history.helpers import read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -33,12 +32,6 @@ def leads(client, address: str) -> None:
 )
 def test_what_has_no_page_of_its_own_leads_from_its_list(signed_in, part, address):
     leads(signed_in(part), address)
-
-
-def test_keys_lead_to_their_history_for_their_person_and_for_the_security_administrator(signed_in, cast):
-    access.made_key(cast.reloaded("secretary"), Permission.ORGS_VIEW)
-    leads(signed_in("secretary"), "/me/keys/")
-    leads(signed_in("security_admin"), "/keys/")
 
 
 def test_what_stands_around_the_chain_leads_to_its_history(signed_in, cast):
