@@ -1,16 +1,13 @@
-"""The cast with its duties, a folder for uploads, and English messages."""
+"""A folder for uploads, and English messages."""
 
 import pytest
 from django.utils import translation
 
 
-@pytest.fixture
-def town(db, settings, tmp_path):
-    from tests.support.factories.orgs import DAY
-    from tests.support.scenarios.district import district
-
-    settings.TODAY = DAY
+@pytest.fixture(autouse=True)
+def uploads_in_english(request, settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
-    cast = district()
+    if "town" in request.fixturenames:
+        request.getfixturevalue("town")  # Other folders share it, so it is built in the default language.
     with translation.override("en"):
-        yield cast
+        yield

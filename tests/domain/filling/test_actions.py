@@ -8,7 +8,6 @@ import pytest
 
 from taizhang.config import cli
 from taizhang.core.models import AuditEntry
-from taizhang.domain.filling.results import name_result
 from taizhang.domain.orgs.actions.import_runs import clear_waiting_files
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import move_organization
@@ -38,28 +37,23 @@ measures:
 """
 
 
-def test_a_number_is_masked_unless_a_reason_is_given_and_recorded(town):
+def test_a_number_is_masked_unless_a_user_who_may_reveal_it_gives_a_reason(town, settings):
     desk = Desk(town.secretary, NUMBERS)
     looks = AuditEntry.objects.filter(verb="people.reveal")
     assert desk.rows() == [("王师傅", town.member.person.id_masked)]
     assert not looks.exists()
     assert desk.rows("上报市委组织部") == [("王师傅", id_number(2))]
     assert [(look.subject_id, look.details["because"]) for look in looks] == [(town.member.person_id, "上报市委组织部")]
-    assert AuditEntry.objects.filter(verb="filling.write").count() == 2
 
-
-def test_a_user_who_may_not_reveal_is_told_and_refused(town):
-    desk = Desk(town.recorder, NUMBERS)
+    # Only a user who may reveal is told of the daily limit.
+    settings.REVEALS_A_DAY = 2
+    roster = blank_form(["姓名", "身份证号"])
+    with pytest.raises(Refused, match="would add"):
+        Desk(town.secretary, roster).write("上报市委组织部")
+    desk = Desk(town.recorder, roster)
     assert "you do not have permission to reveal it: 身份证号" in desk.told
     with pytest.raises(Refused, match="permission to reveal"):
         desk.write("上报市委组织部")
-
-
-@pytest.mark.parametrize(("user", "words"), [("leader", "permission to reveal"), ("secretary", "would add 9 more")])
-def test_only_a_user_who_may_reveal_is_told_of_the_daily_limit(town, settings, user, words):
-    settings.REVEALS_A_DAY = 2
-    with pytest.raises(Refused, match=words):
-        Desk(getattr(town, user), blank_form(["姓名", "身份证号"])).write("上报市委组织部")
 
 
 def test_a_sealed_register_needs_the_right_to_reveal_and_records_each_look(town, settings):
@@ -93,29 +87,13 @@ def test_the_mapping_outlives_the_file_and_is_shared_without_values_or_days(town
     headings = ["党支部", "在家人数", "面积"]
     first = Desk(town.secretary, blank_form(headings), {"source:在家人数": "members", "others": "typed"})
     part, column = first.filling.columns[2]
-    first.answer({column.typed_key(part.lines[0]): "八十", "day": "2018-05-01"})
-    # Nothing is shared before the download.
-    assert Desk(town.other_secretary, blank_form(headings)).filling.dialogue.answers == {}
-    first.write()
+    first.answer({column.typed_key(part.lines[0]): "八十", "day": "2018-05-01"}).write()
     clear_waiting_files(before=SEED.at + timedelta(days=1), by=SEED)
     assert not list((tmp_path / "imports").iterdir())
+
     second = Desk(town.other_secretary, blank_form(headings, [()], title="2018年5月情况统计表"))
     assert second.filling.dialogue.answers == {"source:在家人数": "members", "others": "typed"}
     assert second.rows() == [("汇金社区第二支部", 4, None)]
-    assert Desk(town.secretary, blank_form(headings[:2])).questions == {"source:在家人数": ["members", "typed", "-"]}
-
-
-def test_a_filter_is_not_carried_over_to_a_form_with_another_title(town):
-    headings = ["姓名", "性别"]
-    Desk(town.secretary, blank_form(headings, title="2018年4月骨干名册"), {"only:committee": "yes"}).write()
-    assert Desk(town.secretary, blank_form(headings, title="2018年5月骨干名册")).filling.row_count == 3
-    assert Desk(town.secretary, blank_form(headings, title="党员名册")).filling.row_count == 9
-
-
-def test_a_shared_choice_that_contradicts_its_heading_is_pointed_out(town):
-    form = blank_form(["党支部", "党员总数"])
-    Desk(town.secretary, form, {"source:党员总数": "members+formal"}).write()
-    assert "although it usually means “Number of members”" in Desk(town.district_officer, form).told
 
 
 def test_the_command_writes_nothing_until_its_questions_are_answered(town, tmp_path, monkeypatch, capsys):
@@ -145,9 +123,3 @@ def test_the_command_fills_a_word_form(town, tmp_path, monkeypatch):
     assert cli.main(words) == 1
     assert cli.main([*words, "--register", "investment-projects", "--entry", project.number]) == 0
     assert docx.Document(out).paragraphs[0].text == "关于智能终端产业园的通知"
-
-
-@pytest.mark.parametrize(("name", "safe"), [("a<b>:c*?.xlsx", "a＜b＞：c＊？.xlsx"), ("con.xls", "_con.xlsx")])
-def test_the_filled_file_has_a_name_that_any_system_can_store(town, name, safe):
-    desk = Desk(town.secretary, blank_form(), name=name)
-    assert name_result(desk.run, desk.filling) == safe

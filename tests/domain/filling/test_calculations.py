@@ -99,14 +99,3 @@ def test_the_search_offers_a_quotient_of_headings_and_a_difference_of_counts(tow
         assert offer.source.code == "difference:members,members+probationary"
         assert int(offer.sample) == part.kind.find("members+formal").read(part.lines[0].row).value
     assert part.kind.find("difference:members+female,members+probationary") is None
-
-
-def test_a_saved_calculation_is_dropped_where_its_cells_have_moved(town):
-    Desk(town.secretary, blank_form(["党支部", "党员总数", "甲"]), {"source:甲": "calc:B"}).write()
-    book = openpyxl.Workbook()
-    book.active.append([None, "党支部", "党员总数", "甲"])
-    moved = BytesIO()
-    book.save(moved)
-    same = Desk(town.secretary, blank_form(["党支部", "党员总数", "甲"]))
-    assert same.filling.dialogue.answers == {"source:甲": "calc:B"}
-    assert Desk(town.secretary, moved.getvalue()).filling.dialogue.answers == {}

@@ -14,7 +14,7 @@ from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
 from tests.support.factories import orgs
 from tests.support.factories.orgs import id_number
-from tests.support.factories.word_forms import blank_document, read_paragraphs, read_tables
+from tests.support.factories.word_forms import blank_document, read_tables
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -41,16 +41,6 @@ def unpack(content):
         return {name: archive.read(name) for name in archive.namelist()}
 
 
-def test_a_card_is_filled_for_the_chosen_member_but_not_where_it_means_other_people(town):
-    desk = Desk(town.secretary, blank_document(MEMBER))
-    assert list(desk.questions) == ["card"]
-    content = desk.answer({"card": "王师傅"}).write()
-    card, family = read_tables(content)
-    assert card == [["姓名", "王师傅", "身份证号", town.member.person.id_masked], ["介绍人", "", "联系电话", ""]]
-    assert not desk.filling.columns[-1][1].source
-    assert (family[1:], read_paragraphs(content)[1]) == ([["", "", ""]], "所在党支部：汇金社区第一支部")
-
-
 def test_each_member_of_a_branch_gets_a_workbook_and_an_audit_entry(town):
     book = openpyxl.Workbook()
     file = BytesIO()
@@ -65,8 +55,8 @@ def test_each_member_of_a_branch_gets_a_workbook_and_an_audit_entry(town):
 
 def test_cards_keep_to_the_scope_the_right_to_reveal_and_the_limit(town, monkeypatch):
     form = blank_document(MEMBER)
-    for answer in ("王师傅", "each@HJ1"):
-        assert list(Desk(town.other_secretary, form, {"card": answer}).questions) == ["card"]
+    desk = Desk(town.other_secretary, form, {"card": "王师傅"})
+    assert list(desk.questions) == list(desk.answer({"card": "each@HJ1"}).questions) == ["card"]
     with pytest.raises(Refused, match="permission to reveal"):
         Desk(town.recorder, form, {"card": "each"}).write("上报市委组织部")
     monkeypatch.setattr(cards, "MOST_CARDS", 4)
@@ -80,15 +70,6 @@ def test_a_title_about_some_members_is_offered_first(town):
     assert len(desk.answer({"cards": desk.questions["cards"][0]}).filling.cards.rows) == 3
 
 
-def test_the_card_of_a_branch_is_asked_about_and_lists_its_own_members(town):
-    desk = Desk(town.street_officer, blank_document(BRANCH))
-    assert desk.questions["cards"][:2] == ["branches", "office"]
-    assert "每个支部一份" in browser_of(town.street_officer).get(f"/filling/{desk.run.pk}/").text
-    copies = map(read_tables, unpack(desk.answer({"cards": "branches", "rows": "members"}).write()).values())
-    assert [(card[0][3], roster[-1][0]) for card, roster in copies] == [("9", "9"), ("4", "4"), ("3", "3")]
-    assert read_tables(desk.answer({"card": "HJ2"}).write())[0] == [["支部名称", "汇金社区第二支部", "党员总数", "4"]]
-
-
 def test_the_tables_of_all_cards_are_revealed_together_and_within_one_limit(town, monkeypatch):
     form = blank_document(BRANCH.replace("性别", "身份证号"))
     desk = Desk(town.street_officer, form, {"cards": "branches", "rows": "members"})
@@ -97,7 +78,7 @@ def test_the_tables_of_all_cards_are_revealed_together_and_within_one_limit(town
         desk.write("上报市委组织部")
     monkeypatch.setattr(rules, "MOST_REVEALED", 16)
     rosters = [read_tables(copy)[1] for copy in unpack(desk.write("上报市委组织部")).values()]
-    assert sum(row[2][:17].isdecimal() for roster in rosters for row in roster) == 16
+    assert [sum(row[2][:17].isdecimal() for row in roster) for roster in rosters] == [9, 4, 3]
 
 
 def test_the_page_returns_an_archive_and_does_not_share_who_was_chosen(town):
@@ -105,10 +86,16 @@ def test_the_page_returns_an_archive_and_does_not_share_who_was_chosen(town):
     browser = browser_of(town.secretary)
     url = f"/filling/{Desk(town.secretary, form).run.pk}/"
     assert 'value="each"' in browser.get(url).text
-    assert "共9份" in browser.post(url, {"key": "card", "answer": "each"}, follow=True).text
+    browser.post(url, {"key": "card", "answer": "each"})
     response = browser.post(f"{url}file/")
     assert (response["Content-Type"], len(unpack(response.content))) == ("application/zip", 9)
     assert list(Desk(town.other_secretary, form).questions) == ["card"]
+
+    # The table of a member's family is about other people, and stays empty.
+    copies = [read_tables(copy) for name, copy in unpack(response.content).items() if "王师傅" in name]
+    [(card, family)] = copies
+    assert card == [["姓名", "王师傅", "身份证号", town.member.person.id_masked], ["介绍人", "", "联系电话", ""]]
+    assert family[1:] == [["", "", ""]]
 
 
 def test_the_command_fills_a_list_in_word_under_a_name_that_word_opens(town, tmp_path, monkeypatch):

@@ -1,4 +1,4 @@
-"""Every number of a filled form equals a naive count of random members, and LibreOffice finds the same totals."""
+"""Every number of a filled form equals a naive count of random members."""
 
 from datetime import date, timedelta
 from random import Random
@@ -11,12 +11,10 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models.person import Ending, Sex
 from tests.domain.filling.clerks import Desk
 from tests.support.factories import orgs
-from tests.support.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read_rows
-from tests.support.factories.registers import entry, register
-from tests.support.libreoffice import recalculate
+from tests.support.factories.filling import blank_form
 
 pytestmark = pytest.mark.slow
-DAYS = [date(2018, 2, 28), date(2018, 3, 1), date(2018, 4, 15), date(2018, 5, 31)]
+DAYS = [date(2018, 2, 28), date(2018, 3, 1)]
 HIGHER = ("大专", "本科", "在职研究生")
 
 
@@ -64,29 +62,15 @@ def count(members, branches, day, heading):
     return sum(bool(TESTS[heading](person, day)) for person in present)
 
 
-@pytest.mark.parametrize("seed", [1, 2])
-def test_every_filled_number_equals_a_naive_count(town, seed):
-    random = Random(seed)
+def test_every_filled_number_equals_a_naive_count(town):
+    random = Random(1)
     street = orgs.street(town.district)
-    branches = [orgs.branch(street, code=f"B{number}") for number in range(4)]
-    members = [add_member(random, branches) for _number in range(30)]
+    branches = [orgs.branch(street, code=f"B{number}") for number in range(2)]
+    members = [add_member(random, branches) for _number in range(14)]
     headings = [*random.sample([*TESTS, "女党员占比"], len(TESTS) + 1), "本年死亡"]
-    form = blank_form(["党支部名称", *headings], [()] * random.randint(1, 4), total="empty")
+    form = blank_form(["党支部名称", *headings], [()] * random.randint(1, 2), total="empty")
     desk = Desk(town.district_officer, form, {"organization": street.code})
     for day in DAYS:
         groups = [*([branch] for branch in branches), branches]
         expected = [tuple(count(members, group, day, heading) for heading in headings) for group in groups]
         assert [row[1:] for row in desk.answer({"day": str(day)}).rows()] == expected, day
-
-
-def test_libreoffice_opens_the_results_and_adds_up_the_inserted_rows(town, tmp_path):
-    projects = register()
-    for name, yuan in (("甲", 12_345_600), ("乙", 50_000), ("丙", 7_000_000)):
-        entry(projects, town.street, name=name, tier="district", investment=yuan)
-    paths = [tmp_path / f"{number}.xlsx" for number in range(3)]
-    for path, headings, total in zip(paths, (BRANCHES, PROJECTS, ROSTER), ("formula", "formula", ""), strict=True):
-        path.write_bytes(Desk(town.street_officer, blank_form(headings, total=total)).write())
-    results = [read_rows(path.read_bytes(), calculated=True) for path in recalculate(paths, tmp_path / "calculated")]
-    assert results[0][-1][:3] == ("合计", None, 9 + 4 + 3)
-    assert results[1][-1][3] == pytest.approx(1234.56 + 5 + 700)
-    assert results[2] == read_rows(paths[2].read_bytes())

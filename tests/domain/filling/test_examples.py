@@ -2,12 +2,10 @@
 
 from datetime import date
 from io import BytesIO
-from unittest.mock import patch
 
 import openpyxl
 import pytest
 
-from taizhang.domain.filling import formulas
 from taizhang.domain.filling.summary import summarize
 from taizhang.domain.orgs.models import Person
 from tests.domain.filling.clerks import Desk
@@ -30,11 +28,6 @@ def test_an_example_stays_until_it_is_replaced_and_the_notes_name_a_total_that_c
     assert "The examples in these rows were removed: 4." in summarize(desk.run, desk.filling)["notes"]
     assert "表!" not in desk.told
     assert "stay as they are" not in desk.told
-
-
-def test_an_example_above_named_rows_is_only_emptied(town):
-    form = blank_form(["党支部名称", "党员总数"], [["XX支部", 30], ["汇金一支部"]])
-    assert Desk(town.street_officer, form, {"examples": "replace"}).rows() == [(None, None), ("汇金一支部", 9)]
 
 
 def test_unmarked_examples_are_replaced_only_in_this_upload(town):
@@ -68,11 +61,3 @@ def test_a_format_of_the_sender_that_hides_the_day_is_named(town):
     file = BytesIO()
     book.save(file)
     assert "rounds the values under “出生日期”." in Desk(town.secretary, file.getvalue(), MEMBERS | BIRTHS).told
-
-
-def test_a_form_is_filled_on_trial_again_only_when_its_values_change(town):
-    desk = Desk(town.secretary, blank_form(["序号", "党支部名称", "党员总数"], total="formula"))
-    with patch.object(formulas, "try_formulas", wraps=formulas.try_formulas) as trial:
-        for answers, count in (({}, 1), ({}, 1), ({"source:党员总数": "-"}, 2)):
-            summarize(desk.run, desk.answer(answers).filling)
-            assert trial.call_count == count

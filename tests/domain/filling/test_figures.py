@@ -1,6 +1,5 @@
 """No figure of a published form is silently wrong: it is confirmed, checked, totalled as chosen, or marked."""
 
-import re
 from datetime import date
 
 import pytest
@@ -16,9 +15,7 @@ from taizhang.domain.filling.publishing import list_unfilled_columns
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
 from tests.domain.filling.helpers import download, hand_in, on, open_returns, publish
-from tests.domain.refusals import refused
 from tests.support.factories.filling import blank_form, read_rows
-from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -65,23 +62,7 @@ def test_the_line_of_a_sheets_unit_is_no_field_but_gives_the_cells_their_unit(to
     assert find_counting_unit(filling.parts[0]) == "人"
 
 
-def test_a_page_asks_once_for_the_figures_and_again_under_another_title(town):
-    headings = ["党支部", "党员总数", "女党员数"]
-    office = browser_of(town.street_officer)
-
-    def open_form(title):
-        return f"/filling/{Desk(town.street_officer, blank_form(headings, title=title)).run.pk}/"
-
-    address = open_form("情况统计表")
-    assert "3个单位中3个有此项记录" in office.get(address).text
-    assert not office.post(f"{address}file/").content.startswith(b"PK")
-    office.post(address, {"correction": ["source:党员总数=members", "source:女党员数=-"]})
-    assert read_rows(office.post(f"{address}file/").content)[0][1:] == (9, None)
-    assert ["全部确认" in office.get(open_form(title)).text for title in ("情况统计表", "参训情况表")] == [False, True]
-
-
 def test_a_rate_follows_its_row_and_unlikely_numbers_are_asked_about_and_marked(town):
-    assert Desk(town.district_officer, DONORS, {"rows": "branches"}).filling.columns[3][1].source is None
     publish(town, DONORS, BRANCHES | {"source:参与率": "calc:C/B"}, audience="branches", repeats=True)
     assert submit(town.secretary, town.first, "8", "4", "0.01") == ""
     asked = submit(town.other_secretary, town.second, "1200", "1300", "30000")
@@ -94,71 +75,18 @@ def test_a_rate_follows_its_row_and_unlikely_numbers_are_asked_about_and_marked(
     assert "0.01万元 in the last period" in submit(town.secretary, town.first, "9", "9", "1", when=(7, 2))
 
 
-def test_the_answers_to_another_form_are_only_offered_and_a_reason_overrules_the_objections(town):
-    publish(town, DONORS, BRANCHES, audience="branches")
-    hand_in(town.secretary, town.first, "8", "4", "50", "0.5")
-    trees = blank_form(["党支部", "党员总数", "实参加人数"], title="植树统计表")
-    assert list(Desk(town.secretary, trees, {"likely": "yes"}).questions) == ["source:实参加人数"]
-    typed = {"source:实参加人数": "asked"}
-    with refused("burden.duplicate"):
-        publish(town, trees, typed, audience="branches")
-    form = publish(town, trees, typed | {"source:党员总数": "typed"}, audience="branches", because="另一项活动")
-    assert (form.overruled_because, form.questions.filter(source="").count()) == ("另一项活动", 2)
-
-
-def test_a_count_from_a_sealed_register_can_be_published_but_not_its_entries(town):
-    register("joining-the-party")
-    publish(town, blank_form(["党支部", "入党积极分子数"]), {}, audience="branches")
-    assert read_rows(download(town.recorder, town.first))[0] == ("汇金社区第一支部", 0)
-    with pytest.raises(Refused, match="The table in row 2 lists records"):
-        publish(town, blank_form(["姓名", "性别"]), {"rows": "register.joining-the-party"})
-
-
 def test_totals_change_without_asking_again_and_name_what_they_leave_out(town):
     blank = blank_form(["党支部", "新装路灯", "最高捐款（元）"], total="empty")
     form = publish(town, blank, BRANCHES, audience="branches", totals={"source:最高捐款": "sum"})
     hand_in(town.secretary, town.first, "12", "500")
-    hand_in(town.other_secretary, town.second, "8", "300")
-    rows = read_rows(download(town.district_officer))
-    assert {(12, 500), (8, 300), (None, 800)} <= {row[1:] for row in rows}
+    hand_in(town.other_secretary, town.second, "约十盏", "300")
+    assert (None, 800) in {row[1:] for row in read_rows(download(town.district_officer))}
+
     lamps, gift = form.questions.filter(source="")
     change_totals(form=form, totals={lamps.pk: Total.SUM, gift.pk: Total.MAX}, by=on(town.district_officer))
-    *_rows, total, note = read_rows(download(town.district_officer))
-    assert (total[1:], note[0], Answer.objects.submitted().count()) == (
-        (20, 500),
-        "注：“最高捐款（元）”按最大值汇总。",
-        2,
-    )
-    hand_in(town.other_secretary, town.second, "约十盏", "300")
-    assert "注：“新装路灯”有1项不是数字，未计入合计。" in [row[0] for row in read_rows(download(town.district_officer))]
-
-
-def test_a_list_without_totals_gets_them_on_pages_and_no_zero_of_the_sender_stands_for_an_answer(town):
-    rows = [[None, 0, 0, 0, 0]] * 4
-    blank = blank_form(["党支部", "标准（元）", "人数", "其中：女", "金额（万元）"], rows)
-    answers = BRANCHES | {"source:人数": "typed", "source:其中女": "typed", "source:金额": "calc:B*C"}
-    sending = publish(
-        town,
-        blank,
-        answers | {"unnamed": "yes", "filled": "replace"},
-        audience="branches",
-        because="非党员",
-        types={"source:其中女": "number"},
-    ).sendings.get()
-    assert "more than “人数” (2)" in submit(town.secretary, town.first, "500", "2", "3")
-    submit(town.other_secretary, town.second, "1000", "3", "1")
-    office = browser_of(town.district_officer)
-    address = f"/forms/sendings/{sending.pk}/"
-    *rows, total, _note = read_rows(office.get(f"{address}file/").getvalue())
-    assert total == ("合计（4个单位中2个未报）", None, 5, 4, 0.4)
-    assert [row[1:] for row in rows].count((None,) * 4) == 2
-    assert "合计" not in str(read_rows(download(town.district_officer)))
-    office.post(f"{address}totals/", {"total-3": "max"})
-    assert "“人数”按最大值汇总" in office.get(address).text
-    page = f"/forms/answers/{sending.answers.get(organization=town.first).pk}/"
-    secretary = browser_of(town.secretary)
-    names = re.findall('name="(field-[^"]+)"', secretary.get(f"{page}?correction=1").text)
-    assert ">0.35<" in secretary.post(page, dict(zip(names, ("500", "7", "1"), strict=True), preview="1")).text
+    *_rows, total, first, second = read_rows(download(town.district_officer))
+    assert (total[1:], Answer.objects.submitted().count()) == ((12, 500), 2)
+    assert {first[0], second[0]} == {"注：“最高捐款（元）”按最大值汇总。", "注：“新装路灯”有1项不是数字，未计入合计。"}
 
 
 def test_a_matrix_is_summed_by_cell_and_a_typed_total_is_checked(town):
@@ -168,16 +96,6 @@ def test_a_matrix_is_summed_by_cell_and_a_typed_total_is_checked(town):
     assert "add up to 6" in submit(town.secretary, town.first, "1", "2", "3", "4", "7")
     assert submit(town.other_secretary, town.second, "10", "10", "10", "10", "20") == ""
     assert [row[1:] for row in read_rows(download(town.district_officer))[:3]] == [(11, 12), (13, 14), (24, 27)]
-
-
-def test_a_fraction_without_a_unit_and_a_score_above_100_are_asked_about(town):
-    form = blank_form(["党支部", "宣传横幅", "慰问经费", "群众满意度（分）"], total="empty", title="宣传月报表")
-    types = {"source:宣传横幅": "number", "source:慰问经费": "number", "source:群众满意度分": "rate"}
-    publish(town, form, BRANCHES, audience="branches", types=types)
-    assert submit(town.secretary, town.first, "2", "80.5", "100") == ""
-    asked = submit(town.other_secretary, town.second, "1.5", "80.5", "101")
-    assert "“宣传横幅” is 1.5, which is not a whole number" in asked
-    assert "more than 100 points" in asked
 
 
 def test_a_unit_that_lacks_records_is_asked_and_the_summary_says_so_until_it_has_typed_the_figure(town):

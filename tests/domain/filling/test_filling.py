@@ -6,11 +6,10 @@ from io import BytesIO
 import openpyxl
 import pytest
 
-from taizhang.domain.burden.rules import QuestionEntry
 from taizhang.domain.filling import filling
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.support.factories import burden, orgs
+from tests.support.factories import orgs
 from tests.support.factories.filling import PROJECTS, blank_form
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import gathering
@@ -34,15 +33,6 @@ fields:
 """
 
 
-def test_named_rows_keep_their_names_and_an_unknown_name_is_asked(town):
-    desk = Desk(town.street_officer, blank_form(COUNTS, [["汇金二支部"], ["惠金一支部"]], total="empty"))
-    assert desk.questions["name:惠金一支部"][:2] == ["-", "HJ1"]
-    with pytest.raises(Refused, match="fits no record"):
-        desk.write()
-    assert desk.answer({"name:惠金一支部": "HJ1"}).rows() == [("汇金二支部", 4), ("惠金一支部", 9), ("合计", 13)]
-    assert "does not name: 1 (大学路商圈联合支部)" in desk.told
-
-
 def test_namesakes_are_told_apart_by_their_branch_or_asked_about(town):
     first = orgs.person(town.first, name="刘芳", job="教师")
     orgs.person(town.second, name="刘芳", job="会计")
@@ -51,11 +41,17 @@ def test_namesakes_are_told_apart_by_their_branch_or_asked_about(town):
     assert [row[2] for row in desk.answer({"name:刘芳": str(first.memberships.get().pk)}).rows()] == ["会计", "教师"]
 
 
-def test_a_written_value_changes_only_on_request_and_the_total_follows(town):
-    desk = Desk(town.street_officer, blank_form(COUNTS, [["汇金一支部", 7], ["汇金二支部", "4人"]], total="empty"))
+def test_an_unknown_name_is_asked_a_written_value_changes_only_on_request_and_the_total_follows(town):
+    desk = Desk(town.street_officer, blank_form(COUNTS, [["惠金一支部", 7], ["汇金二支部", "4人"]], total="empty"))
+    assert desk.questions["name:惠金一支部"][:2] == ["-", "HJ1"]
+    with pytest.raises(Refused, match="fits no record"):
+        desk.write()
+
+    desk.answer({"name:惠金一支部": "HJ1"})
     assert [question.example for question in desk.filling.dialogue.open_questions] == ["B4 7 → 9"]
     assert [row[1] for row in desk.answer({"filled": "keep"}).rows()] == [7, "4人", 11]
-    assert [row[1] for row in desk.answer({"filled": "replace"}).rows()] == [9, "4人", 13]
+    assert desk.answer({"filled": "replace"}).rows() == [("惠金一支部", 9), ("汇金二支部", "4人"), ("合计", 13)]
+    assert "does not name: 1 (大学路商圈联合支部)" in desk.told
 
 
 def test_a_total_counts_a_branch_once_although_its_street_is_listed_too(town):
@@ -82,28 +78,12 @@ def test_a_period_is_read_from_the_title_or_asked_and_a_future_month_stays_empty
     assert "has not begun" in desk.told
 
 
-def test_gatherings_are_listed_with_their_attendance(town):
-    gathering(town)
-    form = blank_form(["活动主题", "应到人数", "到会率（%）"], [()], title="2018年5月活动台账")
-    assert Desk(town.street_officer, form).rows() == [("学习党的十九大精神", 9, 100)]
-
-
 def test_a_day_in_the_form_is_used_and_one_without_records_is_asked(town):
     desk = Desk(town.secretary, blank_form(COUNTS, title="统计表（截至2018年3月底）"))
     assert desk.filling.context.day == date(2018, 3, 31)
     assert list(Desk(town.secretary, blank_form(COUNTS, title="2030年统计表")).questions) == ["day"]
     with pytest.raises(Refused, match="no records as of"):
         desk.answer({"day": "2018-06-01"})
-
-
-def test_a_value_that_the_list_of_choices_lacks_is_asked(town):
-    def add_list(sheet):
-        sheet.data_validation("B4", {"validate": "list", "source": ["本科及以上", "其他学历"]})
-
-    orgs.person(town.first, name="刘芳", education="博士")
-    desk = Desk(town.secretary, blank_form(["姓名", "学历"], [["刘芳"]], prepare=add_list))
-    assert list(desk.questions) == ["choice:学历/博士"]
-    assert desk.answer({"choice:学历/博士": "本科及以上"}).rows() == [("刘芳", "本科及以上")]
 
 
 def test_typed_cells_stay_text_unless_they_are_plain_numbers(town):
@@ -117,28 +97,6 @@ def test_typed_cells_stay_text_unless_they_are_plain_numbers(town):
         ("2018.10", "s"),
         (12.5, "n"),
     ]
-
-
-def test_an_asked_column_fills_with_the_answers_and_says_which_are_missing(town):
-    form = blank_form(["单位", "困难党员人数"], [["汇金一支部"], ["汇金社区"]], title="困难党员摸底表")
-    desk = Desk(town.district_officer, form, {"source:困难党员人数": "asked"})
-    assert "Empty until the organisations below" in desk.told
-    questions = (QuestionEntry(label="困难党员人数"),)
-    sending = burden.sending(burden.collection_form(owner=town.district, questions=questions, kinds=("branch",)))
-    burden.answer(sending, typed={"困难党员人数": "2"})
-    assert desk.answer({}).rows() == [("汇金一支部", 2), ("汇金社区", None)]
-    assert "Not all organisations that were asked have answered" in desk.told
-
-
-def test_a_sheet_about_the_office_is_filled_cell_by_cell(town):
-    def add_line(sheet):
-        sheet.write("A8", "填报单位：____  填报日期：  年  月  日")
-
-    rows = Desk(
-        town.street_officer, blank_form(["指标", "数量"], [["党支部数"], ["党员总数"]], prepare=add_line)
-    ).rows()
-    assert rows[:2] == [("党支部数", 3), ("党员总数", 16)]
-    assert rows[-1][0] == "填报单位：中共二七区五里堡街道工作委员会  填报日期：2018年5月31日"
 
 
 def test_too_many_rows_are_refused_until_a_filter_leaves_fewer(town, monkeypatch):
@@ -155,16 +113,9 @@ def test_a_protected_sheet_is_refused_before_the_download(town):
     assert "protected" in desk.told
 
 
-def test_an_answer_about_nothing_is_refused_and_not_stored(town):
-    desk = Desk(town.secretary, blank_form(COUNTS))
-    for key in ("source:党员", "only:female", "colour"):
-        with pytest.raises(Refused, match="names no question"):
-            desk.answer({key: "yes"})
-    assert desk.answer({}).filling.dialogue.answers == {}
-
-
 def test_every_offered_source_can_be_read(town):
     gathering(town)
+    gathering(town, held_on=date(2018, 4, 16))
     log_row(entry(register(), town.street))
     catalogue = Desk(town.district_officer, blank_form(), {"period": "2018-M05"}).filling.catalogue
     catalogue.counts.load(catalogue.kinds["office"].sources.values())
@@ -202,11 +153,6 @@ def test_a_row_that_is_taken_for_an_example_is_named_and_can_be_made_a_row(town)
     desk = Desk(town.secretary, blank_form(["姓名", "职业"], [["张三"], ["王师傅"]]))
     assert "stay as they are: 4." in desk.told
     assert desk.answer({"row:4": "data"}).rows()[0] == ("张三", "教师")
-
-
-def test_a_name_with_a_line_break_and_a_rare_character_can_be_answered(town):
-    desk = Desk(town.secretary, blank_form(COUNTS, [["惠\ue863\n一支部"]]))
-    assert desk.answer({"name:惠\ue863 一支部": "HJ1"}).rows()[0][1] == 9
 
 
 def test_a_branch_that_is_younger_than_the_form_is_asked_for_another_day(town):

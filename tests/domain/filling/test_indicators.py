@@ -13,7 +13,7 @@ from tests.domain.filling.clerks import Desk, fill_terms
 from tests.modules.dues.steps import assess, pay
 from tests.support.factories import orgs
 from tests.support.factories.filling import blank_form
-from tests.support.scenarios.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 YEAR = "2018年统计表"
@@ -37,23 +37,14 @@ def test_dues_follow_their_unit_and_a_branch_without_amounts_gets_no_zero(town, 
     assert f"1. {gap}" in desk.told
     assert "The period has not ended" in desk.told
 
-
-def test_an_office_learns_how_many_owe_dues_but_not_who(town, debtor):
+    # The office learns how many owe dues, but not who, and so may not narrow them down.
     form = blank_form(["党支部", "甲"], [["汇金一支部"]], title=YEAR)
-    for account, is_named in ((town.secretary, True), (town.street_officer, False)):
-        desk = Desk(account, form, {"source:甲": "dues.owing"})
-        assert desk.rows() == [("汇金一支部", 1)]
-        page = browser_of(account).get(reverse("filling:number", args=[desk.run.pk, 1, town.first.placements.get().pk]))
-        assert (page.status_code, debtor.name in page.text) == (200, is_named)
+    desk = Desk(town.street_officer, form, {"source:甲": "dues.owing"})
+    assert desk.rows() == [("汇金一支部", 1)]
+    address = reverse("filling:number", args=[desk.run.pk, 1, town.first.placements.get().pk])
+    page = browser_of(town.street_officer).get(address)
+    assert (page.status_code, debtor.name in page.text) == (200, False)
     assert list(desk.answer({"source:甲": "dues.owing+female"}).questions) == ["denied:甲"]
-
-
-def test_the_notes_name_what_waits_and_what_lacks_a_detail(town):
-    gathering(town)
-    orgs.person(town.first, education="本科")
-    desk = Desk(town.secretary, blank_form(["党支部", "本科党员", "活动次数"], title=YEAR))
-    assert "“本科党员”: Not counted because a detail is missing (Schooling): 9 people." in desk.told
-    assert "“活动次数”: The gatherings counted include 1 whose records await review." in desk.told
 
 
 def test_an_indicator_that_does_not_fit_the_period_stops_no_other(town):

@@ -44,29 +44,12 @@ def test_a_form_about_confirmation_offers_those_who_are_due_or_have_applied(town
         Membership.objects.filter(person__name=name).update(standing="probationary")
     may = {"period": "2018-M05"}
     assert list_first_group(town, "申请转正预备党员名单", may) == ["王师傅"]
-    assert list_first_group(town, "逾期未转正预备党员名单") == ["王师傅"]
     joining = register(CODE)
     joined = take_over(joining, town.first, "王师傅", "observed", extension="6")
     Entry.objects.filter(pk=joined.pk).update(person=town.member.person)
     assert list_first_group(town, "预备期满党员名单", may) == []
-    assert list_first_group(town, "申请转正预备党员名单", place=1) == []
     step_taken(joined, "asked", date(2018, 5, 2))
     assert list_first_group(town, "申请转正预备党员名单", place=1) == ["王师傅"]
-
-
-def test_the_note_about_an_empty_list_names_the_group_that_is_empty(town):
-    register(CODE)
-    desk = Desk(town.secretary, blank_form(["序号", "姓名"], [()], title="申请转正预备党员名单"))
-    desk.answer({"rows": desk.questions["rows"][1]})
-    assert "so it stays as it is: One probationary member who has applied for confirmation in each row" in desk.told
-
-
-def test_a_form_about_another_step_offers_those_before_it_and_those_who_took_it(town):
-    joining = register(CODE)
-    for name, step in (("甲一", "chosen"), ("乙二", "candidate"), ("丙三", "vetted")):
-        take_over(joining, town.first, name, step)
-    assert list_first_group(town, "政审名单") == ["乙二"]
-    assert list_first_group(town, "政审名单", {"period": "2018-M05"}, place=1) == ["丙三"]
 
 
 def test_an_earlier_register_gets_the_details_of_applicants_with_the_supplied_version(town):

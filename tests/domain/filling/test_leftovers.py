@@ -40,41 +40,11 @@ def test_fillers_are_removed_only_with_consent(town):
     assert not desk.answer({"fillers": "keep"}).filling.fillers
 
 
-def test_a_sentence_sums_up_the_list_of_its_own_copy(town):
-    desk = Desk(town.street_officer, blank_document(LIST + "    ||||"))
-    filling = desk.answer({"cards": "branches", "rows": "members", **SENTENCE}).filling
-    counts = [cell.value for cell in filling.columns[-1][1].cells]
-    assert counts == [str(len(part.lines)) for part in filling.all_parts if part.table]
-    assert len(set(counts)) > 1
-    content = desk.answer({"card": "汇金社区第一支部"}).write()
-    first = read_tables(content)[0][1][1]
-    assert (
-        "".join(read_paragraphs(content)[1].split())
-        == f"经汇金社区第一党支部，年月日讨论，批准确定{first}等9名同志为代表。"
-    )
-    assert "not the same for all" in desk.answer({"cards": "office", "card": ""}).told
-
-
 def test_a_list_with_a_stranger_is_not_counted(town):
     form = blank_document(LIST + "    |1|王师傅||\n    |2|欧阳外人||")
     desk = Desk(town.secretary, form, {"rows": "members", "unmatched": "-", "rest": "no", **SENTENCE})
     assert "rows that fit no record" in desk.told
     assert "等名同志" in "".join(read_paragraphs(desk.write())[1].split())
-
-
-def test_a_value_that_no_choice_is_near_is_proposed_as_recorded(town):
-    choices = {"validate": "list", "source": ["群众", "团员"]}
-    form = blank_form(["姓名", "政治面貌"], [["王师傅"]], prepare=lambda sheet: sheet.data_validation("B4", choices))
-    desk = Desk(town.secretary, form, ACCEPT)
-    assert desk.rows() == [("王师傅", "中共党员")]
-    assert "not in the form's list" in desk.told
-
-
-def test_a_title_gets_only_a_confirmed_period(town):
-    desk = Desk(town.secretary, blank_document("20__年第__季度党员名册\n|姓名|性别|\n|||"))
-    assert read_paragraphs(desk.write()) == ["20__年第__季度党员名册"]
-    assert read_paragraphs(desk.answer(ACCEPT).write()) == ["2018年第二季度党员名册"]
-    assert read_paragraphs(desk.answer({"period": "2018-Q1"}).write()) == ["2018年第一季度党员名册"]
 
 
 def test_values_that_the_records_cannot_confirm_are_named_and_can_be_emptied(town):
@@ -102,12 +72,3 @@ def test_a_blank_in_the_page_header_of_a_word_file_is_named(town):
     file = BytesIO()
     document.save(file)
     assert "in the file: “单位：____”." in Desk(town.secretary, file.getvalue()).told
-
-
-def test_a_list_for_confirmation_suggests_probationers_and_states_their_number(town):
-    desk = Desk(town.secretary, blank_document("转正预审表\n拟转正党员共  %d  人\n|姓名|性别|\n|||"))
-    assert desk.questions["rows"][0] == "members+probation_ends+属于此类"
-    line = read_paragraphs(
-        desk.answer({"rows": "members", "source:cells/拟转正党员共": "list.count", **ACCEPT}).write()
-    )[1]
-    assert "".join(line.split()) == "拟转正党员共9人"

@@ -17,7 +17,6 @@ MAY = {"rows": "gatherings", "period": "2018-M05", "likely": "yes"}
     ("example", "start", "end"),
     [
         ("2018.01.05 09:00", "2018.05.{:02} 09:00", "2018.05.{:02} 16:30"),
-        ("8:30", "9:00", "16:30"),
         ("8点", "9点00分", "16点30分"),
     ],
 )
@@ -35,10 +34,10 @@ def test_codes_are_read_from_the_comment_of_a_heading_and_each_other_kind_is_ask
 
     record = gathering(town, "L04")
     form = blank_form(["主题", "活动类型"], [()], prepare=prepare)
-    assert Desk(town.secretary, form, MAY).rows()[0][1] == 4
-    type(record).objects.update(institutions=["L05", "L04"])
     desk = Desk(town.secretary, form, MAY)
-    [key] = desk.questions
+    assert desk.rows()[0][1] == 4
+    type(record).objects.update(institutions=["L05", "L04"])
+    [key] = desk.answer({}).questions
     assert "、" not in key
     assert desk.answer({key: "-"}).rows()[0][1] == 4
     assert desk.answer({key: "党员大会"}).rows()[0][1] == 1

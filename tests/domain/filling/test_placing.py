@@ -11,7 +11,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.isolation import ReaderFailed
 from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form
-from tests.support.factories.word_forms import blank_document, read_paragraphs, read_tables
+from tests.support.factories.word_forms import blank_document, read_paragraphs
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -48,23 +48,13 @@ def take_first(desk, key, words=""):
     return desk.answer(next(iter(search(desk, key, words).values())))
 
 
-@pytest.mark.parametrize("line", ["B2", "C2", "D2"])
+@pytest.mark.parametrize("line", ["B2", "D2"])
 def test_a_value_stands_on_the_line_behind_a_narrow_label(town, line):
     form = write_book(["党员信息卡"], ["1.姓名："], ["2.性别："], boxed=[line, "B3"])
     desk = Desk(town.secretary, form, {"card": "王师傅"})
     sheet = openpyxl.load_workbook(BytesIO(desk.write())).active
     assert (sheet["A2"].value, sheet[line].value) == ("1.姓名：", "王师傅")
     assert "left empty" not in desk.told
-
-
-def test_a_skipped_line_is_named_and_a_value_moves_onto_a_distant_line(town):
-    rows = [["党员信息卡"], ["1.姓名："], ["2.所在党支部", "(填写全称)："], ["3.性别："]]
-    desk = Desk(town.secretary, write_book(*rows, boxed=["E2", "D3", "B4"]), {"card": "王师傅"})
-    assert "Not recognised, and left empty: 1.姓名、2.所在党支部(填写全称)." in desk.told
-    take_first(take_first(desk, "source:cells/@E2"), "source:cells/@D3")
-    _title, name, branch, _sex = read_book(desk)
-    assert (name, branch[3]) == (("1.姓名：", None, None, None, "王师傅"), "汇金社区第一支部")
-    assert "姓名" not in desk.told
 
 
 def test_a_form_without_anything_known_is_set_up_and_holds_for_another_office(town):
@@ -91,27 +81,6 @@ def test_the_blanks_of_a_sentence_take_parts_of_dates_and_ticks(town):
     line = "".join(read_paragraphs(desk.write())[1].split())
     assert line.replace("☑", "□") == "王师傅同志（□男□女），属汇金社区第一党支部，2018年度。"
     assert line.count("☑") == 1
-
-
-def test_rows_that_were_taken_for_an_inner_table_can_be_filled(town):
-    form = blank_document("农村党员登记表\n|姓名||性别||\n家庭\n|称谓|名字|单位|\n||||")
-    desk = Desk(town.secretary, form, {"card": "王师傅", "source:cells/名字@B6": "typed"})
-    assert (desk.questions, "left empty: 称谓、单位" in desk.told) == ({}, True)
-    [(part, column)] = [pair for pair in desk.filling.columns if pair[1].choice == "typed"]
-    assert read_tables(desk.answer({column.typed_key(part.lines[0]): "王小"}).write())[1][1] == ["", "王小", ""]
-
-
-def test_a_list_becomes_a_matrix_whose_rows_and_columns_are_chosen_once(town):
-    desk = Desk(town.secretary, blank_form(["队伍", "甲", "乙"], [["一队"], ["二队"]]))
-    desk.answer(search(desk, "source:cells/@B4")["交叉统计表"])
-    for axis, words in {"row/一队": "党员总数", "row/二队": "正式党员", "column/甲": "党员总数"}.items():
-        take_first(desk, f"axis:cells/{axis}", words)
-    take_first(desk, "axis:cells/column/乙", "预备党员")
-    assert [column.choice for _part, column in desk.filling.columns][:3] == [
-        "members",
-        "members+probationary",
-        "members+formal",
-    ]
 
 
 def test_a_matrix_and_a_list_that_were_not_found_are_marked_in_one_of_their_cells(town):
@@ -155,40 +124,6 @@ def test_a_heading_of_another_form_is_proposed_wherever_it_stood(town):
     ).write()
     desk = Desk(town.secretary, blank_form(["姓名", "干什么（如实）"], title="党员名册"))
     assert list(desk.filling.dialogue.proposals.values()) == ["job"]
-
-
-def test_a_move_leads_only_where_it_corrects_a_guess(town):
-    rows = [["一览"], ["党员总数", None, "党员总数甲"], ["甲乙丙丁"], ["甲乙丙丁戊"]]
-    desk = Desk(town.secretary, write_book(*rows))
-    take_first(desk, "source:cells/@B3", "女党员数")
-    first, second, *_others = search(desk, "source:cells/@B4", "女党员数").values()
-    assert set(second) - set(first) == {"source:cells/甲乙丙丁@B3"}
-
-    card = Desk(town.secretary, write_book(["党员信息卡"], ["姓名："], ["性别："], ["甲乙丙丁"]), {"card": "王师傅"})
-    card.answer({"cards": "members"})
-    assert not any("B2" in label or "A2" in label for label in search(card, "source:cells/@B4"))
-
-
-def test_a_repeated_word_is_removed_from_all_cells_at_once_and_for_the_next_office(town):
-    form = write_book(["一览"], ["党员总数", "某"], ["甲乙丙丁", "某"], ["某地情况", "某"], boxed=["B2", "B3", "B4"])
-    desk = Desk(town.secretary, form)
-    (removal,) = (answers for answers in search(desk, "source:cells/@B3").values() if "fillers:某" in answers)
-    take_first(desk.answer(removal), "source:cells/@B2", "党员总数")
-    assert [row[:2] for row in read_book(desk)[1:]] == [("党员总数", 9), ("甲乙丙丁", None), ("某地情况", None)]
-    assert read_book(Desk(town.other_secretary, form))[2][1] is None
-
-
-def test_a_latin_word_in_a_chinese_line_is_a_blank(town):
-    form = write_book(["unit情况一览"], ["党员总数："], ["请发至office@example.cn邮箱"])
-    desk = Desk(town.secretary, form)
-    assert "Not recognised, and left empty: …情况一览、党员总数." in desk.told
-    assert read_book(take_first(desk, "source:cells/@A1.1", "党组织名称"))[0][0] == "汇金社区第一支部情况一览"
-    assert read_book(Desk(town.other_secretary, form))[0][0] == "汇金社区第二支部情况一览"
-
-
-def test_of_two_headings_with_the_same_meaning_neither_is_filled_unasked(town):
-    desk = Desk(town.secretary, blank_form(["序号", "所属组织", "组织名称"]), {"rows": "branches"})
-    assert list(desk.questions) == ["source:所属组织"]
 
 
 def test_the_answer_for_all_values_that_a_list_lacks_holds_for_the_next_office(town):

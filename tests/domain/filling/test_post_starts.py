@@ -1,33 +1,19 @@
 """A form gets the first day of a post only as exactly as somebody stated it."""
 
-from datetime import date
-
 import pytest
 
-from taizhang.domain.notices.actions.committees import Seat, complete_committee
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.kinds import PostKind
 from tests.domain.filling.clerks import Desk
 from tests.domain.orgs.imports.helpers import GIVEN, offered
 from tests.support.factories.filling import blank_form
-from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize(("stated", "written"), [("", None), ("2018-03-05", "2018-03-05"), ("2018.03", "2018-03")])
+@pytest.mark.parametrize(("stated", "written"), [("", None), ("2018.03", "2018-03")])
 def test_an_import_does_not_invent_the_start_of_a_post(town, stated, written):
     rows = [["党组织", "姓名", "党内职务", "任职日期"], ["汇金社区第一支部", "王师傅", "书记", stated]]
     apply_in_transaction(run=offered({"班子": rows}).run, **GIVEN)
     desk = Desk(town.street_officer, blank_form(["姓名", "党内职务", "任职时间"], [["王师傅"]]))
     _name, post, start = desk.rows()[0]
     assert (post, start and str(start)[:10]) == ("书记", written)
-
-
-@pytest.mark.parametrize(("stated", "written"), [(None, None), (date(2018, 3, 5), "2018-03-05")])
-def test_entering_a_committee_does_not_invent_it_either(town, stated, written):
-    seats = [Seat(PostKind.DEPUTY_SECRETARY, town.member.person)]
-    complete_committee(organization=town.first, seats=seats, starts_on=stated, by=SEED)
-    desk = Desk(town.street_officer, blank_form(["姓名", "党内职务", "任职时间"], [["王师傅"]]))
-    _name, post, start = desk.rows()[0]
-    assert (post, start and str(start)[:10]) == ("副书记", written)

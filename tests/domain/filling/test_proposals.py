@@ -82,21 +82,6 @@ def test_known_headings_are_certain_and_all_others_are_not(town):
         assert {heading: proposer.propose(heading.split()).certain for heading in expected} == expected
 
 
-def test_a_limit_that_may_or_may_not_count_is_asked_with_both_meanings(town):
-    desk = Desk(town.street_officer, blank_form(["党支部", "党员总数", "35岁以下"]))
-    assert desk.questions == {"source:35岁以下": ["members+age:-35", "members+age:-34", "typed", "-"]}
-
-
-def test_a_part_is_certain_only_beside_the_count_of_all_members(town):
-    headings = ["党支部", "党员总数", "其中女", "预备党员", "其中女", "汉族", "村干部人数", "其中少数民族"]
-    desk = Desk(town.street_officer, blank_form(headings))
-    assert "Not filled: 村干部人数、其中少数民族." in desk.told
-    assert desk.questions == {
-        "source:其中女#2": ["members+probationary+female", "members+female", "typed", "-"],
-        "source:汉族": ["members+probationary+han", "members+han", "typed", "-"],
-    }
-
-
 def test_a_source_can_be_described_in_words_and_unclear_words_are_asked_about(town):
     desk = Desk(town.street_officer, blank_form(["党支部", "青年"]), {"source:青年": "40岁及以下女党员"})
     assert desk.filling.columns[1][1].choice == "members+age:-40+female"
@@ -130,3 +115,25 @@ def test_a_kind_of_organisation_gets_no_name_where_its_number_may_be_meant(town)
         "source:党支部": ["organizations.branches", "organization", "typed", "-"],
         "source:社区": ["organizations.all+org_community", "community", "typed", "-"],
     }
+
+
+def test_a_count_whose_unit_is_a_percentage_is_proposed_as_a_share(town):
+    form = blank_form(["指标", "单位", "数值"], [["党员总数", "人"], ["女党员", "%"]])
+    assert list(Desk(town.secretary, form).filling.dialogue.proposals.values()) == ["members+female+share"]
+
+
+def read_sources(desk):
+    return {
+        column.slot.title: column.source and set(column.choice.split("+")) for _part, column in desk.filling.columns
+    }
+
+
+def test_a_total_counts_its_column_and_its_share_is_not_that_of_its_neighbour(town):
+    rows = [["总计"], ["35岁及以下"], ["研究生"]]
+    sources = read_sources(Desk(town.secretary, blank_form(["类别", "总数", "女", "预备党员", "占比"], rows)))
+    assert [sources[f"{heading} 总计"] for heading in ("总数", "女", "占比")] == [
+        {"members"},
+        {"members", "female"},
+        None,
+    ]
+    assert sources["女 研究生"] == {"members", "female", "graduate"}

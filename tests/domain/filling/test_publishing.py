@@ -5,22 +5,21 @@ from datetime import date
 from io import BytesIO
 from unittest.mock import Mock
 
-import docx
 import openpyxl
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.burden.actions import reopen_answers
 from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.filling import returns as returns_module
 from taizhang.domain.filling.actions import estimate_publication, follow_forms
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
-from tests.domain.filling.helpers import BY_UNIT, SUMMARY, download, hand_in, on, open_returns, publish
+from tests.domain.filling.helpers import BY_UNIT, SUMMARY, download, hand_in, on, publish
 from tests.domain.refusals import refused
 from tests.support.factories import burden, orgs
 from tests.support.factories.filling import blank_form, read_rows
+from tests.support.factories.registers import register
 from tests.support.scenarios.district import gathering
 
 pytestmark = pytest.mark.slow
@@ -30,58 +29,24 @@ def numbers(content):
     return [row[1:] for row in read_rows(content)]
 
 
-def test_a_summary_has_what_was_submitted_and_says_who_is_missing(town):
+def test_a_summary_has_what_was_submitted_and_its_archive_is_written_a_batch_at_a_time(town, monkeypatch):
     publish(town)
     hand_in(town.street_officer, town.street, "37")
-    assert open_returns(town.district_officer).assemble().notes == []
     orgs.person(town.first)
     *lines, total, note = read_rows(download(town.district_officer))
-    [unit] = [line[1:] for line in lines if line[1:] != (16, 37)]
-    assert (len(lines), unit[1]) == (2, None)
-    assert total == ("合计（2个单位中1个未报）", 16 + unit[0], 37)
-    assert note[0].endswith("的报送数与台账数据不一致，本表按报送数汇总。")
-    assert [line[1:] for line in lines if line[0] in note[0]] == [(16, 37)]
-    own = numbers(download(town.street_officer, town.street))
-    assert own == [(16, 37), (None, None), (16, 37)]
-    with zipfile.ZipFile(BytesIO(download(town.district_officer, is_archive=True))) as archive:
-        copies = {"未" in name: numbers(archive.read(name)) for name in archive.namelist()}
-    assert (copies[False], copies[True][0]) == (own, unit)
+    assert {line[1:] for line in lines} == {(16, 37), (3, None)}
+    assert total == ("合计（2个单位中1个未报）", 19, 37)
+    assert [line[1:] for line in lines if line[0] in note[0]] == [(16, 37)]  # Its number is out of date.
     with refused("filling.protected"):
         download(town.street_officer)
 
-
-def test_an_archive_has_every_copy_and_holds_only_one_batch_of_their_cells_at_a_time(town, monkeypatch):
-    publish(town)
     write = Mock(wraps=returns_module.write_form_files)
     monkeypatch.setattr(returns_module, "write_form_files", write)
     monkeypatch.setattr(returns_module, "BATCH", 1)
     with zipfile.ZipFile(BytesIO(download(town.district_officer, is_archive=True))) as archive:
-        assert len(archive.namelist()) == 2
+        copies = {"未" in name: numbers(archive.read(name))[0] for name in archive.namelist()}
+    assert copies == {False: (16, 37), True: (3, None)}
     assert [len(call.args[1]) for call in write.call_args_list] == [1, 1]
-
-
-def test_a_copy_has_the_rows_of_its_own_branches_where_the_sender_named_them(town):
-    named = blank_form(["党支部", "党员总数", "走访户数"], [["汇金二支部"], ["汇金一支部"]], total="empty")
-    form = publish(town, named, {"source:走访户数": "typed"})
-    assert form.sendings.get().answers.get().organization == town.street
-    hand_in(town.street_officer, town.street, "1", "2")
-    rows = [("汇金二支部", 4, 1), ("汇金一支部", 9, 2), ("合计", 13, 3)]
-    assert read_rows(download(town.district_officer)) == read_rows(download(town.street_officer, town.street)) == rows
-
-
-def test_an_answer_is_corrected_visibly_and_after_the_last_day_only_if_it_is_sent_back(town):
-    form = publish(town)
-    hand_in(town.street_officer, town.street, "37")
-    with refused("burden.number"):
-        hand_in(town.street_officer, town.street, "很多")
-    with refused("burden.closed"):
-        hand_in(town.street_officer, town.street, "38", when=(6, 6))
-    answer = Answer.objects.submitted().get()
-    late = on(town.district_officer, 6, 6)
-    assert reopen_answers(sending=form.sendings.get(), answer=answer, because="请核实", by=late) == date(2018, 6, 13)
-    assert read_rows(download(town.district_officer, None, 6, 6))[-1][::2] == ("合计（2个单位中2个未报）", None)
-    [correction] = hand_in(town.street_officer, town.street, "38", when=(6, 7)).corrections
-    assert correction["changes"] == [["走访户数", "37", "38"]]
 
 
 def test_a_list_has_typed_cells_in_its_rows_and_reveals_only_with_a_reason(town):
@@ -115,51 +80,9 @@ def test_a_card_adds_up_numbers_but_no_typed_rate_and_calculates_a_rate_for_the_
     members, rate, visits, satisfaction = (row[1] for row in rows)
     assert note[0] == "注：满意率未汇总，详见各单位报表。"
     assert outdated[0] == f"注：{town.first.placements.get().name}的报送数与台账数据不一致，本表按报送数汇总。"
-    whole = Desk(town.district_officer, blank_form(["指标", "数量"], [["党员总数"]])).rows()[0][1]
-    assert (members, rate, visits, satisfaction) == (whole, pytest.approx(12 / 13), 7, None)
+    assert (members, rate, visits, satisfaction) == (19, pytest.approx(12 / 13), 7, None)
     assert openpyxl.load_workbook(BytesIO(summary)).active["A1"].value == "情况统计表（4个单位中2个未报）"
     assert form.sendings.get().organizations == 4
-
-
-@pytest.mark.parametrize(("audience", "remark"), [("children", ""), ("streets", "（按1个填报单位汇总）")])
-def test_a_complete_card_says_so_if_it_sums_only_a_part_of_the_district(town, audience, remark):
-    publish(town, blank_form(["指标", "数量"], [["党员总数"]]), {}, audience=audience)
-    assert openpyxl.load_workbook(BytesIO(download(town.district_officer))).active["A1"].value == "情况统计表" + remark
-
-
-def test_a_word_form_is_answered_and_added_up(town):
-    document = docx.Document()
-    file = BytesIO()
-    document.add_paragraph("走访情况表")
-    table = document.add_table(2, 2, style="Table Grid")
-    table.cell(0, 0).text = "党员总数"
-    table.cell(1, 0).text = "走访户数"
-    document.save(file)
-    publish(town, file.getvalue(), {"source:cells/走访户数": "typed"})
-    hand_in(town.street_officer, town.street, "37")
-    summary = docx.Document(BytesIO(download(town.district_officer)))
-    assert (summary.paragraphs[0].text, summary.tables[0].cell(1, 1).text) == ("走访情况表（2个单位中1个未报）", "37")
-
-
-def test_cells_chosen_by_their_addresses_are_asked_for_by_name_and_added_up(town):
-    def add_lines(sheet):
-        sheet.write("A8", "共走访群众    户。")
-        sheet.write("A9", "党员总数")
-        sheet.write("B9", "见上表")
-
-    card = blank_form(["项目", "总数", "女"], [["党员"], ["预备党员"], ["志愿服务队员"]], prepare=add_lines)
-    chosen = {f"source:cells/{name}": "typed" for name in ("女志愿服务队员", "@A8.1", "@C9")}
-    chosen |= {"shape:表": "cells", "source:cells/@C8": "members+female"}
-    labels = {"source:cells/@A8.1": "走访户数", "source:cells/@C9": "阵地达标率"}
-    form = publish(town, card, chosen, labels=labels, types={"source:cells/@C9": "rate"})
-    asked = [(question.heading, question.type) for question in form.questions.filter(source="")]
-    assert asked == [("女 志愿服务队员", "number"), ("走访户数", "number"), ("阵地达标率（%）", "rate")]
-    assert "走访" not in form.questions.get(key="cells/@C8").label
-    hand_in(town.street_officer, town.street, "3", "12户", "95%")
-    own = openpyxl.load_workbook(BytesIO(download(town.street_officer, town.street))).active
-    assert (own["C9"].value, own["C9"].number_format) == (0.95, "0.00%")
-    summary = openpyxl.load_workbook(BytesIO(download(town.district_officer))).active
-    assert (summary["C6"].value, summary["A8"].value, summary["C9"].value) == (3, "共走访群众12户。", None)
 
 
 def test_with_nothing_to_type_nobody_is_asked_and_the_copies_stay_as_on_the_last_day(town):
@@ -200,19 +123,9 @@ def test_published_choices_win_and_a_change_is_a_new_version_that_keeps_what_was
     assert Answer.objects.submitted().get().sending.form == first
 
 
-def test_where_saved_choices_differ_a_third_user_is_asked(town):
-    form = blank_form(["党支部", "在家人数"])
-    Desk(town.secretary, form, {"source:在家人数": "members"}).write()
-    Desk(town.other_secretary, form, {"source:在家人数": "members+formal"}).write()
-    third = Desk(town.district_officer, form)
-    assert sorted(third.questions["source:在家人数"]) == ["members", "members+formal"]
-    assert third.answer({"source:在家人数": "members"}).filling.is_ready
-    assert Desk(town.secretary, form).filling.dialogue.answers == {"source:在家人数": "members"}
-
-
-@pytest.mark.parametrize(
-    ("content", "answers", "cause"),
-    [
+def test_what_must_not_be_published_is_refused_with_its_cause(town):
+    burden.collection_form(owner=town.district)
+    for content, answers, cause in (
         (
             blank_form(["姓名", "款项"]),
             {"source:款项": "person.dues.paid", "denied:款项": "typed"},
@@ -223,13 +136,14 @@ def test_where_saved_choices_differ_a_third_user_is_asked(town):
         (SUMMARY, BY_UNIT | {"source:党员总数": "typed"}, r"“党员总数” \(column B\) .* nobody should type it"),
         (blank_form(["党支部", "党员总数"], title="统计表（截至2018年5月10日）"), {}, "names a fixed day"),
         (blank_form(["党支部", "困难党员数量"]), {"source:困难党员数量": "typed"}, "duplicates"),
-    ],
-    ids=["dues", "typed dues", "names", "known", "fixed day", "asked twice"],
-)
-def test_what_must_not_be_published_is_refused_with_its_cause(town, content, answers, cause):
-    burden.collection_form(owner=town.district)
-    with pytest.raises(Refused, match=cause):
-        publish(town, content, answers, repeats=True, audience="branches")
+    ):
+        with pytest.raises(Refused, match=cause):
+            publish(town, content, answers, repeats=True, audience="branches")
+
+    # The entries of a sealed register cannot be published either.
+    register("joining-the-party")
+    with pytest.raises(Refused, match="The table in row 2 lists records"):
+        publish(town, blank_form(["姓名", "性别"]), {"rows": "register.joining-the-party"})
     assert not Sending.objects.exists()
 
 

@@ -8,9 +8,8 @@ import pytest
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
-from taizhang.domain.indicators.starts import find_roster_start
 from taizhang.domain.orgs.actions.memberships import transfer_member
-from taizhang.domain.orgs.models import PastAbsence, Post
+from taizhang.domain.orgs.models import PastAbsence
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.records.entry import Absence
 from taizhang.domain.registers.models import Entry
@@ -43,8 +42,6 @@ def test_the_branch_gets_the_dues_of_each_month_and_the_office_does_not(town):
     office = Desk(town.street_officer, form, ACCEPT)
     assert office.rows()[0] == ("王师傅", *[None] * 7)
     assert "do not have permission" in office.told
-    hours = Desk(town.secretary, blank_form(headings, title="2018年学时登记表"))
-    assert hours.filling.dialogue.proposals["source:4月"] == "person.study.hours+in:M04"
 
 
 def test_a_grade_reaches_an_office_neither_as_a_tick_nor_through_a_filter(town):
@@ -66,12 +63,13 @@ def test_a_grade_reaches_an_office_neither_as_a_tick_nor_through_a_filter(town):
 def test_a_lecture_gives_hours_and_absences(town):
     absences = {town.member.person_id: Absence(reason="出差")}
     gathering(town, "L04", starts_at=time(9), ends_at=time(11), absences=absences, guest_names=["高峰"])
+    gathering(town, of=town.second, by=town.other_secretary, guest_names=["别处来宾"])
     headings = ["姓名", "已完成学时", "应完成学时", "请假次数"]
     form = blank_form(headings, [["王师傅"], ["周建华"]], title="2018年考勤表")
     assert Desk(town.secretary, form, ACCEPT).rows() == [("王师傅", 0, 32, 1), ("周建华", 2, 56, 0)]
     headings = ["会议名称", "请假人数", "缺席人数", "请假人员", "列席人员"]
     desk = Desk(town.secretary, blank_form(headings, [()], title="2018年5月活动台账"), ACCEPT)
-    assert desk.rows()[0][1:] == (1, 0, "王师傅", "高峰")
+    assert [row[1:] for row in desk.rows()] == [(1, 0, "王师傅", "高峰")]
 
 
 def test_a_members_row_has_their_steps_of_joining_and_the_look_is_recorded(town):
@@ -96,19 +94,6 @@ def test_proposals_show_samples_and_fill_nothing_until_one_click_accepts_them(to
     choices = [column.choice for _part, column in desk.answer({}).filling.columns]
     assert choices == ["organization", "party_committee", "secretary", "secretary.sex", "members", "-", "-"]
     assert desk.filling.is_ready
-
-
-def test_accepting_does_not_hold_for_proposals_that_come_later(town):
-    desk = Desk(town.secretary, blank_form(["姓名", "党籍状态"], title="抗洪名单"), ACCEPT)
-    assert list(desk.answer({"rows": "members"}).questions) == ["source:党籍状态"]
-
-
-def test_the_choices_of_a_column_tell_what_its_heading_means(town):
-    def add_list(sheet):
-        sheet.data_validation("B4", {"validate": "list", "source": ["正式党员", "预备党员"]})
-
-    form = blank_form(["姓名", "党籍状态"], [["周建华"]], title="党员名册（含预备党员）", prepare=add_list)
-    assert Desk(town.secretary, form, {"rows": "members", **ACCEPT}).rows() == [("周建华", "正式党员")]
 
 
 def test_dues_that_were_paid_a_month_later_are_back_payments_and_not_on_time(town):
@@ -149,23 +134,11 @@ def test_a_roll_needs_the_permission_to_see_people(town, monkeypatch):
     assert Desk(town.secretary, form, ACCEPT).rows()[0][1:] == (9, None)
 
 
-def test_the_first_day_of_the_roster_is_not_given_as_the_start_of_a_post(town):
-    form = blank_form(["姓名", "任职年月"], [["周建华"]])
-    for day, written in ((find_roster_start(), None), (date(2018, 3, 5), "2018-03")):
-        Post.objects.filter(person=town.secretary.person).update(starts_on=day)
-        assert Desk(town.secretary, form).rows() == [("周建华", written)]
-
-
 def test_an_exam_shows_who_sat_it_but_no_marks(town):
     sitting = exams.sitting(exams.exam(exams.paper(exams.bank(town.street))))
     Sitting.objects.filter(pk=sitting.pk).update(responses={"1": ["A"]}, is_answered=True)
     form = blank_form(["姓名", "参加考试次数", "考试成绩"], title="2018年5月党员名册")
     assert [row for row in Desk(town.street_officer, form).rows() if any(row[1:])] == [(sitting.person.name, 1, None)]
-
-
-def test_a_bare_post_waits_for_confirmation(town):
-    desk = Desk(town.secretary, blank_form(["姓名", "性别", "职务"]), {"rows": "members"})
-    assert desk.filling.dialogue.proposals["source:职务"] == "posts"
 
 
 @pytest.mark.parametrize(("day", "written"), [("3月31日", "2018-03-05"), ("4月1日", None)])

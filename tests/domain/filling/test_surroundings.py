@@ -5,7 +5,6 @@ import pytest
 from taizhang.kernel.filling.choices import match_choice, suggest_choice
 from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form
-from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 
@@ -25,13 +24,6 @@ def fill(town, rows, headings, title="情况统计表"):
 def test_a_heading_is_read_in_its_place(town, rows, title, sources):
     columns = fill(town, rows, list(sources), title).filling.parts[0].columns
     assert {column.slot.title: column.choice for column in columns} == sources
-
-
-def test_a_total_adds_only_groups_that_do_not_overlap(town):
-    register("joining-the-party")
-    desk = fill(town, "branches", ["支部名称", "正式党员", "预备党员", "入党申请人", "总计"])
-    assert [row[4] for row in desk.rows()] == [sum(row[1:4]) for row in desk.rows()] == [9, 4, 3]
-    assert desk.filling.parts[0].kind.find("sum:members+formal,members+female") is None
 
 
 def test_a_choice_may_have_a_long_code():

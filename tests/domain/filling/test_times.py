@@ -9,10 +9,9 @@ from taizhang.domain.filling.days import build_context
 from taizhang.domain.filling.dialogue import Dialogue
 from taizhang.kernel.filling.files import read_form_file
 from taizhang.kernel.filling.layout import outline_form
-from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form
 from tests.support.factories.orgs import NOW
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 31)
@@ -68,13 +67,3 @@ def test_the_time_in_a_title_is_used_or_asked(town, tmp_path):
 
 def test_the_time_in_a_note_is_used_or_asked_unless_it_is_about_something_else(town, tmp_path):
     assert {note: find_day(town, tmp_path, note=note) for note in NOTES} == NOTES
-
-
-@pytest.mark.parametrize(
-    ("title", "answers", "held"),
-    [("1-4月统计表", {}, 0), ("1-5月统计表", {}, 1), ("统计表（截至4月底）", {"period": "2018"}, 0)],
-)
-def test_a_period_ends_where_the_form_says(town, title, answers, held):
-    gathering(town)
-    desk = Desk(town.secretary, blank_form(["党支部", "活动次数", "本年活动次数"], [()], title=title), answers)
-    assert desk.rows() == [("汇金社区第一支部", held, held)]

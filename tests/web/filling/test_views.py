@@ -25,27 +25,27 @@ def send(browser, content):
     return browser.post("/filling/", {"file": SimpleUploadedFile("统计表.xlsx", content)})
 
 
-def test_each_number_and_the_total_open_their_members(town):
+def test_each_number_and_the_total_open_their_members_and_are_confirmed_before_the_download(town):
     office = browser_of(town.street_officer)
-    page = office.get(send(office, blank_form(["序号", "党支部", "党员总数"], total="formula")).url).text
+    address = send(office, blank_form(["序号", "党支部", "党员总数"], total="formula")).url
+    page = office.get(address).text
     links = {int(number): url for url, number in re.findall(r'href="([^"]+/numbers/[^"]+)">(\d+)<', page)}
     assert list(links) == [9, 4, 3, 16]
     for number, url in links.items():
         assert len(set(re.findall(r'href="/people/([0-9a-f-]{36})/"', office.get(url).text))) == number
 
-
-def test_the_labels_of_rows_speak_of_filling_and_not_of_importing(town):
-    secretary = browser_of(town.secretary)
-    page = secretary.get(send(secretary, blank_form(["姓名", "性别"])).url).text
-    assert "不填写" in page
-    assert "不导入" not in page
+    assert not office.post(f"{address}file/").content.startswith(b"PK")
+    office.post(address, {"correction": "source:党员总数=members"})
+    assert read_rows(office.post(f"{address}file/").content)[0][2] == 9
 
 
 def test_an_upload_is_its_senders_alone_and_is_no_import(town):
     secretary = browser_of(town.secretary)
     district = browser_of(town.district_officer)
     url = send(secretary, blank_form(["姓名", "身份证号"], [["王师傅", id_number(2)]])).url
-    assert id_number(2) not in secretary.get(url).text
+    page = secretary.get(url).text
+    assert id_number(2) not in page
+    assert ("不填写" in page, "不导入" in page) == (True, False)
     assert [district.get(address).status_code for address in (url, url.replace("filling", "imports"))] == [404, 404]
     secretary.post(f"{url}removal/")
     assert secretary.get(url).status_code == 404
@@ -57,13 +57,12 @@ def test_a_file_that_is_no_workbook_is_refused_and_not_stored(town, tmp_path):
     assert not list((tmp_path / "imports").iterdir())
 
 
-@pytest.mark.parametrize(("code", "name"), [("branches", "汇金社区第一支部"), ("members", "周建华")])
-def test_the_forms_of_the_demo_can_be_filled(town, code, name):
+def test_a_form_of_the_demo_can_be_filled(town):
     secretary = browser_of(town.secretary)
-    url = secretary.post("/filling/", {"example": code}).url
+    url = secretary.post("/filling/", {"example": "branches"}).url
     secretary.post(url, {"key": "others", "answer": "-"})
     secretary.post(url, {"correction": "likely=yes"})
-    assert name in [row[1] for row in read_rows(secretary.post(f"{url}file/").content)]
+    assert "汇金社区第一支部" in [row[1] for row in read_rows(secretary.post(f"{url}file/").content)]
 
 
 def test_a_program_answers_and_fetches_the_file_within_the_permissions_of_its_key(town):
@@ -79,15 +78,6 @@ def test_a_program_answers_and_fetches_the_file_within_the_permissions_of_its_ke
     assert (file["name"], read_rows(b64decode(file["content"]))) == ("a.xlsx", [("汇金社区第一支部", 9)])
     narrow = program_of(town.secretary, Permission.FORMS_VIEW, Permission.ORGS_VIEW)
     assert problem(narrow.post(f"{address}/file", {"id": new()})) == (422, "filling.questions")
-
-
-def test_the_page_of_a_wide_form_stays_small_and_still_offers_every_source(town):
-    office = browser_of(town.street_officer)
-    headings = [f"第{number}项" + "情况" * 15 for number in range(98)]
-    url = send(office, blank_form(["党支部", *headings])).url
-    assert len(office.get(url).content) < 250_000
-    panel = office.get(url, {"choose": f"source:{headings[-1]}", "words": "党员人数"}).text
-    assert f'value="source:{headings[-1]}=members"' in panel
 
 
 @pytest.mark.parametrize(
