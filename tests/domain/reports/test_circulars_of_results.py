@@ -58,9 +58,11 @@ def county():
     return grades
 
 
-def test_townships_are_named_branches_are_counted_and_praise_selects(county):
-    publish(county)
-    text = read(draft())
+def test_a_circular_names_the_townships_of_its_period_and_counts_their_branches(county):
+    first = publish(county)
+    publish(dict.fromkeys(county, "fairly"), "2018-Q2", first.scheme)
+    report = draft()
+    text = read(report)
     assert "共有12个党组织参加考核，11个评定了等次，1个因" in text
     assert "3个党委、党总支中，“好”2个、“一般”1个。评定等次的8个党支部中，“好”4个、“较好”2个、“一般”2个。" in text
     assert "“好”等次。共2个：柏香镇、紫陵镇。“一般”等次。共1个：石门乡。" in text
@@ -68,10 +70,7 @@ def test_townships_are_named_branches_are_counted_and_praise_selects(county):
     assert "对评为“一般”的3个党组织，其上级党组织要于8月15日前" in text
     assert "村支部" not in text
 
-
-def test_one_click_takes_a_township_with_the_lowest_grade_out_and_an_annex_can_list_all(county):
-    publish(county)
-    report = draft()
+    # One click takes the township with the lowest grade out, and an annex can list all.
     wording = report_wording(report)
     [point] = [point for point in wording.points if point.names == "石门乡"]
     edits = PointEdits(moves={point.id: PointMove.HIDE_NAMES})
@@ -99,13 +98,6 @@ def test_a_township_announces_the_results_of_its_county_and_names_no_branch_with
     assert "2村支部" not in text
 
 
-def test_the_next_circular_says_what_became_of_the_lowest(county):
-    first = publish(county)
-    publish(county | {list(county)[-3]: "good"}, "2018-Q2", first.scheme)
-    sentence = "第一季度评为“一般”的党组织中，本次评定等次的有3个，1个提升了等次，2个仍为“一般”。"
-    assert sentence in read(draft(period="2018-Q2"))
-
-
 def test_what_is_not_published_yet_is_told_by_no_circular():
     assessments.assessment(scheme=quarter.scheme())
     with pytest.raises(Refused) as refusal:
@@ -113,36 +105,21 @@ def test_what_is_not_published_yet_is_told_by_no_circular():
     assert refusal.value.code == "reports.not-published"
 
 
-@pytest.mark.parametrize(
-    ("visits", "sentence"),
-    [(0, "实地督查未登记数据，本次未计分。"), (2, "个党组织中有2个计分。")],
-)
-def test_a_circular_names_the_parts_without_data_and_those_that_cost_most(cast, visits, sentence):
+def test_a_circular_names_the_parts_that_few_were_scored_in_and_those_that_cost_most(cast):
     quarter.owed()
     quarter.scheme()
     quarter.met(cast.first)
-    for branch in (cast.first, cast.second)[:visits]:
+    for branch in (cast.first, cast.second):
         quarter.visited(branch, 10, cast.street_officer)
     by = quarter.by(cast.district_officer)
     assessment = quarter.second(cast, close_period(office=cast.district, period=quarter.Q1, by=by))
     publish_results(assessment=assessment, by=quarter.by(cast.district_officer, quarter.AFTER))
     text = read(draft(cast.district))
-    assert sentence in text and ("任务未登记的" if visits else "主要原因是任务未登记") in text
-    assert ("“实地督查”失分的1个" in text) == bool(visits)
-    if visits:
-        report = read(write(cast.district))
-        assert "各级党组织共完成党员大会1项、" in report and "第一季度考核结果已经公布。" in report
+    assert "个党组织中有2个计分。" in text and "任务未登记的" in text
+    assert "“实地督查”失分的1个" in text
 
-
-def test_the_yearly_report_has_the_grades_the_praise_and_the_low_grades_of_the_circular(county):
-    publish(county, "2018")
-    report = read(write(orgs.district()))
-    circular = read(write(orgs.district(), "yearly-assessment-circular"))
-    for sentence in ("柏香镇本级及所属党组织共4个，全部评为“好”", "有2个党支部评为“一般”"):
-        assert (report.count(sentence), circular.count(sentence)) == (1, 1)
-    assert "年度考核评定等次的11个党组织中，“好”6个、“较好”2个、“一般”3个。" in report
-    assert "2019年对年度考核评为“一般”的党组织" in report
-    assert ("通报表扬" in report, "通报表扬" in circular) == (False, True)
+    report = read(write(cast.district))
+    assert "各级党组织共完成党员大会1项、" in report and "第一季度考核结果已经公布。" in report
 
 
 def test_false_records_lead_both_yearly_documents_and_bar_the_praise(county):
@@ -153,11 +130,12 @@ def test_false_records_lead_both_yearly_documents_and_bar_the_praise(county):
         text = read(write(orgs.district(), kind))
         assert "问题个别党组织记录失实。经查，柏香镇的1个党组织" in text and "如实登记组织生活" in text
         assert "柏香镇本级" not in text
+        assert text.count("有2个党支部评为“一般”") == 1
 
 
-def test_a_quarter_that_awaits_its_second_look_is_no_improvement(county, monkeypatch):
+def test_the_next_circular_says_what_became_of_the_lowest_and_waits_for_a_second_look(county, monkeypatch):
     first = publish(county)
-    branch = list(county)[-2]
-    publish(county | {branch: "good"}, "2018-Q2", first.scheme)
+    township, branch = list(county)[-3:-1]
+    publish(county | {township: "good", branch: "good"}, "2018-Q2", first.scheme)
     monkeypatch.setattr("taizhang.domain.assessments.result_conditions.find_unchecked", lambda *_: {(branch.pk, None)})
-    assert "有3个，2个仍为“一般”，1个系集中补录" in read(draft(period="2018-Q2"))
+    assert "有3个，1个提升了等次，1个仍为“一般”，1个系集中补录" in read(draft(period="2018-Q2"))

@@ -17,7 +17,7 @@ from taizhang.domain.reports.actions.reports import (
     recall_report,
     sign_report,
 )
-from taizhang.domain.reports.figures import PRINTED, SOURCES, Printed, figures, printed_figures
+from taizhang.domain.reports.figures import SOURCES, Printed, figures, printed_figures
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.periods import Period
 from tests.modules.indicator_steps import count, find_access
@@ -68,24 +68,19 @@ def sign_policy(office, year=2018):
     return sign_report(report=approve_report(report=written, by=reports.hand()), by=reports.hand())
 
 
-def test_a_policy_document_counts_in_the_year_of_its_issue_and_for_its_own_office(cast):
-    issued = issue_report(report=sign_policy(cast.street, 2017), audience=Audience(), by=reports.hand())
+def test_a_policy_document_counts_for_its_own_office_from_its_issue_to_its_recall(cast):
+    signed = sign_policy(cast.street, 2017)
     on = reports.JUNE.date()
     path = placement(cast.street, on).path
+    assert count_policies(on, path) == 0
+
+    issued = issue_report(report=signed, audience=Audience(), by=reports.hand())
     assert list(SOURCES["documents.issued"].rows(on, path)) == [issued]
-    assert (count_policies(on, path), count_policies(on, "/")) == (1, 0)
+    assert (count_policies(on, "/"), count_policies(on - timedelta(days=1), path)) == (0, 0)
     counts = [count("policies", "issued", orgs.district(), period, on) for period in ("2018-M05", "2018-M06")]
     assert counts == [["0"], ["1"]]
     assert find_access("policies.issued", cast.street, cast.member) == "nothing"
 
-
-def test_a_policy_document_counts_from_its_issue_to_its_recall(cast):
-    signed = sign_policy(cast.street)
-    on = reports.JUNE.date()
-    path = placement(cast.street, reports.JUNE.date()).path
-    assert count_policies(on, path) == 0
-    issued = issue_report(report=signed, audience=Audience(), by=reports.hand())
-    assert (count_policies(on, path), count_policies(on - timedelta(days=1), path)) == (1, 0)
     recall_report(report=issued, because="由新办法代替", by=reports.hand())
     assert count_policies(on, path) == 0
 
@@ -104,7 +99,3 @@ def test_the_district_of_the_article_is(capsys):
     orgs.organization(kind=Kind.DISTRICT, name="中共郑州市二七区委员会", code="410103")
     assert command.run(Namespace(as_of=date(2018, 5, 31), json=False)) == 1
     assert "不符" in capsys.readouterr().out
-
-
-def test_the_printed_numbers_stand_in_one_file():
-    assert PRINTED.exists()

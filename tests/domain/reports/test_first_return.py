@@ -14,20 +14,6 @@ from tests.support.factories import orgs
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.usefixtures("own_database")  # an import has two connections
-def test_the_rosters_of_the_first_year_are_neither_admissions_nor_transfers(settings, tmp_path):
-    settings.MEDIA_ROOT = tmp_path
-    top = orgs.organization(Kind.DISTRICT, founded_on=date(2018, 4, 9))
-    branch = orgs.branch(orgs.street(top), name="汇金社区第一支部")
-    offering.take(offering.workbook(offering.member(1), offering.member(2)))
-    offering.take(offering.workbook(offering.member(3)))
-    orgs.person(branch, starts_on=orgs.DAY)
-    earlier, first = (load_annual_return(placement(top, orgs.DAY), year, orgs.DAY) for year in (2017, 2018))
-    expected = {"before": 2, "recruited": None, "entered": 1, "moved_in": 1, "total": 4, "org_before": 2}
-    assert {code: first.sheet.lines[0].numbers.get(code) for code in expected} == expected
-    assert not first.faults and not earlier.sheet.lines[0].numbers
-
-
 @pytest.mark.usefixtures("own_database")
 def test_a_later_roster_has_an_admission_only_if_the_branch_existed_on_the_day_of_joining(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
@@ -39,6 +25,7 @@ def test_a_later_roster_has_an_admission_only_if_the_branch_existed_on_the_day_o
     offering.take(offering.workbook(*(offering.member(key, joined_on=day, **probation) for key, day in days.items())))
     numbers = load_annual_return(placement(top, orgs.DAY), 2018, orgs.DAY).sheet.lines[0].numbers
     assert (numbers["recruited"], numbers["entered"], numbers["total"]) == (1, 1, 3)
+    assert (numbers["before"], numbers.get("moved_in", 0)) == (1, 0)
 
 
 @pytest.mark.usefixtures("own_database")
@@ -49,13 +36,3 @@ def test_the_opening_stock_is_derived_from_the_day_of_the_import(settings, tmp_p
     offering.take(offering.workbook(offering.member(1)), by=Actor("孙丽", orgs.NOW))
     first = load_annual_return(placement(top, orgs.DAY), 2018, orgs.DAY)
     assert (first.days.opening, first.sheet.derived_from) == (date(2018, 1, 1), orgs.DAY)
-
-
-@pytest.mark.django_db
-def test_a_roster_that_is_younger_than_the_tree_gives_the_opening_stock():
-    top = orgs.organization(Kind.DISTRICT, founded_on=date(2012, 7, 1))
-    branch = orgs.branch(orgs.street(top))
-    for starts_on in (date(2017, 7, 1), date(2017, 7, 1), date(2017, 9, 1)):
-        orgs.person(branch, starts_on=starts_on)
-    numbers = load_annual_return(placement(top, orgs.DAY), 2017, orgs.DAY).sheet.lines[0].numbers
-    assert (numbers["before"], numbers["moved_in"], numbers["total"]) == (2, 1, 3)

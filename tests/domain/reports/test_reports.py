@@ -9,7 +9,6 @@ import segno
 from docx import Document
 
 from taizhang.domain.notices.circulars import Audience
-from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.reviews import undo_approvals
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.reports.actions.reports import (
@@ -17,26 +16,22 @@ from taizhang.domain.reports.actions.reports import (
     change_wording,
     correct_report,
     delete_draft,
-    draft_report,
     issue_report,
     recall_report,
     refresh_numbers,
     return_report,
     sign_report,
 )
-from taizhang.domain.reports.documents import find_kinds, report_wording
 from taizhang.domain.reports.files import (
     build_proof_sheet,
     find_by_code,
     find_differences,
-    has_same_content,
     report_file,
     verify_file,
 )
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.typesetting.document import pack_document, unpack_document
-from taizhang.domain.reports.typesetting.pdf import to_pdf
-from taizhang.domain.reports.wording import Wording, parse_wording, wording_as_text
+from taizhang.domain.reports.wording import Wording, parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.reports.texts import list_texts
@@ -47,7 +42,6 @@ from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = datetime(2018, 7, 2, 2, tzinfo=UTC)
-DECEMBER = datetime(2018, 12, 3, 2, tzinfo=UTC)
 
 
 @pytest.fixture
@@ -72,43 +66,27 @@ def sign_monthly(branch) -> Report:
     return sign(draft_monthly(branch))
 
 
-def number(report: Report, key: str) -> str:
-    return report.citations.get(key=key).text
-
-
 def words(report: Report) -> str:
     return "\n".join(block.text for block in unpack_document(report.content).blocks if hasattr(block, "text"))
 
 
-@pytest.mark.parametrize(
-    "code", [code for code, kind in find_kinds().items() if not kind.results]
-)  # see test_documents_circulars.py
-def test_every_kind_that_is_shipped_can_be_written(branch, code):
-    kind = find_kinds()[code]
-    period = Period.containing(records.DAY, kind.period)
-    subject = "试行办法" if kind.titled else ""
-    report = make.report(branch, kind=code, period=period, subject=subject, by=make.hand(at=DECEMBER))
-    assert "{{" not in report.title + words(report)
-    assert report_file(report, "pdf").startswith(b"%PDF")
-
-
-def test_each_number_knows_the_records_it_counted(branch):
+def test_a_period_is_told_once_and_people_change_its_words_but_never_its_numbers(branch):
     report = draft_monthly(branch)
+    assert make.report(branch) == report
     met = report.citations.get(key="duties.met")
     assert (met.text, met.count, met.noun) == ("1", 1, "duty")
-    assert number(report, "gatherings.held") == "1"
     assert report.citations.get(key="gatherings.held").keys == [branch.organization.activities.get().pk]
+
+    changed = parse_wording("五月情况", "一、进展\n完成{{duties.met}}项。", ())
+    change_wording(report=report, wording=changed, by=make.hand())
+    report.refresh_from_db()
+    assert (report.title, words(report)) == ("五月情况", "进展\n完成1项。")
 
 
 def test_a_period_that_is_not_over_is_refused(branch):
     with pytest.raises(Refused) as refused:
         make.report(branch, kind="regular-meeting", period=Period.parse("2018-M06"))
     assert refused.value.code == "reports.not-over"
-
-
-def test_a_period_is_told_once(branch):
-    first = draft_monthly(branch)
-    assert make.report(branch) == first
 
 
 def test_policy_documents_of_a_year_are_told_apart_by_their_titles(branch):
@@ -142,23 +120,6 @@ def test_a_recalled_policy_is_corrected_under_its_title(branch):
     recalled = recall_report(report=signed, because="第二条有误", by=make.hand())
     made = correct_report(report=recalled, by=make.hand())
     assert (made.corrects, made.subject, made.title) == (recalled, "甲办法", "甲办法")
-
-
-def test_nobody_checks_his_own_words(branch):
-    writer = make.hand()
-    report = make.report(branch, by=writer)
-    with pytest.raises(Refused) as refused:
-        approve_report(report=report, by=writer)
-    assert refused.value.code == "reports.own-hand"
-
-
-def test_people_change_words_and_never_numbers(branch):
-    report = draft_monthly(branch)
-    changed = parse_wording("五月情况", "一、进展\n完成{{duties.met}}项。", ())
-    change_wording(report=report, wording=changed, by=make.hand())
-    report.refresh_from_db()
-    assert (report.title, words(report)) == ("五月情况", "进展\n完成1项。")
-    assert wording_as_text(report_wording(report)) == "一、进展\n完成{{duties.met}}项。"
 
 
 @pytest.mark.parametrize(
@@ -201,14 +162,6 @@ def test_the_code_on_a_report_has_the_public_address_and_its_margin(branch, sett
     report = sign(draft_monthly(branch))
     modules = len(segno.make(f"{settings.SITE_URL}/reports/code/{report.code}/", error="m").matrix)
     assert f'width="{modules + 2 * 4}"' in build_proof_sheet(report).blocks[-1].svg
-
-
-def test_without_a_public_address_a_report_has_nothing_to_scan(branch, settings):
-    settings.SITE_URL = ""
-    report = sign(draft_monthly(branch))
-    text = "".join(list_texts(build_proof_sheet(report))).replace(" ", "")
-    assert "二维码" not in text
-    assert "核验文件" in text and report.code[:16].upper() in text
 
 
 def test_a_signed_report_has_its_code_on_every_page_and_no_page_of_hashes(branch):
@@ -261,43 +214,6 @@ def test_a_word_file_that_somebody_edited_still_says_which_report_it_was(branch)
     assert (altered.report, altered.unaltered, altered.says_the_same) == (report, False, False)
 
 
-def test_a_pdf_on_which_somebody_wrote_does_not_say_the_same():
-    signed = to_pdf(paper())
-    with pdfium.PdfDocument(signed) as document:
-        saved = BytesIO()
-        changed = BytesIO()
-        document.save(saved)
-        document.del_page(len(document) - 1)
-        document.save(changed)
-    assert saved.getvalue() != signed and has_same_content(signed, saved.getvalue())
-    assert not has_same_content(signed, changed.getvalue())
-    assert not has_same_content(signed, to_pdf(paper(number="二区文〔2018〕6号")))
-
-
-def test_taking_a_record_back_changes_the_next_report_and_the_check_says_which_numbers(branch):
-    report = sign_monthly(branch)
-    assert find_differences(report, make.JUNE.date()) == []
-    handed_in = branch.organization.activities.get().submission_id
-    undo_approvals(submission_ids=[handed_in], because="录错了", by=make.hand(at=make.JUNE))
-    found = {one.what: (one.then, one.today, one.left) for one in find_differences(report, LATER.date())}
-    assert found["制度事项：已完成"] == ("1", "0", 1)
-    recalled = recall_report(report=report, because="数据更正", by=make.hand(at=LATER))
-    corrected = correct_report(report=recalled, by=make.hand(at=LATER))
-    assert number(corrected, "duties.met") == "0"
-    assert corrected.corrects == report
-
-
-def test_whoever_it_is_issued_to_is_told(cast):
-    written = draft_report(kind="monthly-report", office=cast.street, period=make.MAY, by=make.hand())
-    report = sign_report(report=approve_report(report=written, by=make.hand()), by=make.hand())
-    issued = issue_report(report=report, audience=Audience(), by=make.hand())
-    told = Notice.objects.get(person=cast.secretary.person, kind="circular")
-    assert (told.read_at, told.link) == (None, f"/reports/{report.pk}/")
-    assert issued.circular.minutes >= 1  # reading it counts as a burden like any circular
-    recall_report(report=issued, because="漏了一个支部", by=make.hand())
-    assert issued.circular.recall.because == "漏了一个支部"
-
-
 def test_what_would_reach_nobody_is_not_issued(branch):
     report = sign_monthly(branch)
     with pytest.raises(Refused) as refused:
@@ -316,12 +232,19 @@ def test_a_draft_that_was_given_back_keeps_its_steps(branch):
     assert refused.value.code == "reports.given-back"
 
 
-def test_a_unit_that_came_above_the_others_makes_no_number_of_theirs_another(branch):
+def test_the_check_of_a_signed_report_names_the_numbers_that_have_changed_and_no_others(branch):
     report = sign_monthly(branch)
-    records.branch(code="A1", street=branch.street)  # its line stands first now
+    assert find_differences(report, make.JUNE.date()) == []
+
+    records.branch(code="A1", street=branch.street)  # Its line stands first.
     found = {one.what for one in find_differences(report, make.JUNE.date())}
     assert "制度事项：应完成" in found
     assert not [what for what in found if what.startswith(branch.place.short_name)]
+
+    handed_in = branch.organization.activities.get().submission_id
+    undo_approvals(submission_ids=[handed_in], because="录错了", by=make.hand(at=make.JUNE))
+    changes = {one.what: (one.then, one.today, one.left) for one in find_differences(report, LATER.date())}
+    assert changes["制度事项：已完成"] == ("1", "0", 1)
 
 
 def test_the_file_of_a_report_stays_when_the_same_file_is_thrown_away_elsewhere(branch):

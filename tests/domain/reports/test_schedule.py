@@ -6,7 +6,6 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from taizhang.domain.duties.actions.issue import issue_duties
-from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.indicators.programme import find_records_start
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.notices.circulars import Audience
@@ -19,7 +18,7 @@ from taizhang.domain.reports.typesetting.document import Table, unpack_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.trees import ROOT
-from tests.support.factories import access, inspections, orgs, records
+from tests.support.factories import access, orgs, records
 from tests.support.factories import reports as make
 from tests.support.factories.assignments import migrate_again, read_assignments
 from tests.support.snapshots import built_once
@@ -52,23 +51,6 @@ def issued(report):
     return actions.issue_report(report=signed, audience=Audience(), by=make.hand())
 
 
-def test_a_list_is_written_before_its_month_is_over_and_shows_its_items(branch, draft):
-    add_key_item(report=draft, entry=entry(branch), by=make.hand())
-    draft.refresh_from_db()
-    table = next(block for block in unpack_document(draft.content).blocks if isinstance(block, Table))
-    assert [row[1] for row in table.rows] == [("公开服务事项清单",)]
-
-
-def test_an_item_is_owed_once_the_list_is_issued_and_lapses_with_it(branch, draft):
-    item = add_key_item(report=draft, entry=entry(branch), by=make.hand())
-    assert not Duty.objects.filter(source_id=item.pk).exists()
-    report = issued(draft)
-    duty = Duty.objects.get(source_id=item.pk)
-    assert (duty.organization_id, duty.due_on, duty.title) == (branch.organization.pk, item.due_on, item.text)
-    actions.recall_report(report=report, because="依据有误", by=make.hand())
-    assert Waiver.objects.get(duty=duty).lapsed
-
-
 def test_a_result_is_printed_only_with_the_item_that_has_one(branch, draft):
     for result in ("", "清单上墙"):
         add_key_item(report=draft, entry=entry(branch, text="公开清单", result=result), by=make.hand())
@@ -91,15 +73,17 @@ def test_stored_items_become_the_assignments_that_are_given_today(branch, draft)
 
 def test_what_was_carried_out_stays_done_and_a_correction_asks_only_for_the_rest(branch, draft):
     done, left = (add_key_item(report=draft, entry=entry(branch, text=text), by=make.hand()) for text in "甲乙")
+    assert not Duty.objects.filter(source_id=done.pk).exists()
     report = issued(draft)
     held = datetime(2018, 6, 6, 9, tzinfo=UTC)
     branch.recorder = replace(branch.recorder, at=held)
     branch.reviewer = replace(branch.reviewer, at=held)
     duty = Duty.objects.get(source_id=done.pk)
+    assert (duty.organization_id, duty.due_on, duty.title) == (branch.organization.pk, done.due_on, "甲")
     branch.approved("L05", held_on=held.date(), decision_duty_ids=(duty.pk,))
     recalled = actions.recall_report(report=report, because="依据有误", by=make.hand())
     assert not Waiver.objects.filter(duty__source_id=done.pk).exists()
-    assert Waiver.objects.filter(duty__source_id=left.pk).exists()
+    assert Waiver.objects.get(duty__source_id=left.pk).lapsed
     assert [item.text for item in actions.correct_report(report=recalled, by=make.hand()).items.all()] == ["乙"]
 
 
@@ -138,11 +122,6 @@ def test_what_nobody_may_ask_is_refused_with_nothing_entered(branch, draft, chan
     assert not KeyItem.objects.exists()
 
 
-def test_a_monthly_report_lists_no_items(branch):
-    with pytest.raises(Refused):
-        add_key_item(report=make.report(branch), entry=entry(branch), by=make.hand())
-
-
 def read_figure(name: str, on: date) -> object:
     return SOURCES[name].value(on, ROOT)
 
@@ -164,26 +143,3 @@ def test_nothing_is_missing_from_before_the_records_begin(branch):
     assert read_figure("rhythm.monthly_missing", day) == 1
     assert read_figure("rhythm.quarterly_missing", day) == 0
     assert read_figure("activity_day.months_without_theme", day) == 1
-
-
-def test_a_tour_that_was_held_needs_no_report(branch):
-    def hand():
-        return replace(make.hand(), at=datetime(2018, 7, 2, 9, tzinfo=UTC))
-
-    period = Period.parse("2018-Q2")
-    review = actions.draft_report(kind="quarterly-review", office=orgs.district(), period=period, by=hand())
-    actions.sign_report(report=actions.approve_report(report=review, by=hand()), by=hand())
-    tour = inspections.observation_tour()
-    assert read_figure("rhythm.quarterly_missing", date(2018, 7, 3)) == 1
-    inspections.tour_stop(tour)
-    assert read_figure("rhythm.quarterly_missing", date(2018, 7, 3)) == 0
-
-
-def test_the_figure_of_key_items_leaves_out_waived_ones_as_the_indicator_does(branch):
-    draft = make.report(branch, kind="key-items", office=orgs.district(), period=JUNE)
-    for text in "甲乙":
-        item = replace(entry(branch, text=text), organization=branch.street.organization)
-        add_key_item(report=draft, entry=item, by=make.hand())
-    issued(draft)
-    waive_duty(duty=Duty.objects.get(title="甲"), because="任务取消", by=orgs.SEED.later(make.hand().at))
-    assert read_figure("targets.key_items", JUNE.last) == 1

@@ -1,6 +1,6 @@
 """The yearly return: who came, left and stayed; parts that add up; a workbook that cannot be changed unseen."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import openpyxl
 import pytest
@@ -75,124 +75,38 @@ def placement_name(path: str) -> str:
     return Placement.objects.on(DAY).get(path=path).name
 
 
-def test_who_moves_within_a_street_moves_for_its_branches_and_not_for_the_street(street):
-    one = orgs.branch(street, name="甲支部")
-    other = orgs.branch(street, name="乙支部")
-    member(one), member(one, since=date(2018, 2, 1))
-    moved = member(one)
-    transfer_member(person=moved, to=other, on=date(2018, 3, 1), because="搬家", by=orgs.SEED)
-    found = counted(street)
-    whole = found.pop(placement(street, DAY).name)
-    assert (whole["before"], whole["recruited"], whole["total"]) == (2, 1, 3)
-    assert "moved_in" not in whole and "moved_out" not in whole
-    assert (found["甲支部"]["moved_out"], found["乙支部"]["moved_in"], found["乙支部"]["total"]) == (1, 1, 1)
-    assert list(find_faults(found)) == []
-
-
-def test_each_ground_has_its_column_at_every_level(street):
-    branch = orgs.branch(street)
-    for ground in (*Ending, Ending.DIED):
-        end(member(branch), ground, date(2018, 4, 1))
-    expected = {"before": 6, "moved_out": 1, "died": 2, "left_party": 1, "suspended": 1, "left": 1}
-    for top in (orgs.district(), street, branch):
-        found = counted(top)
-        assert [movements(numbers) for numbers in found.values()] == [expected] * len(found)
-        assert list(find_faults(found)) == []
-
-
-def test_comings_and_goings_within_one_year_are_all_counted(street):
+def test_comings_and_goings_within_one_year_are_all_counted_at_their_level(street):
     one = orgs.branch(street, name="甲支部")
     other = orgs.branch(street, name="乙支部")
     end(member(one, since=date(2018, 2, 1), joined_on=date(2001, 7, 1)), Ending.DIED, date(2018, 4, 1))
     moved = member(one)
-    back = member(one)
     transfer_member(person=moved, to=other, on=date(2018, 2, 1), because="搬家", by=orgs.SEED)
     end(moved, Ending.DIED, date(2018, 4, 1))
+    back = member(one, born_on=add_years(DAY, -31), education="普通高中")
     end(back, Ending.SUSPENDED, date(2018, 2, 1))
     readmit_member(person=back, to=one, on=date(2018, 5, 1), because="已取得联系", by=orgs.SEED)
-    found = {name: movements(numbers) for name, numbers in counted(street).items()}
-    both = {"before": 2, "moved_in": 1, "restored": 1, "suspended": 1, "total": 1}
-    assert found.pop("甲支部") == {**both, "died": 1, "moved_out": 1}
-    assert found.pop("乙支部") == {"moved_in": 1, "died": 1}
-    assert list(found.values()) == [{**both, "died": 2}]
+    for ground in (Ending.MOVED_OUT, Ending.LEFT_PARTY, Ending.UNSTATED):
+        end(member(one), ground, date(2018, 1, 1))
+    end(member(one), Ending.DIED, date(2017, 12, 31))
+    member(other, born_on=add_years(DAY, -30), education="私塾", job="农牧渔业生产人员")
+    member(other, since=date(2018, 2, 1), born_on=add_years(DAY, -36), sex=2, job="教师")
 
+    found = counted(street)
+    assert list(find_faults(found)) == []
+    both = {"moved_in": 1, "restored": 1, "suspended": 1, "left_party": 1, "left": 1}
+    assert movements(found.pop("甲支部")) == {**both, "before": 5, "died": 1, "moved_out": 2, "total": 1}
+    assert movements(found.pop("乙支部")) == {"before": 1, "recruited": 1, "moved_in": 1, "died": 1, "total": 2}
+    [whole] = found.values()
+    assert movements(whole) == {**both, "before": 6, "recruited": 1, "died": 2, "moved_out": 1, "total": 3}
 
-def test_a_death_on_new_years_day_belongs_to_the_new_year(street):
-    branch = orgs.branch(street)
-    end(member(branch, since=date(2016, 3, 1)), Ending.DIED, date(2018, 1, 1))
-    end(member(branch, since=date(2016, 3, 1)), Ending.DIED, date(2017, 12, 31))
-    assert [movements(numbers) for numbers in counted(branch, 2017).values()] == [{"before": 2, "died": 1, "total": 1}]
-    assert [movements(numbers) for numbers in counted(branch, 2018).values()] == [{"before": 1, "died": 1}]
-
-
-def test_schooling_and_occupation_are_counted_in_the_words_of_the_national_system(street):
-    branch = orgs.branch(street)
-    for education in ("普通高中", "中等专科", "省（区、市）委党校大学", "私塾"):
-        member(branch, education=education, job="农牧渔业生产人员" if education == "私塾" else "门卫兼采购")
-    [numbers] = counted(branch).values()
-    assert (numbers["secondary"], numbers["bachelor"], numbers["job_farmer"], numbers["job_unclassified"]) == (
-        2,
-        1,
-        1,
-        3,
-    )
-    assert numbers["schooling_unknown"] == 1
-
-
-def test_what_is_not_known_of_somebody_is_named_with_him(street):
-    branch = orgs.branch(street)
-    someone = member(branch, education="")
-    path = placement(street, DAY).path
-    below = placement(branch, DAY).path
-    numbers = count_members(path, 2018, DAY)
-    assert not list(find_faults(numbers))
-    assert [numbers[unit]["schooling_unknown"] for unit in (path, below)] == [1, 1]
-    assert [row.key for row in list_behind(path, below, "schooling_unknown")] == [someone.memberships.get().pk]
-    assert not list_behind(path, below, "sex_unknown")
-
-
-def test_behind_every_number_stand_as_many_people(street):
-    """Whoever stays, comes, goes to and fro, leaves, and is as old on the last day as a column begins or ends."""
-    one = orgs.branch(street)
-    other = orgs.branch(street)
-    far = orgs.branch()
-    for age in (30, 31, 35, 36, 60, 61):
-        member(one, born_on=add_years(DAY, -age))
-        member(other, born_on=add_years(DAY, -age) + timedelta(days=1), sex=2, education="博士", ethnicity="03")
-    member(one, since=date(2018, 2, 1), floating_since=DAY)
-    member(one, since=date(1949, 9, 30), born_on=None, education="", ethnicity="", joined_on=None)
-    for to in (other, far):
-        transfer_member(person=member(one), to=to, on=date(2018, 3, 1), because="搬家", by=orgs.SEED)
-    transfer_member(person=member(far), to=other, on=date(2018, 3, 1), because="搬家", by=orgs.SEED)
-    for ground in Ending:
-        end(member(one, job="务农"), ground, date(2018, 4, 1))
-    found = count_members(placement(street, DAY).path, 2018, DAY)
-    top = placement(street, DAY).path
-    unknown = {"age_unknown", "schooling_unknown", "joined_unknown"}
-    assert {code for its in found.values() for code in its} >= {*WAYS, *unknown}
-    assert {code: len(list_behind(top, top, code)) for code in found[top]} == found[top]
-
-
-def test_members_and_the_newly_admitted_are_counted_in_steps_of_five_years(street):
-    branch = orgs.branch(street)
-    for age in (30, 31, 35, 36):
-        member(branch, born_on=add_years(DAY, -age))
-    member(branch, since=date(2018, 2, 1), born_on=add_years(DAY, -33), sex=2, job="教师")
-    [numbers] = counted(branch).values()
-    assert [numbers[code] for code in ("age_to30", "age_31_35", "age_36_40", "age40")] == [1, 3, 1, 4]
-    admitted = {code: number for code, number in numbers.items() if code.startswith("new_")}
+    # Members are counted by their details at the end, and the one who was admitted by her age on that day.
+    details = ("age_to30", "age_31_35", "age_36_40", "secondary", "bachelor", "schooling_unknown", "job_farmer")
+    assert [whole[code] for code in details] == [1] * len(details)
+    admitted = {code: number for code, number in whole.items() if code.startswith("new_")}
     assert admitted == {"new_female": 1, "new_age_31_35": 1, "new_bachelor": 1, "new_job_professional": 1}
 
-
-def test_an_admission_counts_for_the_branch_that_admitted(street):
-    one = orgs.branch(street, name="甲支部")
-    other = orgs.branch(street, name="乙支部")
-    member(orgs.branch(street, name="丙支部"))  # so that the roster is older than the admission
-    admitted = member(one, since=date(2018, 2, 1))
-    transfer_member(person=admitted, to=other, on=date(2018, 3, 1), because="搬家", by=orgs.SEED)
-    found = counted(street)
-    assert movements(found["甲支部"]) == {"recruited": 1, "moved_out": 1}
-    assert movements(found["乙支部"]) == {"moved_in": 1, "total": 1}
+    top = placement(street, DAY).path
+    assert {code: len(list_behind(top, top, code)) for code in movements(whole)} == movements(whole)
 
 
 def test_a_branch_that_is_put_under_a_community_leaves_its_own_line(street):
@@ -227,20 +141,6 @@ def sheet(street, **numbers: int) -> ReturnSheet:
 ADDS_UP = {"before": 2, "total": 2, "formal": 2, "male": 2, "age40": 2, "bachelor": 2, "joined2012": 2}
 
 
-def test_a_workbook_comes_back_as_it_went_out(street, tmp_path):
-    further = {"age_31_35": 2, "new_male": 1, "org_before": 1, "org_total": 1}
-    went = sheet(street, **ADDS_UP, **further)
-    file = tmp_path / "return.xlsx"
-    file.write_bytes(write_return_workbook(went))
-    assert read_return_workbook(file).digest == went.digest
-    assert (
-        save_annual_return(office=street, sheet=read_return_workbook(file), from_sheet=True, by=make.hand()).numbers[
-            street.code
-        ]["total"]
-        == 2
-    )
-
-
 def changed(file, value) -> None:
     """Somebody types into the first number of a workbook."""
     book = openpyxl.load_workbook(file)
@@ -261,37 +161,31 @@ def test_a_workbook_that_was_altered_or_mistyped_is_refused(street, tmp_path, em
     assert refusal.value.code == code
 
 
-@pytest.mark.parametrize(
-    ("value", "number"), [("12", 12), ("１２人", 12), ("无", 0), ("/", 0), (" ", 0), ("1,200", 1200)]
-)
-def test_numbers_are_read_as_offices_fill_them_in(street, tmp_path, value, number):
+def test_numbers_are_read_as_offices_fill_them_in(street, tmp_path):
     file = tmp_path / "return.xlsx"
     file.write_bytes(write_return_workbook(sheet(street), empty=True))
-    changed(file, value)
-    assert read_return_workbook(file).lines[0].numbers.get("before", 0) == number
+    book = openpyxl.load_workbook(file)
+    for column, value in enumerate(("１２人", "无", "/", " ", "1,200"), 3):
+        book["年报"].cell(row=5, column=column).value = value
+    book.save(file)
+    assert sorted(filter(None, read_return_workbook(file).lines[0].numbers.values())) == [12, 1200]
 
 
-def test_a_total_below_and_a_further_sheet_are_no_part_of_the_return(street, tmp_path):
+def test_a_total_below_inserted_cells_and_a_further_sheet_are_no_part_of_the_return(street, tmp_path):
     went = sheet(street, **ADDS_UP)
     file = tmp_path / "return.xlsx"
     file.write_bytes(write_return_workbook(went))
     book = openpyxl.load_workbook(file)
     book["年报"].append(["合计", "", 2])
     book["年报"].append(["填表人：王某"])
+    book["年报"].insert_rows(1)
+    book["年报"].insert_cols(1)
     book.create_sheet("底稿", 0)["A1"] = "草稿"
     book.save(file)
     assert read_return_workbook(file).digest == went.digest
 
-
-def test_rows_and_columns_that_were_put_in_change_nothing(street, tmp_path):
-    went = sheet(street, **ADDS_UP)
-    file = tmp_path / "return.xlsx"
-    file.write_bytes(write_return_workbook(went))
-    book = openpyxl.load_workbook(file)
-    book["年报"].insert_rows(1)
-    book["年报"].insert_cols(1)
-    book.save(file)
-    assert read_return_workbook(file).digest == went.digest
+    saved = save_annual_return(office=street, sheet=read_return_workbook(file), from_sheet=True, by=make.hand())
+    assert saved.numbers[street.code]["total"] == 2
 
 
 def test_a_column_that_was_removed_is_named(street, tmp_path):

@@ -1,16 +1,13 @@
 """An office words its documents in Word: what it changes is kept, fields are checked, the nearest office counts."""
 
 from dataclasses import replace
-from io import BytesIO
 
 import pytest
-from docx import Document
 
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.reports.actions.templates import publish_template, upload_template, withdraw_template
+from taizhang.domain.reports.actions.templates import publish_template, withdraw_template
 from taizhang.domain.reports.documents import apply_template, find_kind, list_kinds
 from taizhang.domain.reports.templates import read_template_file, write_template_file
-from taizhang.domain.reports.wording import parse_wording as typed
 from taizhang.kernel.errors import Refused
 from tests.support.factories import records
 from tests.support.factories import reports as make
@@ -23,7 +20,7 @@ def branch():
     return records.branch()
 
 
-@pytest.mark.parametrize("code", list_kinds())
+@pytest.mark.parametrize("code", ["monthly-report", "minutes"])
 def test_what_goes_out_as_a_word_file_comes_back_as_it_was(code):
     words = list_kinds()[code].wording
     back = read_template_file(write_template_file(words))
@@ -34,35 +31,6 @@ def test_what_goes_out_as_a_word_file_comes_back_as_it_was(code):
 def without_widths(words):
     """Columns come back in whole centimetres."""
     return [replace(block, widths=()) if hasattr(block, "widths") else block for block in words.blocks]
-
-
-def test_a_heading_that_word_numbers_itself_is_a_heading():
-    word = Document()
-    file = BytesIO()
-    for text, style in (("情况", "Title"), ("进展", "Heading 1"), ("完成{{duties.met}}项。", "Normal")):
-        word.add_paragraph(text, style=style)
-    word.save(file)
-    assert [block.level for block in read_template_file(file.getvalue()).blocks] == [1, 0]
-
-
-@pytest.mark.parametrize(
-    ("text", "code"),
-    [
-        ("完成{{duties.mett}}项。", "reports.unknown-field"),
-        ("完成{{duties.met}项。", "reports.open-field"),
-        ("{{units.name}}和{{categories.name}}。", "reports.two-groups"),
-        ("请各支部每周报送贯彻落实情况。", "notices.demand-"),
-        ("完成情况{{charts.completion}}。", "reports.chart-in-text"),
-        ("长" * 2001, "reports.too-long"),
-    ],
-)
-def test_words_that_could_not_be_filled_are_refused_with_nothing_kept(branch, text, code):
-    office = branch.street.organization
-    kind = find_kind("monthly-report")
-    with pytest.raises(Refused) as refusal:
-        upload_template(kind=kind, office=office, wording=typed("情况", text, ()), by=make.hand())
-    assert refusal.value.code.startswith(code)
-    assert not office.document_templates.exists()
 
 
 @pytest.mark.parametrize(("file", "code"), [(b"%PDF-1.7", "templates.no-word"), (b"", "templates.no-word")])

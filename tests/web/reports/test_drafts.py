@@ -1,12 +1,9 @@
 """A draft is begun without a code, says when its numbers have changed, and is saved when it is passed on."""
 
 import re
-from datetime import date
 
 import pytest
 
-from taizhang.domain.orgs.actions.memberships import end_membership
-from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.reports.actions.reports import approve_report, draft_report
 from taizhang.domain.reports.files import report_file
 from taizhang.domain.reports.models import Report
@@ -47,7 +44,8 @@ def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, y
     page = yearly.get_absolute_url()
     assert CHANGED not in read(author, page)
     orgs.branch(town.street)
-    assert CHANGED in read(author, page) and "草稿已生成" not in read(author, page)
+    text = read(author, page)
+    assert CHANGED in text and "草稿已生成" not in text
 
     approve_report(report=yearly, by=hand())
     assert CHANGED not in move(author, yearly, "renewal")
@@ -61,21 +59,6 @@ def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, y
     assert not yearly.signed
     move(town.leader, yearly, "signature", outdated=1)
     assert yearly.signed
-
-
-def test_the_numbers_of_members_and_organisations_open_their_rows(town):
-    branch = orgs.branch(town.street, name="新村支部")
-    person = orgs.person(branch, name="周守义")
-    end_membership(person=person, on=date(2017, 6, 1), ground=Ending.DIED, by=actor(town.street_officer))
-    report = draft_report(kind="yearly-report", office=town.street, period=Period.of_year(2017), by=hand())
-    for key, link in (("movements.died", f"/people/{person.pk}/"), ("organizations.all", f"/{branch.code}/")):
-        page = read(town.street_officer, f"/reports/numbers/{report.citations.get(key=key).pk}/")
-        assert link in page and "新村支部" in page
-
-
-def test_a_zero_does_not_suggest_that_its_rows_are_hidden(town, draft):
-    page = read(town.street_officer, f"/reports/numbers/{draft.citations.get(key='duties.waived').pk}/")
-    assert "该数字没有对应的记录" in page
 
 
 def test_passing_a_draft_on_saves_what_was_typed_even_if_it_is_refused(town, draft):
@@ -100,24 +83,20 @@ def test_printouts_open_on_the_year_that_has_ended_until_the_end_of_february(tow
     assert f"roster.pdf?year={year}" in page and "dues-sheet.pdf?year=2018" in page
 
 
-@pytest.mark.parametrize(
-    ("kind", "due", "then"), [("monthly-report", "2018-M04", "2018-M05"), ("regular-meeting", "2018-M04", "2018-M04")]
-)
-def test_the_form_names_the_report_of_the_due_period_and_moves_on_once_it_is_signed(town, kind, due, then):
+def test_the_form_names_the_report_of_the_due_period_and_moves_on_once_it_is_signed(town, draft):
     office = browser_of(town.street_officer)
-    address = f"/reports/new/?kind={kind}&organization={town.street.code}"
+    address = f"/reports/new/?kind=monthly-report&organization={town.street.code}"
     first_period = re.compile(r'<select[^>]* name="period".*?<option value="([^"]+)"', re.DOTALL)
-    report = draft_report(kind=kind, office=town.street, period=Period.parse(due), by=actor(town.street_officer))
+    assert draft.get_absolute_url() not in office.get(address.replace("monthly-report", "regular-meeting")).text
     page = office.get(address).text
-    assert f'已起草：<a href="{report.get_absolute_url()}">' in page
-    assert first_period.search(page)[1] == due
+    assert f'已起草：<a href="{draft.get_absolute_url()}">' in page
+    assert first_period.search(page)[1] == "2018-M04"
 
-    approve_report(report=report, by=hand())
-    move(town.leader, report, "signature", outdated=1)
+    approve_report(report=draft, by=hand())
+    move(town.leader, draft, "signature", outdated=1)
     page = office.get(address).text
-    assert f'已签发：<a href="{report.get_absolute_url()}">' in page
-    assert first_period.search(page)[1] == then
-    assert (
-        "已打开现有的"
-        in office.post(address, {"kind": kind, "organization": town.street.code, "period": due}, follow=True).text
-    )
+    assert f'已签发：<a href="{draft.get_absolute_url()}">' in page
+    assert first_period.search(page)[1] == "2018-M05"
+
+    asked = {"kind": "monthly-report", "organization": town.street.code, "period": "2018-M04"}
+    assert "已打开现有的" in office.post(address, asked, follow=True).text

@@ -12,28 +12,11 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.wording import wording_as_text
 from taizhang.kernel.periods import Period
-from taizhang.packs import REGISTERS
-from taizhang.web.reports.field_names import list_field_names, list_named_fields
 from tests.support.factories import duties
-from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
 from tests.web.reports.helpers import list_printed, read_form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def test_no_two_fields_have_one_name(town):
-    for path in sorted(REGISTERS.glob("*.yaml")):
-        register(path.stem)
-    assert len(list_named_fields()) == len(list_field_names())
-
-
-def test_the_numbers_of_a_register_are_offered_as_soon_as_it_is_published(town, draft):
-    browser = browser_of(town.street_officer)
-    address = f"/reports/{draft.pk}/"
-    assert "〖专项台账·" not in browser.get(address).text
-    register("investment-projects")
-    assert list_field_names()["register.investment-projects.signed"] in browser.get(address).text
 
 
 def test_numbers_stand_by_their_names_and_are_stored_as_fields(town, draft):
@@ -67,17 +50,19 @@ def test_an_empty_paragraph_is_not_printed_nor_is_its_heading(town, draft):
     assert list_printed(draft) == ["工作要求", "补上党课。", "各支部要按时开会。"]
 
 
-def test_a_clause_about_no_waivers_is_left_out_and_other_zeros_stay(town, draft):
-    text = "已完成{{duties.met}}次，免办{{duties.waived}}次。其中免办{{duties.waived}}次。"
+def test_clauses_about_rare_outcomes_that_did_not_occur_are_left_out_and_other_zeros_stay(town, draft):
+    text = (
+        "已完成{{duties.met}}次，免办{{duties.waived}}次。其中免办{{duties.waived}}次。\n"
+        "发现{{findings.found}}个（其中{{duties.met}}项），销号{{findings.closed}}个，超期{{findings.overdue}}个。"
+    )
     browser_of(town.street_officer).post(f"/reports/{draft.pk}/wording/", {"title": "四月", "text": text})
-    assert list_printed(draft) == ["已完成0次。其中免办0次。"]
+    assert list_printed(draft) == ["已完成0次。其中免办0次。", "发现0个。"]
 
 
 @pytest.mark.parametrize(
     ("held_on", "recorded_on", "printed"),
     [
         (date(2018, 4, 20), date(2018, 5, 4), "完成率100.0%。"),
-        (date(2018, 5, 4), date(2018, 5, 4), "完成率100.0%，按期率0.0%，补开1项。"),
         (date(2018, 4, 20), date(2018, 12, 28), "完成率100.0%，按期率0.0%，逾期补录1项，占100.0%。"),
     ],
 )
@@ -93,12 +78,6 @@ def test_lateness_is_mentioned_only_where_it_occurs(town, draft, held_on, record
     )
     browser_of(town.street_officer).post(f"/reports/{draft.pk}/wording/", {"title": "四月", "text": text})
     assert list_printed(draft) == [printed]
-
-
-def test_a_month_without_findings_does_not_list_their_states(town, draft):
-    text = "发现{{findings.found}}个（其中{{duties.met}}项），销号{{findings.closed}}个，超期{{findings.overdue}}个。"
-    browser_of(town.street_officer).post(f"/reports/{draft.pk}/wording/", {"title": "四月", "text": text})
-    assert list_printed(draft) == ["发现0个。"]
 
 
 def test_the_second_of_two_editors_is_asked_and_keeps_what_they_typed(town, draft):

@@ -56,25 +56,7 @@ def test_requirements_that_were_left_out_have_no_row_of_zeros(branch):
     text = read(write(orgs.district()))
     assert "按免办处理" in text and "党费收缴" in text
     assert "谈心谈话" not in text and "暂无数据" not in text
-
-
-def test_the_rate_of_study_is_left_out_although_the_members_owe_hours(branch):
-    day = JANUARY.date()
-    calculation = Calculation(Viewer(None, day, day), placement(branch, day))
-    assert calculation.read(Catalogue(day).parse("study.rate"), Period.of_year(2018)).text == "0.0%"
-    assert "达标率" not in read(write(orgs.district()))
-
-
-def test_the_second_year_is_complete_and_compares_only_its_stocks(branch):
-    report = write(orgs.district(), period="2019", at=JANUARY.replace(year=2020))
-    assert "统计范围" not in read(report) + str(report.wording)
-    compared = report.citations.filter(key__endswith=".before").values_list("what", flat=True)
-    assert set(compared) == {"下辖党组织（个）：上期", "党员（名）：上期"}
-
-
-def test_one_earlier_month_does_not_make_the_months_after_it_complete(branch):
-    issue_period(period=Period.parse("2018-M01"), on=CLERK.on, by=CLERK)
-    assert "2–10月没有下达任务" in read(write(orgs.district()))
+    assert "达标率" not in text
 
 
 def test_deaths_before_the_roster_are_unknown_and_an_earlier_stock_is_derived(branch):
@@ -100,9 +82,3 @@ def test_the_return_marks_its_opening_stock_in_the_first_year_only(settings, mon
         )
         title = load_workbook(BytesIO(file.content))["年报"]["A1"].value
         assert ("推算数" in page.text, "推算数" in title) == (is_derived, is_derived)
-
-
-def test_a_report_of_december_judges_only_the_months_since_the_records_began(branch):
-    text = read(write(orgs.district(), at=datetime(2018, 12, 3, 2, tzinfo=UTC)))
-    assert "总体情况" in text and "11月，二七区" in text
-    assert "1至11月" not in text

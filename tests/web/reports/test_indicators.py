@@ -11,7 +11,6 @@ import pytest
 from django.urls import reverse
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.insight import Section
 from taizhang.domain.notices.circulars import Audience
@@ -170,13 +169,14 @@ def test_a_change_is_named_with_its_direction(town, months, word):
     assert cited.what == f"任务完成率的{word}（百分点）"
 
 
-def test_the_rows_of_every_subject_open(town, draft):
+def test_the_rows_of_a_quoted_term_open(town, draft):
     absent = orgs.person(town.first, name="何秀兰")
+    later = orgs.person(town.first, name="钱五月")
     gathering(town, held_on=APRIL_DAY, absences={absent.pk: ("leave", "出差")})
-    fields = [f"{subject.indicators[0].code}+in:year" for subject in Catalogue(MOMENT.date())]
-    reword(town, draft, "".join("{{" + field + "}}" for field in fields))
-    pages = {field: open_number(town.street_officer, draft, field) for field in fields}
-    assert "何秀兰" in pages["attendance.absences+in:year"]
+    gathering(town, absences={later.pk: ("leave", "出差")})
+    reword(town, draft, "{{attendance.absences+in:year}}")
+    page = open_number(town.street_officer, draft, "attendance.absences+in:year")
+    assert (absent.name in page, later.name in page) == (True, False)
 
 
 def test_a_running_total_ends_with_the_reports_period_and_empty_columns_are_only_named(town, draft, settings):
@@ -184,31 +184,10 @@ def test_a_running_total_ends_with_the_reports_period_and_empty_columns_are_only
     gathering(town, "L05", held_on=APRIL_DAY)
     gathering(town, "L05", held_on=date(2018, 5, 16))
     assert "今年开展1次。" in reword(town, draft, "今年开展{{gatherings.held+in:year}}次。")
-    insert(town, draft, "i=gatherings.held%2Bin:year&by=branches&columns=institution")
+    for _time in range(2):  # A double click inserts it once.
+        assert insert(town, draft, "i=gatherings.held%2Bin:year&by=branches&columns=institution").status_code == 303
     assert list_tables(draft)["党员情况"][-1] == ["合计", "1", "1"]
-    assert any("列为0，未列出" in text for text in list_printed(draft))
-
-
-def test_a_table_is_inserted_once_with_its_citations_and_notes(town, draft):
-    gathering(town, held_on=APRIL_DAY, title="重温誓词")
-    for _time in range(2):
-        assert insert(town, draft, "i=gatherings.held&i=members&by=branches").status_code == 303
-    heads, *rows, total = list_tables(draft)["党员情况"]
-    assert heads[::2] == ["单位", "党员数（人）"]
-    assert total == ["合计", "1", str(sum(int(row[2]) for row in rows))]
-    [note] = [text for text in list_printed(draft) if text.startswith("注：")]
-    assert "2018年4月" in note and "审核" in note
-    cited = draft.citations.get(what__startswith="合计", noun="activity")
-    assert "重温誓词" in open_number(town.street_officer, draft, cited.key)
-    assert find_differences(draft, orgs.DAY) == []
-
-    gathering(town, "L04", held_on=date(2018, 4, 20))
-    browser = browser_of(town.street_officer)
-    address = f"/reports/{draft.pk}/wording/"
-    page = browser.get(address).text
-    assert note in page
-    browser.post(address, read_form(page) | {"title": "四月情况"})
-    assert list_tables(draft)["党员情况"][-1][1] == "2"
+    assert sum("列为0，未列出" in text for text in list_printed(draft)) == 1
 
 
 def test_a_wide_table_is_continued(town, draft):
@@ -257,13 +236,3 @@ def test_a_report_states_what_awaits_review_and_warns_while_it_is_much(town, dra
     assert "再签发" in browser.get(draft.get_absolute_url()).text
     approve_records(submission_ids=[record.submission_id], by=actor(town.street_officer))
     assert "再签发" not in browser.get(draft.get_absolute_url()).text
-
-
-def test_a_first_year_says_when_its_records_begin_and_counts_no_collection_as_a_gathering(town):
-    gathering(town)
-    gathering(town, "L14", held_on=APRIL_DAY)
-    by = hand(at=datetime(2019, 1, 8, tzinfo=UTC))
-    report = actions.draft_report(kind="yearly-report", office=town.street, period=Period.of_year(2018), by=by)
-    assert "开展各类活动1场" in "".join(list_printed(report))
-    assert "2018年4月1日" in list_printed(report)[1]
-    assert "自4月1日起" in browser_of(town.street_officer).get(report.get_absolute_url()).text

@@ -27,6 +27,10 @@ def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(tow
     assert f"送{checker.person.name}核稿" in read(author, page)
 
     move(author, draft, "handover", to=checker.person_id)
+    move(author, draft, "handover/withdrawal")
+    assert (draft.passed_to_id, list_notices(checker)) == (None, [])
+
+    move(author, draft, "handover", to=checker.person_id)
     assert page in read(checker, "/")
     assert page not in read(author, "/")
     assert list_notices(checker) == ["report-to-check"]
@@ -50,6 +54,7 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     colleague = access.grant(access.account(orgs.person(town.first, name="周同事")), Role.OFFICE, town.street).person
     move(town.district_officer, draft, "approval")
     move(town.district_officer, draft, "return", because="请补上存在问题")
+    assert (draft.passed_to_id, list_notices(town.street_officer)) == (None, ["report-returned"])
     offered = re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))
     assert offered == [colleague.name, town.district_officer.person.name]
 
@@ -68,16 +73,34 @@ def test_the_only_clerk_is_offered_the_secretary_who_returns_or_signs_the_draft(
     assert (draft.state, draft.passed_to_id) == (ReportState.SIGNED, town.street_officer.person_id)
 
 
-def test_the_page_of_hashes_comes_on_request_and_the_printed_code_finds_the_report(town, draft):
+def test_a_second_person_releases_a_draft_which_is_then_read_proved_and_recalled(town, draft):
     office = browser_of(town.street_officer)
-    proof = f"/reports/{draft.pk}/proof.pdf"
-    assert office.get(proof).status_code == 422
-    move(town.district_officer, draft, "release", posts=["secretary"])
-    assert proof in read(town.street_officer, f"/reports/{draft.pk}/")
-    assert office.get(proof).getvalue().startswith(b"%PDF")
+    secretary = browser_of(town.secretary)
+    page = f"/reports/{draft.pk}/"
+    assert (office.get(f"{page}proof.pdf").status_code, secretary.get(page).status_code) == (422, 404)
+
+    # Its author cannot release it, and nobody can release a text that has changed since they read it.
+    office.post(f"{page}release/", {"posts": ["secretary"]})
+    browser_of(town.district_officer).post(f"{page}release/", {"posts": ["secretary"], "version": "earlier"})
+    assert not draft.steps.exists()
+
+    assert f"{page}proof.pdf" in move(town.district_officer, draft, "release", posts=["secretary"])
+    assert [step.move for step in draft.steps.all()] == ["check", "sign", "issue"]
+    assert Notice.objects.get(person=town.secretary.person, kind="circular").link == page
+    assert secretary.get(page).status_code == 200
+    assert office.get(f"{page}proof.pdf").getvalue().startswith(b"%PDF")
     typed = f"{draft.code[:8]} {draft.code[8:16]}".upper()
     assert office.get("/reports/verification/", {"code": typed}).url == f"/reports/code/{draft.code}/"
     assert "未查到" in office.get("/reports/verification/", {"code": "0" * 16}).text.partition("tz-wrong")[2]
+
+    # A recall needs a reason, and lets a correction be written.
+    leader = browser_of(town.leader)
+    for because, state in (("", ReportState.ISSUED), ("漏了一个支部", ReportState.RECALLED)):
+        leader.post(f"{page}recall/", {"because": because})
+        draft.refresh_from_db()
+        assert draft.state == state
+    office.post(f"{page}correction/")
+    assert draft.corrections.get().state == ReportState.DRAFT
 
 
 def test_it_is_passed_only_to_those_who_may_make_the_next_move(town, draft):
@@ -86,35 +109,3 @@ def test_it_is_passed_only_to_those_who_may_make_the_next_move(town, draft):
     assert "请选择接收人" in move(town.street_officer, draft, "handover", to="somebody")
     move(town.district_officer, draft, "approval", to=town.secretary.person_id)
     assert (draft.state, draft.passed_to_id) == (ReportState.DRAFT, None)
-
-
-def test_it_comes_back_when_it_is_taken_back_returned_or_reworded(town, draft):
-    author = town.street_officer
-    checker = town.district_officer
-    move(author, draft, "handover", to=checker.person_id)
-    move(author, draft, "handover/withdrawal")
-    assert (draft.passed_to_id, list_notices(checker)) == (None, [])
-
-    move(author, draft, "handover", to=checker.person_id)
-    move(checker, draft, "return", because="请补上存在问题")
-    assert (draft.passed_to_id, list_notices(author)) == (None, ["report-returned"])
-    assert "退回</b><p>请补上存在问题" in read(author, f"/reports/{draft.pk}/")
-
-    move(author, draft, "handover", to=checker.person_id)
-    assert f"送{author.person.name}核稿" in move(checker, draft, "wording", title="四月情况", text="情况良好。")
-    assert draft.passed_to_id is None
-
-
-def test_a_second_person_checks_signs_and_issues_what_they_read_at_once_or_not_at_all(town, draft):
-    author = town.street_officer
-    checker = town.district_officer
-    assert "拟稿人不能兼任核稿" in move(author, draft, "release", posts=["secretary"])
-    move(checker, draft, "release", posts=["secretary"], kinds=["street"])  # there is none below a street
-    assert (draft.state, draft.serial, draft.steps.count()) == (ReportState.DRAFT, None, 0)
-
-    version = re.search(r'name="version" value="(\w+)"', read(checker, f"/reports/{draft.pk}/"))[1]
-    move(author, draft, "wording", title="四月情况", text="情况良好。")
-    assert "已被修改" in move(checker, draft, "release", posts=["secretary"], version=version)
-
-    move(checker, draft, "release", posts=["secretary"])
-    assert [step.move for step in draft.steps.all()] == ["check", "sign", "issue"]

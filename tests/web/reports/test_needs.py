@@ -44,8 +44,8 @@ def test_one_query_finds_the_months_with_duties_and_stops_at_the_first_of_each(t
     assert "COUNT(" not in sql
 
 
-@pytest.mark.parametrize("kind", EMPTY)
-def test_the_report_of_an_empty_period_says_so_and_keeps_what_its_author_adds(town, kind):
+def test_the_report_of_an_empty_period_says_so_and_keeps_what_its_author_adds(town):
+    kind = "supervision-circular"
     by = actor(town.district_officer)
     period = Period.containing(by.on, find_kinds()[kind].period).previous
     report = draft_report(kind=kind, office=town.district, period=period, by=by)

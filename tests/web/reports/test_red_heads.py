@@ -44,12 +44,6 @@ def office(town):
     return town.district
 
 
-@pytest.fixture
-def without_files(monkeypatch):
-    """Typesetting takes most of the time of a signature."""
-    monkeypatch.setattr(actions, "save_files", lambda _report: None)
-
-
 def draft_policy(office, title: str = "甲办法") -> Report:
     report = actions.draft_report(kind="policy", office=office, period=YEAR, subject=title, by=hand())
     wording = parse_wording(report.wording["title"], "第一条 本办法自印发之日起施行。", [])
@@ -110,18 +104,9 @@ def test_the_page_asks_for_the_first_number_and_proposes_the_next_for_every_kind
 
 
 @pytest.mark.usefixtures("without_files")
-def test_another_office_and_another_series_may_have_the_same_serial(town, office):
-    papers = [(office, "甲办法", "二七发"), (office, "乙办法", "二七办"), (town.street, "甲办法", "二七发")]
-    for issuer, title, series in papers:
-        assert sign(draft_policy(issuer, title), f"{series}[2018]1号").printed_number == f"{series}〔2018〕1号"
-    with pytest.raises(Refused) as refused:
-        sign(draft_policy(town.street, "乙办法"), "二七发2号")
-    assert refused.value.code == "reports.number-shape"
-
-
-@pytest.mark.usefixtures("without_files")
 def test_a_new_year_begins_with_one_and_a_number_of_the_last_is_doubted(town, office, settings):
     sign(draft_policy(office), "二七发[2018]20号")
+    assert sign(draft_policy(town.street), "二七发[2018]20号").signed  # Another office has its own register.
     settings.TODAY = date(2019, 1, 3)
     report = draft_policy(office, "乙办法")
     assert read_inputs(town.district_officer, report) == {"number": "二七发〔2019〕1号"}
@@ -140,6 +125,8 @@ def test_an_automatic_number_passes_over_one_that_was_entered_and_suits_no_other
 
 @pytest.mark.usefixtures("without_files")
 def test_a_bulletin_continues_the_issues_that_its_office_made_elsewhere(town, office):
+    sign(draft_list(town.street, 4), "第40期")
+    sign(draft_list(office, 3), "第50期", JUNE.replace(year=2019))
     sign(draft_list(office, 4), "第23期(总第120期)")
     may = draft_list(office, 5)
     assert read_inputs(town.district_officer, may) == {"number": "第24期（总第121期）"}

@@ -15,10 +15,12 @@ def test_a_wording_of_the_record_sheet_stands_with_the_minutes(cast):
     wording = pack_wording(Wording("本街道登记表", (Paragraph(("名称：{{meeting.title}}。",)),)))
     by = actor(cast.street_officer)
     template = add_template_version(kind="activity-day-sheet", office=cast.street, wording=wording, by=by)
+    other = add_template_version(kind="monthly-report", office=cast.street, wording=wording, by=by)
     office = browser_of(cast.street_officer)
     address = f"/reports/templates/versions/{template.pk}/"
     versions = office.get("/reports/templates/minutes/").text
     assert address in versions and "已被取代" in versions
+    assert str(other.pk) not in versions
     trial = office.get(address).text
     assert "本街道登记表" in trial and record.title in trial
     assert f"{address}publication/" not in trial

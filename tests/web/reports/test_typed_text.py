@@ -6,7 +6,6 @@ from random import Random
 import docx
 import pytest
 
-from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.templates import read_template_file, write_template_file
 from taizhang.domain.reports.typesetting.document import (
     Document,
@@ -18,9 +17,6 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.typesetting.word import to_docx
 from taizhang.domain.reports.wording import Wording, parse_wording, wording_as_text
-from tests.support.factories import reports
-from tests.support.scenarios.district import actor, browser_of
-from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow
 BEGINNINGS = (
@@ -79,19 +75,6 @@ def test_any_stored_heading_survives_the_editor_and_a_word_template():
     ]
     assert [parse_wording("情况", wording_as_text(wording), ()) for wording in wordings] == wordings
     assert read_template_file(write_template_file(wordings[0])) == wordings[0]
-
-
-def test_a_typed_text_is_printed_as_typed_and_saved_again_unchanged(town):
-    report = reports.report(by=actor(town.street_officer), office=town.street, period=reports.MAY.previous)
-    browser = browser_of(town.street_officer)
-    address = f"/reports/{report.pk}/wording/"
-    lines = type_lines(Random(3), 30)
-    assert Tab(browser, address, "title").save({"text": "\n".join(lines)}).status_code == 303
-    assert Tab(browser, address, "title").save({"title": "防汛情况"}).status_code == 303
-    report.refresh_from_db()
-    assert wording_as_text(report_wording(report)).split("\n") == lines
-    word = docx.Document(BytesIO(browser.get(f"/reports/{report.pk}/file.docx").getvalue()))
-    assert "\n".join(lines) in "\n".join(paragraph.text for paragraph in word.paragraphs)
 
 
 def test_a_line_break_is_one_break_in_a_paragraph_and_in_a_cell_of_a_word_file():

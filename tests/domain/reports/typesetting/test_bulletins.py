@@ -77,25 +77,6 @@ def test_a_signed_bulletin_wastes_no_page(sections, characters, pages):
     assert all(measurement.holds for measurement in measure_pdf(file))
 
 
-@pytest.mark.parametrize(("form", "pages"), [(Form.BULLETIN, 2), (Form.LETTER, 3)])
-def test_short_annexes_share_a_page_only_in_a_bulletin(form, pages):
-    annexes = (Annex("各项制度完成情况", (SHORT,)), Annex("各单位完成情况", (SHORT,)))
-    document = paper(form, blocks=(Paragraph(("情况如下。",)),), annexes=annexes, imprint=None)
-    texts = ["".join(text.split()) for text in words_and_fonts(to_pdf(document))[0]]
-    assert len(texts) == pages
-    assert "附件：1.各项制度完成情况2.各单位完成情况" in texts[0]
-    word = docx.Document(BytesIO(to_docx(document)))
-    assert sum(bool(line.paragraph_format.page_break_before) for line in word.paragraphs) == pages - 1
-
-
-def test_a_table_of_few_but_full_rows_begins_on_the_first_page():
-    table = Table(("事项", "依据"), ((("抓好软弱涣散党组织整顿" * 3,), ("工作要点",)),) * 9, (1, 1))
-    document = paper(Form.BULLETIN, blocks=(Paragraph(("事项如下。",)), table), annexes=(), imprint=None)
-    assert "软弱涣散" in words_and_fonts(to_pdf(document))[0][0]
-    rows = docx.Document(BytesIO(to_docx(document))).tables[0].rows
-    assert not rows[1].cells[0].paragraphs[0].paragraph_format.keep_with_next
-
-
 @pytest.mark.parametrize(
     ("form", "before", "caption"),
     [

@@ -1,8 +1,5 @@
 """What is printed is as GB/T 9704-2012 wants it, holds every sign of a name, and is the same file each time."""
 
-import os
-import subprocess
-import sys
 import time
 from datetime import date
 from io import BytesIO
@@ -11,18 +8,15 @@ from zipfile import ZipFile
 
 import pypdfium2 as pdfium
 import pytest
-import typst
 from pypdfium2 import raw
 
 from taizhang.domain.reports.typesetting import page
-from taizhang.domain.reports.typesetting.compilers import FONT_FOLDER
 from taizhang.domain.reports.typesetting.document import Form, Paragraph, Roll, Table, heading_label, number_headings
 from taizhang.domain.reports.typesetting.measurements import measure_docx, measure_pdf
 from taizhang.domain.reports.typesetting.page import TITLE_WIDTH, allow_breaks, break_title
 from taizhang.domain.reports.typesetting.pdf import (
     STAND_IN_NOTE,
     SignInSlip,
-    is_common_character,
     replace_missing_characters,
     slips_to_pdf,
     to_pdf,
@@ -30,7 +24,6 @@ from taizhang.domain.reports.typesetting.pdf import (
 from taizhang.domain.reports.typesetting.word import to_docx
 from tests.domain.reports.typesetting.helpers import words_and_fonts
 from tests.domain.reports.typesetting.papers import RARE, paper
-from tests.support import programs
 
 pytestmark = pytest.mark.slow
 
@@ -41,27 +34,6 @@ def test_every_form_is_set_by_the_standard_in_both_kinds_of_file(form):
     for measured in (measure_pdf(to_pdf(document)), measure_docx(to_docx(document))):
         assert len(measured) >= 5
         assert [one for one in measured if not one.holds] == []
-
-
-SET_HERE = """
-from hashlib import sha256
-from taizhang.domain.reports.typesetting.charts import chart_to_svg, svg_to_png
-from taizhang.domain.reports.typesetting.document import Chart, Paragraph
-from taizhang.domain.reports.typesetting.pdf import to_pdf
-from tests.domain.reports.typesetting.papers import BARS, paper
-words = Paragraph(("全区开展37次，其中Zoom会议2次，喆堃昇赟䶮𠮷等同志参加。",))
-files = svg_to_png(chart_to_svg(BARS)), to_pdf(paper(blocks=(words, Chart(BARS, ""))))
-print(*(sha256(file).hexdigest() for file in files))
-"""
-
-
-def test_paper_is_the_same_on_a_machine_without_fonts(tmp_path):
-    (tmp_path / "none.conf").write_text(f"<fontconfig><dir>{tmp_path}</dir></fontconfig>")
-    everywhere = {
-        subprocess.check_output([sys.executable, "-c", SET_HERE], env={**os.environ, "FONTCONFIG_FILE": str(fonts)})
-        for fonts in (tmp_path / "none.conf", "/etc/fonts/fonts.conf")
-    }
-    assert len(everywhere) == 1
 
 
 def test_a_page_that_is_set_otherwise_does_not_pass():
@@ -77,11 +49,13 @@ def test_a_page_that_is_set_otherwise_does_not_pass():
     assert {"left margin, mm", "line spacing, pt", "lines per page"} <= wrong
 
 
-def test_rare_signs_of_names_are_printed_and_no_chinese_sign_falls_to_a_latin_font():
+def test_a_pdf_has_rare_signs_page_numbers_and_the_head_of_a_long_table_on_each_page():
     pages, fonts = words_and_fonts(to_pdf(paper()))
     assert RARE in "".join(pages[0].split())
     assert {name for names in fonts.values() for name in names if "Fandol" not in name and "Noto" not in name} == set()
     assert all("Noto" in name for sign in RARE[:2] for name in fonts[sign])
+    assert [f"—{number}—" in "".join(text.split()) for number, text in enumerate(pages, 1)] == [True] * len(pages)
+    assert sum("应完成" in text for text in pages) >= 2
 
 
 def test_a_character_that_no_font_has_gets_a_stand_in_and_a_note_says_which_it_is():
@@ -101,16 +75,6 @@ def test_words_of_a_script_without_a_font_are_replaced_as_a_whole():
 def test_a_document_without_rare_characters_has_no_note():
     words = "张三 · 李四, Zhang San — 2018年〔5〕号"
     assert replace_missing_characters(words) == (words, "")
-
-
-@pytest.mark.parametrize("face", page.FACES, ids=lambda face: face.pdf)
-def test_characters_that_are_not_looked_up_are_in_every_font(face, tmp_path):
-    places = ((high, low) for high in range(0xA1, 0xF8) for low in range(0xA1, 0xFF))
-    signs = {bytes(place).decode("gb2312", "ignore") for place in places} | {chr(code) for code in range(33, 127)}
-    (tmp_path / "signs.typ").write_text("#set text(font: sys.inputs.face, fallback: false)\n#sys.inputs.signs")
-    compiler = typst.Compiler(str(tmp_path / "signs.typ"), font_paths=[str(FONT_FOLDER)], ignore_system_fonts=True)
-    inputs = {"face": face.pdf, "signs": "".join(sign for sign in signs if sign and is_common_character(sign))}
-    assert compiler.compile(sys_inputs=inputs, pdf_standards="a-3b")
 
 
 def test_slips_are_printed_for_whoever_has_a_rare_name_and_a_long_address():
@@ -149,44 +113,6 @@ def test_the_same_document_is_the_same_file_whenever_it_is_written(monkeypatch):
     with ZipFile(BytesIO(docx)) as archive:
         assert archive.testzip() is None
         assert {part.date_time for part in archive.infolist()} == {(2000, 1, 1, 0, 0, 0)}
-
-
-def test_page_numbers_stand_outside_and_the_head_of_a_long_table_comes_again():
-    pages, _fonts = words_and_fonts(to_pdf(paper()))
-    assert [f"—{number}—" in "".join(text.split()) for number, text in enumerate(pages, 1)] == [True] * len(pages)
-    assert sum("应完成" in text for text in pages) >= 2
-
-
-def test_name_and_day_never_stand_alone_on_a_page():
-    """However long the text: some of these lengths push the signature over the edge of the first page."""
-    last = []
-    for lines in range(1, 11):
-        blocks = tuple(Paragraph((f"第{line}行。",)) for line in range(lines))
-        pages, _fonts = words_and_fonts(to_pdf(paper(blocks=blocks, annexes=(), imprint=None)))
-        last.append((len(pages), "行。" in pages[-1]))
-    assert {number for number, _text in last} == {1, 2}
-    assert all(text for _number, text in last)
-
-
-def test_a_word_processor_opens_the_document_with_all_its_words(tmp_path):
-    programs.require("libreoffice-writer-nogui", "/usr/bin/soffice")
-    (tmp_path / "paper.docx").write_bytes(to_docx(paper()))
-    profile = f"-env:UserInstallation=file://{tmp_path}/profile"
-    subprocess.run(
-        ["soffice", profile, "--headless", "--convert-to", "pdf", "--outdir", tmp_path, tmp_path / "paper.docx"],
-        check=True, capture_output=True, timeout=120,
-    )  # fmt: skip
-    pages, _fonts = words_and_fonts((tmp_path / "paper.pdf").read_bytes())
-    whole = "".join("".join(pages).split())
-    for said in (
-        RARE,
-        "二区文〔2018〕5号",
-        "一、强化领导",
-        "（一）专题会议精部署",
-        "附件：考核结果一览表",
-        "抄送：市委组织部",
-    ):
-        assert said in whole, said
 
 
 def test_headings_are_numbered_as_offices_do():

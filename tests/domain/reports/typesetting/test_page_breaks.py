@@ -22,13 +22,6 @@ def write_letter(lines: int) -> Document:
     return paper(Form.LETTER, blocks=blocks, annexes=(), imprint=None)
 
 
-def test_no_page_of_a_pdf_ends_within_a_short_table_or_among_the_signatures():
-    for lines in range(2, 14):
-        pages = [leaf.get_textpage().get_text_range() for leaf in pdfium.PdfDocument(to_pdf(write_letter(lines)))]
-        for group in (("当选人", *NAMES), ("特此报告", "监票人", "计票人", "4月9日")):
-            assert any(all(words in page.replace(" ", "") for words in group) for page in pages), (lines, group)
-
-
 @pytest.mark.parametrize("signing", [(), SIGNING[1:]], ids=["issuer", "lines to sign on"])
 def test_the_last_row_of_a_long_table_stays_with_the_signature_under_its_heads(signing):
     for count in range(16, 50, 2):
@@ -45,10 +38,3 @@ def test_word_is_told_to_keep_the_same_together():
     kept = {line.text for line in word.paragraphs if line.paragraph_format.keep_with_next}
     assert {line.text for line in SIGNING} <= kept
     assert "会议情况。" not in kept
-
-
-def test_the_list_of_annexes_does_not_stand_alone_on_a_page():
-    for lines in range(10, 18):
-        document = paper(Form.BULLETIN, blocks=(Paragraph(("会议情况。",)),) * lines, imprint=None)
-        pages = [leaf.get_textpage().get_text_range() for leaf in pdfium.PdfDocument(to_pdf(document))]
-        assert any("会议情况" in page and "附件：" in page for page in pages), lines

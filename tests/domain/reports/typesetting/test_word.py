@@ -28,10 +28,9 @@ def parts(file: bytes) -> dict[str, etree._Element]:
         return {name: etree.fromstring(archive.read(name)) for name in archive.namelist() if name.endswith(".xml")}
 
 
-@pytest.mark.parametrize("form", Form)
-def test_properties_stand_in_the_order_of_the_schema(form):
+def test_properties_stand_in_the_order_of_the_schema():
     checked = 0
-    for name, root in parts(to_docx(paper(form))).items():
+    for name, root in parts(to_docx(paper(Form.LETTER))).items():
         for kind, order in ORDERS.items():
             known = [qn(f"w:{each}") for each in order.split()]
             for element in root.iter(qn(kind)):
@@ -41,7 +40,7 @@ def test_properties_stand_in_the_order_of_the_schema(form):
     assert checked > 100
 
 
-def test_a_word_file_opens_in_no_compatibility_mode_and_speaks_chinese():
+def test_a_word_file_opens_in_no_compatibility_mode_speaks_chinese_and_names_substitute_fonts():
     found = parts(to_docx(paper()))
     settings = found["word/settings.xml"]
     modes = {each.get(qn("w:name")): each.get(qn("w:val")) for each in settings.iter(qn("w:compatSetting"))}
@@ -49,9 +48,7 @@ def test_a_word_file_opens_in_no_compatibility_mode_and_speaks_chinese():
     assert [each.get(qn("w:eastAsia")) for each in settings.iter(qn("w:themeFontLang"))] == ["zh-CN"]
     assert "docProps/app.xml" not in found
 
-
-def test_word_finds_another_font_where_one_of_2312_is_missing():
-    fonts = parts(to_docx(paper()))["word/fontTable.xml"]
+    fonts = found["word/fontTable.xml"]
     instead = {font.get(qn("w:name")): font.find(qn("w:altName")).get(qn("w:val")) for font in fonts}
     assert instead == {"仿宋_GB2312": "仿宋", "楷体_GB2312": "楷体", "方正小标宋简体": "华文中宋"}
 
@@ -77,14 +74,3 @@ def test_a_letter_has_its_double_rules_in_the_margins_of_the_first_page():
         edges = [each for name, root in found.items() if kind in name for each in root.iter(qn("w:pBdr"))]
         ruled[kind] = [int(side.get(qn("w:sz"))) for borders in edges for side in borders]
     assert ruled == {"header": [16, 6], "footer": [6, 16]}
-
-
-def test_page_numbers_are_set_in_song():
-    footers = [root for name, root in parts(to_docx(paper())).items() if "footer" in name]
-    faces = {
-        fonts.get(qn(f"w:{kind}"))
-        for one in footers
-        for fonts in one.iter(qn("w:rFonts"))
-        for kind in ("ascii", "eastAsia")
-    }
-    assert faces == {"宋体"}

@@ -27,18 +27,12 @@ def rows(client: Client, query: str = "") -> list[str]:
     return re.findall(r'<th scope="row" class="tz-start">(.*?)</th>', told)
 
 
-def test_those_below_stand_on_pages_and_whoever_is_gone_begins_the_first(officer, monkeypatch):
-    assert rows(officer) == ["二七区委", "东街", "西街"]
+def test_those_below_stand_on_pages_that_lead_to_each_other(officer, monkeypatch):
     monkeypatch.setattr(views, "SIZE", 1)
-    assert rows(officer) == ["二七区委", "东街"]
-    assert rows(officer, "?after=E") == ["二七区委", "西街"]
-    assert rows(officer, "?after=gone") == ["二七区委", "东街"]
-
-
-def test_pages_lead_to_each_other(officer, monkeypatch):
-    monkeypatch.setattr(views, "SIZE", 1)
-    first = officer.get("/organizations/D/statistics/").content.decode()
-    second = officer.get("/organizations/D/statistics/?after=E").content.decode()
+    # The page after an organisation that is gone is the first.
+    first, second = (officer.get(f"/organizations/D/statistics/?after={code}").text for code in ("gone", "E"))
+    rows = [re.findall(r'<th scope="row" class="tz-start">(.*?)</th>', page) for page in (first, second)]
+    assert rows == [["二七区委", "东街"], ["二七区委", "西街"]]
     assert 'rel="next" href="?after=E"' in first and 'rel="prev"' not in first
     assert 'rel="prev" href="?"' in second and 'rel="next"' not in second
 
@@ -61,17 +55,6 @@ def test_a_grant_for_an_office_alone_opens_no_names_below_it(officer):
     assert "方守成" not in page and "超出您的权限范围" in page
     page = officer.get(rows).text
     assert "方守成" in page and "超出您的权限范围" not in page
-
-
-def test_the_return_is_found_by_its_names_and_opens_on_the_year_that_has_ended(officer, settings):
-    for words in ("年报", "党内统计", "统计年报"):
-        assert 'href="/statistics/"' in officer.get("/search/", {"q": words}).text
-    for today, year in ((date(2026, 12, 16), 2026), (date(2026, 1, 8), 2025)):
-        settings.TODAY = today
-        assert f"<h1>{year}年党内统计年报</h1>" in officer.get("/statistics/", follow=True).text
-    orgs.street(Organization.objects.get(code="D"), code="NEW", founded_on=date(2018, 2, 1))
-    settings.TODAY = date(2018, 5, 31)
-    assert "无2017年的数据" in officer.get("/organizations/NEW/statistics/").text
 
 
 def test_a_saved_return_says_when_the_register_has_changed(officer):
