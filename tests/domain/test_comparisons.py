@@ -1,8 +1,11 @@
 """Whoever owns the tables changes a value past the program: it is noticed, and what the row should say is named."""
 
+from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from datetime import date, time
 from hashlib import sha256
+from itertools import zip_longest
 
 import psycopg
 import pytest
@@ -116,20 +119,34 @@ def recorded(cast: Cast) -> None:
     apply_move(submission_id=other.submission_id, move=Move.RETURN, because="请写明议题", by=office)
 
 
+def list_rounds() -> list[list[tuple[str, ...]]]:
+    """Group the changes so that a round has one for each subject, and no change can hide or pass for another."""
+    subjects = defaultdict(list)
+    for change in CHANGES:
+        subjects[change[0].partition("_")[0]].append(change)
+    return [list(filter(None, changes)) for changes in zip_longest(*subjects.values())]
+
+
+@contextmanager
+def changed(owner: psycopg.Connection, table: str, where: str, change: str) -> Iterator[None]:
+    column = change.split(" = ", 1)[0]
+    names = {"table": sql.Identifier(table), "column": sql.Identifier(column), "where": sql.SQL(where)}
+    names |= {"change": sql.SQL(change), "kept": sql.Identifier(f"kept_{table}_{len(where)}")}
+    owner.execute(sql.SQL("CREATE TEMP TABLE {kept} AS SELECT * FROM {table} WHERE {where}").format(**names))
+    owner.execute(sql.SQL("UPDATE {table} SET {change} WHERE id IN (SELECT id FROM {kept})").format(**names))
+    yield
+    owner.execute(sql.SQL("UPDATE {table} t SET {column} = k.{column} FROM {kept} k WHERE k.id = t.id").format(**names))
+    owner.execute(sql.SQL("DROP TABLE {kept}").format(**names))
+
+
 def test_every_changed_value_is_named_with_its_row(cast: Cast, owner: psycopg.Connection) -> None:
-    assert list(find_discrepancies()) == []
-    for table, where, change, what, part in CHANGES:
-        column = change.split(" = ", 1)[0]
-        names = {"table": sql.Identifier(table), "column": sql.Identifier(column)}
-        names |= {"where": sql.SQL(where), "change": sql.SQL(change)}
-        owner.execute(sql.SQL("CREATE TEMP TABLE kept AS SELECT * FROM {table} WHERE {where}").format(**names))
-        owner.execute(sql.SQL("UPDATE {table} SET {change} WHERE id IN (SELECT id FROM kept)").format(**names))
-        told = [str(each) for each in find_discrepancies(files=False)]
-        assert any(one.startswith(what) and f"：{part}现为" in one for one in told), (table, change, told)
-        owner.execute(
-            sql.SQL("UPDATE {table} t SET {column} = k.{column} FROM kept k WHERE k.id = t.id").format(**names)
-        )
-        owner.execute("DROP TABLE kept")
+    for changes in list_rounds():
+        with ExitStack() as stack:
+            for table, where, change, _what, _part in changes:
+                stack.enter_context(changed(owner, table, where, change))
+            told = [str(each) for each in find_discrepancies(files=False)]
+        for table, _where, change, what, part in changes:
+            assert any(one.startswith(what) and f"：{part}现为" in one for one in told), (table, change, told)
     assert list(find_discrepancies()) == []
     assert verify_audit_trail().ok
 

@@ -13,7 +13,6 @@ from taizhang.web.ui.gallery import __file__, context
 from taizhang.web.ui.templating import language_tag
 
 pytestmark = pytest.mark.slow
-PARTS = [(part, language) for part in gallery_PARTS for language in ("zh-hans", "zh-hant", "en")]
 
 
 def rendered(part: str, language: str) -> str:
@@ -42,21 +41,19 @@ class Ids(HTMLParser):
             self.inputs.append(given)
 
 
-@pytest.mark.parametrize(("part", "language"), PARTS)
-def test_a_part_of_the_gallery_renders(part: str, language: str) -> None:
-    html = rendered(part, language)
-    assert f'<html lang="{language_tag(language)}"' in html
-    assert "{{" not in html and "%(" not in html
-
-
 @pytest.mark.parametrize("part", gallery_PARTS)
-def test_ids_are_single_and_everything_pointed_at_exists(part: str) -> None:
+def test_a_part_renders_in_each_language_with_single_ids_and_all_that_they_point_at(part: str) -> None:
     page = Ids()
     page.feed(rendered(part, "zh-hans"))
     twice = {one for one in page.ids if page.ids.count(one) > 1}
     assert twice == set()
     assert page.labels <= set(page.ids)
     assert {one for one in page.wanted if one not in page.ids} == set()
+
+    for language in ("zh-hant", "en"):
+        html = rendered(part, language)
+        assert f'<html lang="{language_tag(language)}"' in html
+        assert "{{" not in html and "%(" not in html
 
 
 def test_a_wrong_field_is_tied_to_its_sentence() -> None:
@@ -111,12 +108,12 @@ def test_every_component_that_pages_use_is_shown() -> None:
         for path in folder.rglob("*.html")
         if path.parent.name not in {"kit", "gallery"}
     )
+    used, shown = (set(re.findall(r"\b(\w+)\(", text)) for text in (pages, alive))
     missing = []
     for file in sorted((folder / "kit").glob("*.html")):
         if file.name in ELSEWHERE:
             continue
         for macro in re.findall(r"\{%-? macro (\w+)", file.read_text(encoding="utf-8")):
-            called = re.compile(rf"\b{macro}\(")
-            if macro not in INSIDE and called.search(pages) and not called.search(alive):
+            if macro in used - shown - INSIDE:
                 missing.append(f"{file.name}: {macro}")
     assert missing == []

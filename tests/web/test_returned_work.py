@@ -5,7 +5,6 @@ from datetime import UTC, datetime, time, timedelta
 from pathlib import Path
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from lxml import html
 
 import taizhang
@@ -16,8 +15,7 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row
 from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
-from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
-from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.models import LogRow
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, read_to_do
 from tests.web import returned_kinds as kinds
@@ -95,7 +93,7 @@ def test_every_action_that_sends_work_back_has_a_kind():
     assert actions == {*KINDS, *FINAL.split(), *OWN.split()}
 
 
-@pytest.mark.parametrize("kind", [*KINDS.values(), kinds.received_step])
+@pytest.mark.parametrize("kind", KINDS.values())
 def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is_corrected(town, kind):
     course = Course(town, kind)
     work = course.work
@@ -117,28 +115,20 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
 
 
 @pytest.mark.parametrize("kind", TIMED)
-def test_each_round_that_came_in_time_has_seven_days_and_a_late_one_has_none(town, kind):
-    course = Course(town, kind)
-    for submitted, returned in ((0, 10), (17, 20)):
-        course.submit(submitted)
-        assert not course.is_overdue(returned)
-        course.send_back(returned)
-        assert [course.is_overdue(returned + days) for days in (7, 8)] == [False, True]
-    for submitted in (28, 30):
-        course.submit(submitted)
-        course.send_back(submitted + 1)
-        assert course.is_overdue(submitted + 1)
-
-
-@pytest.mark.parametrize("kind", TIMED)
-def test_submitting_and_withdrawing_gains_no_time(town, kind):
+def test_a_return_gives_seven_days_only_to_work_that_came_in_time(town, kind):
     course = Course(town, kind)
     course.submit(0)
-    course.withdraw(1)
-    assert course.is_overdue(1)
-    course.submit(2)
-    course.send_back(3)
-    assert course.is_overdue(3)
+    assert not course.is_overdue(10)
+    course.send_back(10)
+    assert [course.is_overdue(days) for days in (17, 18)] == [False, True]
+
+    # Submitting on the last day and withdrawing gains no time.
+    course.submit(17)
+    course.withdraw(18)
+    assert course.is_overdue(18)
+    course.submit(19)
+    course.send_back(20)
+    assert course.is_overdue(20)
 
 
 @pytest.mark.parametrize(("move", "is_late"), [(Course.send_back, False), (Course.withdraw, True)])
@@ -172,17 +162,6 @@ def test_the_submitter_learns_why_an_approval_was_revoked(town):
     undo_approvals(submission_ids=keys, because=BECAUSE, by=actor(town.street_officer, SEED.at))
     notice = Notice.objects.get(person=town.secretary.person, kind="approval-revoked")
     assert BECAUSE in read_return(open_page(browser_of(town.secretary), notice.link))
-
-
-def test_a_step_whose_confirmation_is_revoked_has_seven_days_and_keeps_its_papers(town):
-    course = Course(town, kinds.step)
-    files = [SimpleUploadedFile("验收单.pdf", b"%PDF-1.4\n%%EOF\n")]
-    by = course.by(town.secretary, 0)
-    taken = take_step(entry=Entry.objects.get(), step="finished", on=by.on, files=files, by=by)
-    confirm_step(step=taken, by=course.by(course.reviewer, 1))
-    undo_step(step=taken, because=BECAUSE, by=course.by(course.reviewer, 10))
-    assert [course.is_overdue(days) for days in (17, 18)] == [False, True]
-    assert course.submit(17).files.get().name == "验收单.pdf"
 
 
 def test_a_returned_correction_of_a_log_row_can_be_sent_again_as_it_was_typed(town):

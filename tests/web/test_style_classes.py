@@ -28,7 +28,8 @@ def find_unused_classes(sheet: str, words: set[str]) -> set[str]:
 
 def list_words(source: str) -> set[str]:
     """List the words of a source as classes spell them, so that the constant MADE_UP stands for made-up."""
-    return set(re.findall(r"[a-z0-9-]+", source.lower().replace("_", "-")))
+    distinct = " ".join(set(source.split()))
+    return set(re.findall(r"[a-z0-9-]+", distinct.lower().replace("_", "-")))
 
 
 def test_every_class_of_a_style_sheet_is_used():
