@@ -24,19 +24,19 @@ def every_text() -> list[HelpText]:
     return told + [step.text for each in load_posts() for step in each.steps]
 
 
-@pytest.mark.parametrize("text", every_text(), ids=lambda text: text.en[:40])
-def test_a_text_is_there_in_both_languages_and_short(text):
-    without_names = re.sub(r"\{[^}]*\}|\[[^\]]*\]", "", text.en).replace("简, 繁", "")
-    assert CHINESE.search(text.zh)
-    assert text.en and not CHINESE.search(without_names)
-    assert len(text.zh) <= SHORT["zh"]
-    assert len(text.en) <= SHORT["en"]
+def test_a_text_is_there_in_both_languages_and_short():
+    for text in every_text():
+        without_names = re.sub(r"\{[^}]*\}|\[[^\]]*\]", "", text.en).replace("简, 繁", "")
+        assert CHINESE.search(text.zh), text.en
+        assert text.en and not CHINESE.search(without_names), text.en
+        assert len(text.zh) <= SHORT["zh"], text.en
+        assert len(text.en) <= SHORT["en"], text.en
 
 
-@pytest.mark.parametrize("label", sorted({label for text in every_text() for label in text.labels()}))
-def test_a_button_it_names_is_a_button_of_the_product(label):
-    with translation.override("zh-hans"):
-        assert CHINESE.search(translate_label(label))
+def test_a_button_it_names_is_a_button_of_the_product():
+    for label in sorted({label for text in every_text() for label in text.labels()}):
+        with translation.override("zh-hans"):
+            assert CHINESE.search(translate_label(label)), label
 
 
 def test_a_place_it_names_stands_in_the_menu():

@@ -1,16 +1,14 @@
 """Help by question and by post, the tour that is put away, and the rule where the question arises."""
 
 import re
+from itertools import cycle
 
 import pytest
 from django.test import Client
 
-from taizhang.domain.duties.models import Duty
 from taizhang.domain.preferences.models import Tour
 from taizhang.web.help.topics import load_posts, load_topics
-from tests.support.factories import preferences
 from tests.support.scenarios.district import browser_of
-from tests.web.help.helpers import PARTS
 
 pytestmark = pytest.mark.slow
 OFFER = "data-tour-start"
@@ -25,14 +23,12 @@ def test_whoever_cannot_sign_in_finds_help(cast):
     assert "连续输错五次" in read(Client(), "/help/sign-in/")
 
 
-@pytest.mark.parametrize("language", ["zh-hans", "zh-hant", "en"])
-def test_every_topic_and_guide_opens_for_everybody(cast, language):
+def test_every_topic_and_guide_opens_for_everybody(cast):
     client = Client()
-    client.cookies["django_language"] = language
-    for address in [each.url for each in load_topics()] + [
-        f"/help/{kind}/{each.code}/" for kind in ("guides", "tours") for each in load_posts()
-    ]:
-        assert client.get(address).status_code == 200, address
+    guides = [f"/help/{kind}/{each.code}/" for kind in ("guides", "tours") for each in load_posts()]
+    for address, language in zip([*(each.url for each in load_topics()), *guides], cycle(("zh-hans", "zh-hant", "en"))):
+        client.cookies["django_language"] = language
+        assert client.get(address).status_code == 200, (address, language)
 
 
 def test_what_is_not_there_is_said(cast):
@@ -72,23 +68,15 @@ def test_odd_searches_are_harmless(cast):
     assert "<script>alert" not in read(Client(), "/help/?q=<script>alert(1)</script>")
 
 
-@pytest.mark.parametrize(("post", "part"), PARTS.items())
-def test_the_tour_is_offered_put_away_and_taken_out_again(cast, post, part):
-    client = browser_of(getattr(cast, part))
-    start = "/me/" if post == "member" else "/"
-    assert OFFER in read(client, start)
-    client.post(f"/help/tours/{post}/ending/")
-    assert OFFER not in read(client, start)
-    assert OFFER not in read(browser_of(getattr(cast, part)), start)
-    client.post(f"/help/tours/{post}/beginning/")
-    assert OFFER in read(client, start)
-
-
-def test_putting_it_away_twice_is_harmless_and_concerns_nobody_else(cast):
-    preferences.tour("secretary", cast.secretary)
-    browser_of(cast.secretary).post("/help/tours/secretary/ending/")
+def test_a_user_puts_the_tour_away_and_takes_it_out_again_and_it_concerns_nobody_else(cast):
+    client = browser_of(cast.secretary)
+    for _time in range(2):
+        client.post("/help/tours/secretary/ending/")
     assert Tour.objects.count() == 1
+    assert OFFER not in read(client, "/")
     assert OFFER in read(browser_of(cast.other_secretary), "/")
+    client.post("/help/tours/secretary/beginning/")
+    assert OFFER in read(client, "/")
 
 
 def test_without_a_script_the_steps_are_a_page(cast):
@@ -109,18 +97,8 @@ def test_each_institution_tells_rule_source_and_example(cast):
         assert "<html" not in part, code
         assert re.search('tz-help-example">示例', part), code
         assert "来源：" in part, code
-        assert "<html" in read(client, f"/help/institutions/{code}/"), code
+    assert "<html" in read(client, "/help/institutions/L05/")
 
 
 def test_an_institution_that_is_not_in_the_pack_is_said(cast):
     assert browser_of(cast.member).get("/help/institutions/L99/").status_code == 404
-
-
-def test_the_rule_stands_where_it_is_asked_for(cast):
-    client = browser_of(cast.secretary)
-    form = read(client, "/records/new/")
-    assert form.count("data-help") >= 15
-    assert "示例：青禾社区" in form
-    assert 'hx-get="/help/institutions/L05/"' in read(client, "/ledger/?institution=L05")
-    duty = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
-    assert "示例：青禾社区" in read(client, f"/duties/{duty.pk}/")

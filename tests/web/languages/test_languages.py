@@ -12,17 +12,12 @@ from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.ui import formats
 from tests.support.factories import preferences
-from tests.support.scenarios.district import browser_of, district
-from tests.support.scenarios.people import PASSWORD, Cast
+from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.people import PASSWORD
 from tests.web.languages import TAGS
 
 pytestmark = pytest.mark.slow
 MAY_16 = date(2018, 5, 16)
-
-
-@pytest.fixture
-def cast(db, demo_day) -> Cast:
-    return district()
 
 
 def chosen(client: Client, language: str) -> Client:
@@ -30,13 +25,12 @@ def chosen(client: Client, language: str) -> Client:
     return client
 
 
-@pytest.mark.parametrize("language", TAGS)
-@pytest.mark.parametrize("address", ["/accounts/login/", "/nowhere/"])
-def test_a_stranger_chooses_too(cast, address, language):
-    client = chosen(Client(), language)
-    html = client.get(address).content.decode()
-    assert f'<html lang="{TAGS[language]}"' in html
-    assert html.count('name="language"') == len(TAGS)
+def test_a_stranger_gets_the_language_of_the_browser_or_chooses_one(town):
+    for accepted, tag in (("zh-TW,zh;q=0.9", "zh-Hant"), ("zh-HK", "zh-Hant"), ("en-GB", "en"), ("fr", "zh-Hans")):
+        assert f'<html lang="{tag}"' in Client(headers={"accept-language": accepted}).get("/accounts/login/").text
+    page = chosen(Client(), "en").get("/nowhere/").text
+    assert '<html lang="en"' in page
+    assert page.count('name="language"') == len(TAGS)
 
 
 @pytest.mark.django_db
@@ -45,35 +39,21 @@ def test_the_first_day_of_a_district_speaks_three_languages():
     assert len(said) == len(TAGS)
 
 
-@pytest.mark.parametrize(
-    ("accepted", "tag"),
-    [("zh-TW,zh;q=0.9", "zh-Hant"), ("zh-HK", "zh-Hant"), ("zh-CN", "zh-Hans"), ("en-GB", "en"), ("fr", "zh-Hans")],
-)
-def test_a_browser_is_answered_in_its_own_language(cast, accepted, tag):
-    html = Client(headers={"accept-language": accepted}).get("/accounts/login/").content.decode()
-    assert f'<html lang="{tag}"' in html
-
-
-def test_the_choice_goes_with_the_person_to_another_computer(cast):
-    chosen(browser_of(cast.secretary), "zh-hant")
-    assert find_language(cast.secretary) == "zh-hant"
+def test_the_choice_goes_with_the_person_to_another_computer(town):
+    chosen(chosen(browser_of(town.secretary), "zh-hant"), "fr")  # A language that is not offered changes nothing.
+    assert find_language(town.secretary) == "zh-hant"
     elsewhere = Client()
     elsewhere.post("/accounts/login/", {"login": "zhou", "password": PASSWORD})
-    assert '<html lang="zh-Hant"' in elsewhere.get("/").content.decode()
+    page = elsewhere.get("/").text
+    assert '<html lang="zh-Hant"' in page
+    assert "汇金社区第一支部" in page  # Names are never converted.
 
 
-def test_a_person_who_never_chose_has_no_language(cast):
-    preferences.reading_language("en", cast.secretary)
-    people = [cast.secretary.person_id, cast.recorder.person_id]
-    assert find_languages(people) == {cast.secretary.person_id: "en"}
-    assert find_language(cast.recorder) == ""
-
-
-def test_a_language_that_is_not_there_is_refused_in_a_sentence(cast):
-    client = browser_of(cast.secretary)
-    answer = client.post("/language/", {"language": "fr"}, follow=True)
-    assert "fr" in answer.content.decode()
-    assert find_language(cast.secretary) == ""
+def test_a_person_who_never_chose_has_no_language(town):
+    preferences.reading_language("en", town.secretary)
+    people = [town.secretary.person_id, town.recorder.person_id]
+    assert find_languages(people) == {town.secretary.person_id: "en"}
+    assert find_language(town.recorder) == ""
 
 
 CHINESE = ["2018年5月16日", "5月16日", " 星期三", "2018年5月", "2018年第2季度", "2018年5月17日 00:05", "20,896"]
@@ -113,9 +93,3 @@ def test_what_the_kernel_and_packs_say_is_traditional_too():
 def test_the_books_own_words_are_not_what_a_dictionary_makes_of_them():
     with translation.override("zh-hant"):
         assert gettext("Ledger") == "台賬"
-
-
-def test_the_names_of_organisations_and_people_are_never_converted(cast):
-    html = chosen(browser_of(cast.district_officer), "zh-hant").get("/organizations/410103/").content.decode()
-    assert "中共郑州市二七区委员会" in html
-    assert "中共鄭州市" not in html

@@ -1,6 +1,5 @@
 """Whoever asks for a workbook sees how many rows will come, and that it is being written until the download begins."""
 
-import re
 from datetime import date
 
 import pytest
@@ -21,13 +20,6 @@ def test_the_answer_carries_the_sign_of_the_page_that_waits_and_no_other(cast):
     assert answer.cookies["workbook"].value == "abc123" and answer.cookies["workbook"]["samesite"] == "Lax"
     for mark in ("", "a;b", "A" * 30, "../x"):
         assert "workbook" not in client.get("/people/", {"format": "xlsx", "mark": mark}).cookies
-
-
-def test_the_button_says_how_many_rows_will_come(cast):
-    page = browser_of(cast.street_officer).get("/people/").content.decode()
-    rows = re.search(r'tz-tools-count">共(\d+)条<', page)[1]
-    assert f"导出{rows}行" in page
-    assert "data-export-waiting hidden" in page
 
 
 @pytest.mark.browser

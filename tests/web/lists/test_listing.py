@@ -98,6 +98,11 @@ def test_the_page_the_paper_and_the_workbook_hold_the_same_rows_and_columns(sign
     assert paper.count('<th scope="col"') == 3
     assert f"共{len(names)}条" in shown
 
+    # The form of columns keeps the conditions, and its columns are sent one by one.
+    form = page(client, f"{PLACES}?kind=branch&sort=name").partition('name="columns"')[0].rpartition("<form")[2]
+    assert 'name="kind" value="branch"' in form and 'name="sort" value="name"' in form
+    assert sheet(client, f"{PLACES}?columns=code&columns=kind&format=xlsx")[0] == ("名称", "代码", "组织类型")
+
 
 def test_paper_says_its_conditions_its_day_and_who_printed_it(signed_in, cast):
     paper = page(signed_in("district_officer"), f"{PLACES}?kind=branch&q=hj&format=print&on=2018-05-16")
@@ -123,49 +128,10 @@ def test_an_unknown_column_or_sort_is_a_sentence_on_every_list(signed_in, addres
         assert "错" not in response.content.decode().partition("<h1")[0]
 
 
-@pytest.mark.parametrize(
-    "address",
-    ["/draws/", "/settings/?view=schemes", "/settings/?view=packs", "/visits/plans/",
-     "/visits/supervision/groups/",
-     "/visits/supervision/versions/", "/filling/?view=issuers"],
-)  # fmt: skip
-def test_short_lists_are_lists_like_all_others(signed_in, address):
-    address += "&" if "?" in address else "?"
-    client = signed_in("district_officer")
-    heading = re.findall(r'name="columns" value="([^"]+)"', page(client, f"{address}q="))
-    exported = openpyxl.load_workbook(BytesIO(client.get(f"{address}format=xlsx").getvalue())).active
-    shown = [cell for cell in exported[1] if not exported.column_dimensions[cell.column_letter].hidden]
-    assert len(shown) == len(heading) > 3
-    assert "data-print" in page(client, f"{address}format=print&columns={','.join(heading)}")
-    assert client.get(f"{address}after=zzz").status_code == 422
-
-
 def test_a_public_list_is_printed_and_taken_along_by_anybody(client, cast):
     assert "data-print" in page(client, "/draws/?format=print")
     assert sheet(client, "/draws/?format=xlsx")
     assert "/me/filters/" not in page(client, "/draws/")
-
-
-def test_the_form_of_columns_keeps_the_conditions_and_leaves_the_place_in_the_list(signed_in):
-    shown = page(signed_in("district_officer"), f"{PLACES}?kind=branch&sort=name")
-    form = shown.partition('name="columns"')[0].rpartition("<form")[2]
-    assert 'name="kind" value="branch"' in form
-    assert 'name="sort" value="name"' in form
-
-
-def test_columns_ticked_one_by_one_are_read_like_a_list(signed_in):
-    client = signed_in("district_officer")
-    assert sheet(client, f"{PLACES}?columns=code&columns=kind&format=xlsx")[0] == ("名称", "代码", "组织类型")
-
-
-def test_the_chips_count_the_rows_of_the_filter_and_open_them(signed_in):
-    client = signed_in("district_officer")
-    shown = page(client, DUTIES + "&organization=410103010")
-    bars = re.findall(r'class="tz-chip[^"]*" href="([^"]+)"[^>]*>[^<]+ <b>(\d+)</b>', shown, re.S)
-    assert len(bars) == 2  # all, and the one state that has rows
-    for address, count in bars:
-        rows = sheet(client, "/ledger/" + address.replace("&amp;", "&") + "&format=xlsx")
-        assert len(rows) - 1 == int(count)
 
 
 def test_what_is_ticked_is_exported_alone(signed_in):

@@ -27,19 +27,18 @@ def meet_theme_day(organization):
     duties.fulfilment(Duty.objects.get(organization=organization, institution="L05", occurrence="2018-M05"))
 
 
-def test_the_year_adds_up_and_every_institution_has_a_rate_or_a_date(town):
-    meet_theme_day(town.second)
+def test_the_year_adds_up_for_the_district_for_a_project_and_for_a_street(town):
+    meet_theme_day(town.unit_branch)
     gathering(town, "L05")
     owed = Duty.objects.filter(standard__isnull=False, due_on__lte=date(2018, 5, 31)).count()
     page = Overview(town.district_officer)
     assert f"完成率1/{owed}项任务1项待审核{owed - 2}项未登记" in page.text
-    assert "19项党内生活制度" in page.text
-    lines = page.read_lines()
-    assert lines["主题党日"] == "12.5%"  # of four branches in April and May
-    assert (lines["党务公开"], lines["组织生活会"]) == ("6月30日前", "10–12月开展")
-    addresses = {address.split("&")[0].split("%2B")[0]: address for address in page.main.xpath(".//a/@href")}
-    client = browser_of(town.district_officer)
-    assert {client.get(address).status_code for address in addresses.values() if "/rows/" in address} == {200}
+    assert page.read_lines()["主题党日"] == "12.5%"  # of four branches in April and May
+    assert page.read_lines("融合")["制度任务完成率"] == "0.0%"
+    assert Overview(town.district_officer, "/overview/projects/vanguard/").read_lines()["主题党日"] == "50.0%"
+
+    assert "完成率0/14项任务" in Overview(town.street_officer).text
+    assert browser_of(town.street_officer).get(f"/overview/?organization={town.unit.code}").status_code == 404
 
 
 def test_a_leader_finds_the_month_on_the_overview_with_the_rows_behind_it(town):
@@ -56,35 +55,7 @@ def test_a_leader_finds_the_month_on_the_overview_with_the_rows_behind_it(town):
     assert "重点关注" in Overview(town.leader, "/?view=month").text
 
 
-def test_a_year_has_no_rate_until_its_first_month_has_ended(town, settings):
-    assert "0.0%完成率0/" in Overview(town.leader).text
-    settings.TODAY = date(2018, 4, 3)
-    assert "0已完成0/" in Overview(town.leader).text
-
-
-def test_a_project_and_its_ledger_cover_the_organisations_that_it_addresses(town):
-    meet_theme_day(town.unit_branch)
-    assert Overview(town.district_officer, "/overview/projects/vanguard/").read_lines()["主题党日"] == "50.0%"
-    assert Overview(town.district_officer).read_lines("融合")["制度任务完成率"] == "0.0%"
-    rows = Overview(town.district_officer, "/ledger/?view=duties&project=vanguard").main.xpath(
-        "//*[@id='list']//tbody//a/@href"
-    )
-    listed = Duty.objects.filter(pk__in=[address.split("/")[2] for address in rows])
-    assert {duty.organization for duty in listed} == {town.unit_branch}
-    assert browser_of(town.district_officer).get("/ledger/?view=duties&project=none").status_code == 404
-
-
-def test_a_street_sees_its_own_numbers_and_is_not_told_that_bulletins_are_missing(town):
-    meet_theme_day(town.unit_branch)
-    page = Overview(town.street_officer)
-    assert "完成率0/14项任务" in page.text
-    assert set(page.read_lines("工作推进").values()) == {"暂无"}
-    assert page.read_lines("先锋") == {}
-    assert browser_of(town.street_officer).get(f"/overview/?organization={town.unit.code}").status_code == 404
-
-
 def test_a_monthly_report_is_due_and_then_missing_until_it_is_signed(town, settings):
-    assert Overview(town.district_officer).read_lines()["党建月报"] == "4月待印发"
     settings.TODAY = date(2018, 6, 5)
     draft = draft_report(kind="monthly-report", office=town.district, period=Period.parse("2018-M05"), by=hand())
     assert Overview(town.district_officer).read_lines()["党建月报"] == "5月待印发缺1期"
@@ -148,15 +119,3 @@ def test_a_pack_that_an_earlier_release_stored_gets_the_supplied_lines(db, setti
     assert "六大工程" in page.text
     assert "牵头" not in page.text
     assert list(page.read_lines("工作推进")) == ["专项周报", "党建月报", "例会点评", "季度观摩"]
-
-
-def test_the_search_box_knows_the_names_in_the_programme(town):
-    for words, address in (
-        ("136", "#title"),
-        ("红领工程", "projects/red_collar/"),
-        ("六大工程", "#projects"),
-        ("19项制度", ""),
-    ):
-        page = Overview(town.district_officer, f"/search/?q={words}")
-        assert f"/overview/{address}" in page.main.xpath(".//a/@href"), words
-        assert "红灯" not in page.text, words

@@ -22,6 +22,7 @@ from tests.support.factories import access, orgs
 from tests.support.factories.inspections import observation_tour, tour_stop
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 27)
@@ -32,6 +33,7 @@ REORGANIZED = {"on": TODAY, "because": "区划调整", "by": SEED}
 
 
 @pytest.fixture
+@built_once
 def village(town):
     """A village that has only a branch."""
     return orgs.branch(town.street, code="LZ", name="刘庄村党支部")
