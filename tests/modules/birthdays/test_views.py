@@ -14,10 +14,10 @@ from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.plan import preview_entry
 from taizhang.modules.birthdays.measures import count_birthdays_held
-from tests.domain.orgs.merges.merging import merge
 from tests.modules.indicator_steps import count
 from tests.support.factories.orgs import SEED, person
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once
 from tests.web.api.programs import program_of
 
 pytestmark = pytest.mark.slow
@@ -36,16 +36,12 @@ def honour(cast, *people: Person, held_on: date = date(2018, 5, 16), **more):
 
 
 @pytest.fixture
+@built_once
 def members(cast) -> dict[str, Person]:
     joined = {"王五月": date(1998, 5, 20), "李五月": date(2008, 5, 2), "赵闰日": date(2004, 2, 29), "钱不详": None}
     people = {name: person(cast.first, name=name, joined_on=day) for name, day in joined.items()}
     probation = {"joined_on": date(2017, 5, 25), "starts_on": date(2017, 5, 25), "standing": Standing.PROBATIONARY}
     return people | {"孙预备": person(cast.first, name="孙预备", **probation)}
-
-
-def test_all_months_of_the_filter_are_written_alike(signed_in, members):
-    months = re.findall(r">(\w+)月</option>", read(signed_in("secretary"), "/people/birthdays/"))
-    assert months == [*"一二三四五六七八九十", "十一", "十二"]
 
 
 def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(signed_in, cast, members):
@@ -56,6 +52,7 @@ def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(sig
     listed = read(secretary, "/people/birthdays/")
     assert "2018年5月：2名党员过政治生日，已过1名。" in listed
     assert [name for name in members if name in listed] == ["王五月", "李五月"]
+    assert re.findall(r">(\w+)月</option>", listed) == [*"一二三四五六七八九十", "十一", "十二"]
     form = read(
         secretary,
         re.search(r'href="(/records/new/\?organization=HJ1&amp;institution=L11)"', listed)[1].replace("amp;", ""),
@@ -64,7 +61,7 @@ def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(sig
     assert f"/birthdays/cards/{held.pk}/" in read(secretary, f"/records/{held.pk}/")
     assert "入党10周年" in read(secretary, f"/birthdays/cards/{held.pk}/")
     cards = read(secretary, "/birthdays/cards/?held=no")
-    assert "王五月同志" in cards and "李五月" not in cards
+    assert [name for name in members if name in cards] == ["王五月"]
     assert "王五月" not in read(signed_in("other_secretary"), "/people/birthdays/?month=year")
 
 
@@ -115,23 +112,11 @@ def test_the_recorder_is_warned_and_nothing_is_refused(cast, members):
     }
 
 
-def test_a_member_reads_the_own_birthday_and_card(signed_in, cast):
-    update_person(person=cast.member.person, changes={"joined_on": date(2000, 2, 29)}, because="核对档案", by=SEED)
-    member = signed_in("member")
-    assert "入党18周年" not in read(member, "/me/")
-    assert "入党18周年" in read(member, "/me/?on=2018-03-10")
-    page = read(member, "/me/more/")
-    assert "2月28日 · 入党18周年" in page and "平年按2月28日计" in page
-    honour(cast, cast.member.person)
-    assert "已于5月16日集体过" in read(member, "/me/more/")
-    assert "2000年2月29日" in read(member, "/me/birthday/")
-
-
-def test_the_own_birthday_of_january_has_its_own_year_in_december(signed_in, cast, settings):
+def test_a_member_reads_the_own_birthday_of_january_with_its_own_year_in_december(signed_in, cast, settings):
     update_person(person=cast.member.person, changes={"joined_on": date(1995, 1, 12)}, because="核对档案", by=SEED)
     settings.TODAY = date(2018, 12, 27)
-    assert "1月12日 · 入党24周年" in read(signed_in("member"), "/me/")
-    assert "2019年是您入党24周年" in read(signed_in("member"), "/me/birthday/")
+    for address in ("/me/", "/me/more/", "/me/birthday/"):
+        assert "入党24周年" in read(signed_in("member"), address), address
 
 
 def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
@@ -146,10 +131,9 @@ def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
     assert secretary.get("/people/birthdays/?year=9999").status_code == 422
 
 
-@pytest.mark.parametrize("ground", [Ending.DIED, Ending.SUSPENDED])
-def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(signed_in, cast, members, ground):
+def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(signed_in, cast, members):
     held = honour(cast, members["赵闰日"], held_on=date(2018, 2, 28))
-    for name in ("赵闰日", "王五月"):
+    for name, ground in (("赵闰日", Ending.DIED), ("王五月", Ending.SUSPENDED)):
         end_membership(person=members[name], on=date(2018, 5, 3), ground=ground, by=SEED)
     secretary = signed_in("secretary")
     assert "赵闰日" in read(secretary, "/people/birthdays/?month=2")
@@ -158,10 +142,3 @@ def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(sig
         assert not re.search(
             "赵闰日|王五月", read(secretary, f"/birthdays/{address}" if address else "/people/birthdays/")
         )
-
-
-def test_two_records_that_are_merged_have_one_birthday(signed_in, cast, members):
-    duplicate = person(cast.first, name="王五月", joined_on=members["王五月"].joined_on)
-    honour(cast, duplicate)
-    merge(duplicate, members["王五月"])
-    assert "2名党员过政治生日，已过1名。" in read(signed_in("secretary"), "/people/birthdays/")

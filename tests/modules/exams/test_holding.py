@@ -24,6 +24,7 @@ from taizhang.web.ui import clock
 from tests.modules.exams.helpers import sit
 from tests.support.factories import exams, orgs
 from tests.support.scenarios.district import MOMENT, actor, browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
@@ -31,6 +32,7 @@ RIGHT = {"1": ["B"], "2": ["A", "B", "D"], "3": [False], "4": ["1"]}
 
 
 @pytest.fixture
+@built_once
 def paper(town) -> Paper:
     return exams.paper(exams.bank(town.district), shuffled=False)
 
@@ -148,12 +150,14 @@ def test_a_suspended_member_is_not_among_those_who_have_yet_to_sit(town, paper):
 def test_a_person_judges_short_answers_without_names(town, paper):
     exam = exams.exam(paper, town.street)
     sit(exam, town.member.person_id, 5, ["支部上的课"])
+    sit(exams.exam(paper, town.street), town.recorder.person_id, 5, ["别处上的课"])
     assert "of 1 members are waiting" in read(town.street_officer, at("exam", exam))
     page = read(town.street_officer, at("judging", exam))
-    assert "支部上的课" in page and "王师傅" not in page
+    assert "支部上的课" in page and "王师傅" not in page and "别处上的课" not in page
     field = re.search(r'name="(credit:[^"]+)"', page)[1]
     assert "no short answers to mark" in read(town.street_officer, at("judging", exam), {field: "50"})
-    assert marks_of(town.member) == 10 and field in read(town.street_officer, at("judging", exam) + "?q=上的")
+    found = read(town.street_officer, at("judging", exam) + "?q=上的")
+    assert marks_of(town.member) == 10 and field in found and "别处上的课" not in found
     read(town.street_officer, at("judging", exam), {field: "500"})
     assert marks_of(town.member) == 10
 

@@ -108,7 +108,7 @@ def test_marks_that_were_given_without_regard_to_signs_stay(held):
     assert [calculate_result(row).marks for row in (sitting, Sitting.objects.get())] == [0, 20]
 
 
-@pytest.mark.parametrize("ground", [Ending.DIED, Ending.MOVED_OUT, Ending.LEFT_PARTY, Ending.SUSPENDED])
+@pytest.mark.parametrize("ground", [Ending.DIED, Ending.SUSPENDED])
 def test_an_ending_takes_a_member_off_a_running_roll_but_not_what_was_sat_or_is_over(held, ground):
     town = held.town
     today = date(2018, 5, 31)

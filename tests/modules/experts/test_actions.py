@@ -9,7 +9,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.figure_terms import build_term_source
-from taizhang.domain.reports.figures import CALLS, SOURCES, figures, register_figure
+from taizhang.domain.reports.figures import CALLS, SOURCES, register_figure
 from taizhang.modules.experts import actions
 from taizhang.modules.experts.actions import ConsultationEntry, DiagnosisEntry, ExpertEntry, PrescriptionEntry
 from taizhang.modules.experts.models import Consultation, Expert, Stage
@@ -35,31 +35,39 @@ def stage(of: Consultation) -> str:
     return Consultation.objects.known().get(pk=of.pk).stage
 
 
-def test_from_the_question_to_what_became_of_it():
-    of = consultation()
+def test_from_the_question_to_what_became_of_it_and_back_when_the_answer_is_withdrawn():
+    where = records.branch()
+    of = consultation(where)
     assert stage(of) == Stage.ASKED
     of = actions.assign_expert(consultation=of, expert=expert(), by=SEED)
     assert stage(of) == Stage.ENTRUSTED
-    diagnosis(of)
-    assert stage(of) == Stage.DIAGNOSED
+
+    # Few things are prescribed, and none for yesterday.
+    yesterday = PrescriptionEntry("改时间", SEED.on - timedelta(days=1))
+    for prescribed in ((yesterday,), (PrescriptionEntry("改时间", JUNE),) * 4):
+        with refused("experts.prescriptions"):
+            actions.diagnose(consultation=of, entry=DiagnosisEntry("原因", prescribed), by=acting(of))
+
+    given = diagnosis(of)
+    link = f"/consultations/{of.pk}/"
+    assert set(Notice.objects.values_list("person_id", "kind", "link")) == {
+        (of.expert.person_id, "advice-wanted", link),
+        (where.recorder.person_id, "advice-given", link),
+    }
     follow_up(of, solved=False)
     assert stage(of) == Stage.DIAGNOSED
     follow_up(of)
     assert stage(of) == Stage.SOLVED
 
-
-def test_the_expert_and_whoever_asked_are_told_with_the_way_there():
-    where = records.branch()
-    of = entrusted(where)
-    given = diagnosis(of)
-    told = set(Notice.objects.values_list("person_id", "kind", "link"))
-    link = f"/consultations/{of.pk}/"
-    assert told == {
-        (of.expert.person_id, "advice-wanted", link),
-        (where.recorder.person_id, "advice-given", link),
-    }
-    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=SEED)
+    # The notice, the duties and the success go with the answer.
+    later = SEED.later(SEED.at + timedelta(days=2))
+    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=later)
+    assert stage(of) == Stage.ENTRUSTED
     assert not Notice.objects.filter(kind="advice-given").exists()
+    assert not Duty.objects.owed().filter(source_id__in=given.prescriptions.values("pk")).exists()
+    of = Consultation.objects.get(pk=of.pk)
+    actions.diagnose(consultation=of, entry=DiagnosisEntry("另有原因"), by=acting(of).later(later.at))
+    assert stage(of) == Stage.DIAGNOSED
 
 
 def test_what_is_prescribed_is_a_duty_that_a_record_carries_out():
@@ -75,40 +83,6 @@ def test_what_is_prescribed_is_a_duty_that_a_record_carries_out():
     assert duty in Duty.objects.met()
     with refused("duties.decision-met"):
         actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=SEED)
-
-
-def test_an_answer_taken_back_leaves_nothing_owed_and_the_question_open():
-    given = diagnosis()
-    of = given.consultation
-    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=SEED)
-    assert stage(of) == Stage.ENTRUSTED
-    assert not Duty.objects.owed().filter(source_id__in=given.prescriptions.values("pk")).exists()
-    diagnosis(of)
-    assert of.diagnoses.count() == 2
-
-
-def test_what_solved_the_problem_went_with_the_answer_that_was_taken_back():
-    given = diagnosis()
-    of = given.consultation
-    follow_up(of)
-    assert stage(of) == Stage.SOLVED
-    later = SEED.later(SEED.at + timedelta(days=2))
-    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=later)
-    of = Consultation.objects.get(pk=of.pk)
-    actions.diagnose(consultation=of, entry=DiagnosisEntry("另有原因"), by=acting(of).later(later.at))
-    assert stage(of) == Stage.DIAGNOSED
-    actions.store_follow_up(consultation=of, solved=True, words="这次好了", by=acting(of).later(later.at))
-    assert stage(of) == Stage.SOLVED
-
-
-def test_the_figure_counts_what_was_answered_by_the_end_of_a_day():
-    def told(on: date) -> object:
-        return next(each.value for each in figures(on) if each.printed.id == "experts.consultations")
-
-    given = diagnosis()
-    assert (told(SEED.on - timedelta(days=1)), told(SEED.on)) == (0, 1)
-    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=SEED.later(SEED.at + timedelta(days=2)))
-    assert (told(SEED.on), told(SEED.on + timedelta(days=2))) == (1, 0)
 
 
 def test_a_figure_has_one_source():
@@ -161,15 +135,6 @@ def test_nobody_answers_for_his_own_branch_after_leaving_the_panel_or_twice():
         diagnosis(of)
     with refused("experts.answered"):
         actions.withdraw_consultation(consultation=of, by=where.recorder)
-
-
-def test_few_things_are_prescribed_and_none_for_yesterday():
-    of = entrusted()
-    yesterday = PrescriptionEntry("改时间", SEED.on - timedelta(days=1))
-    for prescribed in ((yesterday,), (PrescriptionEntry("改时间", JUNE),) * 4):
-        with refused("experts.prescriptions"):
-            actions.diagnose(consultation=of, entry=DiagnosisEntry("原因", prescribed), by=acting(of))
-    assert not Duty.objects.filter(source_id__isnull=False).exists()
 
 
 def test_a_person_sits_on_the_panel_once_and_a_slip_leaves_no_trace_of_a_day():

@@ -9,6 +9,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
 from tests.support.factories.experts import PROBLEM
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ANSWER = {"words": "时间定在工作日下午", "words_1": "把党日改到晚上，连试两个月", "due_1": "2018-07-31"}
@@ -23,6 +24,7 @@ def said(response) -> str:
 
 
 @pytest.fixture
+@built_once
 def asked(town) -> Consultation:
     """The first branch asks about a gathering at which many were missing."""
     record = gathering(town, title="五月主题党日")
@@ -32,6 +34,7 @@ def asked(town) -> Consultation:
 
 
 @pytest.fixture
+@built_once
 def expert(town, asked) -> Expert:
     """The secretary of the other branch sits on the panel and looks at it."""
     district = browser_of(town.district_officer)
@@ -67,7 +70,7 @@ def test_what_was_said_of_an_answer_goes_with_it(town, asked, expert):
     assert own.post(at("removal", asked.pk), {"because": "看错了记录"}).status_code == 303
     assert own.post(at("diagnosis", asked.pk), {"words": "地方太远"}).status_code == 303
     page = said(branch.get(at("consultation", asked.pk)))
-    assert "地方太远" in page and "到会过了八成" not in page
+    assert "地方太远" in page and "到会过了八成" not in page and "时间不对" not in page
 
 
 def test_an_expert_who_has_left_the_district_neither_reads_nor_answers(town, asked, expert):
@@ -93,13 +96,6 @@ def test_half_a_prescription_stands_again_as_it_was_typed(town, asked, expert):
     assert ANSWER["words_1"] in said(answer)
     assert own.post(at("diagnosis", asked.pk), {**ANSWER, "due_1": "2018-05-01"}).status_code == 422
     assert not Diagnosis.objects.exists()
-
-
-def test_an_answer_is_taken_back_with_a_reason(town, asked, expert):
-    own = browser_of(town.other_secretary)
-    own.post(at("diagnosis", asked.pk), ANSWER)
-    assert own.post(at("removal", asked.pk), {"because": "看错了记录"}).status_code == 303
-    assert ANSWER["words"] not in said(own.get(at("consultation", asked.pk)))
 
 
 def test_the_page_of_requests_shows_the_consultations_within_reach(town, asked):

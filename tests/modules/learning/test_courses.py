@@ -40,26 +40,17 @@ def answers(course) -> dict[str, str]:
     return dict(course.invitations.values_list("person__name", "answer"))
 
 
-def test_a_person_is_invited_once_and_only_below_the_office(town):
-    course = learning.course(town.street, JUNE)
-    by = actor(town.street_officer)
-    member = town.member.person_id
-    invite_people(course=course, people=[member], by=by)
-    with pytest.raises(Refused, match="Already invited: 王师傅"):
-        invite_people(course=course, people=[town.secretary.person_id, member], by=by)
-    assert (
-        refusal(invite_people, course=course, people=[town.secretary.person_id] * 2, by=by) == "learning.invited-twice"
-    )
-    assert refusal(invite_people, course=course, people=[town.leader.person_id], by=by) == "learning.stranger"
-    assert answers(course) == {"王师傅": "none"}
-    assert Notice.objects.filter(kind="course-invitation").get().person_id == member
-
-
 def test_a_full_course_has_a_waiting_list_that_moves_up_in_turn(town):
     course = learning.course(town.street, JUNE, places=1)
     by = actor(town.street_officer)
     people = [account.person_id for account in (town.member, town.secretary, town.recorder, town.other_secretary)]
+    assert refusal(invite_people, course=course, people=people[:1] * 2, by=by) == "learning.invited-twice"
+    assert refusal(invite_people, course=course, people=[town.leader.person_id], by=by) == "learning.stranger"
     first, second, third, fourth = invite_people(course=course, people=people, by=by)
+    with pytest.raises(Refused, match="Already invited: 王师傅"):
+        invite_people(course=course, people=people[:1], by=by)
+    assert set(Notice.objects.filter(kind="course-invitation").values_list("person", flat=True)) == set(people)
+
     answer_invitation(invitation=first, answer=Answer.ACCEPTED, by=by)
     assert refusal(answer_invitation, invitation=second, answer=Answer.ACCEPTED, by=by) == "learning.full"
     for invitation in (third, second, fourth, third):  # asking again keeps one's turn
@@ -112,7 +103,10 @@ def test_a_share_keeps_places_for_its_members_and_limits_them(town):
 
 
 def test_rolls_write_the_registers_log_and_the_last_closes_the_entry(town):
-    planned = registers.entry(registers.register("trainings"), town.street, MAY, name=ENTRY.name, kind="rotation")
+    trainings = registers.register("trainings")
+    registers.entry(trainings, town.unit, MAY, name=ENTRY.name, kind="rotation")
+    registers.entry(trainings, town.street, MAY, name="另一期培训", kind="rotation")
+    planned = registers.entry(trainings, town.street, MAY, name=ENTRY.name, kind="rotation")
     by = actor(town.street_officer)
     people = [town.member.person_id, town.secretary.person_id]
     course = offer_course(organization=town.street, entry=ENTRY, session=SessionEntry(MAY, *MORNING), by=by)
@@ -124,14 +118,14 @@ def test_rolls_write_the_registers_log_and_the_last_closes_the_entry(town):
     assert refusal(take_roll, session=later, present=people, by=by) == "learning.early"
     assert refusal(take_roll, session=first, present=[town.recorder.person_id], by=by) == "learning.no-place"
     take_roll(session=first, present=people, by=by)
-    assert Entry.objects.get().step == "planned"
+    assert Entry.objects.get(pk=course.entry_id).step == "planned"
     assert refusal(cancel_course, course=course, reason="改期", by=by) == "learning.begun"
     assert refusal(withdraw_invitation, invitation=invitation, by=by) == "learning.attended"
     assert refusal(remove_session, session=first, by=by) == "learning.session-needed"
     remove_session(session=later, by=by)
     for _twice in range(2):
         take_roll(session=first, present=people[:1], by=by)
-    entry = Entry.objects.get()
+    entry = Entry.objects.get(pk=course.entry_id)
     [row] = entry.log_rows.standing()
     assert (entry.pk, entry.step, row.on, row.values["people"], float(row.values["hours"])) == (
         planned.pk,

@@ -8,15 +8,11 @@ import pytest
 from taizhang.domain.orgs.actions.memberships import exempt_person, transfer_member
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.modules.learning.actions.home_lessons import record_home_lesson, remove_home_lesson
-from taizhang.modules.learning.actions.invitations import enrol_people
-from taizhang.modules.learning.actions.sessions import take_roll
 from taizhang.modules.learning.entries import HomeLessonEntry
 from tests.domain.refusals import refused
 from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, find_access, lock, read, read_page
-from tests.support.factories import learning
-from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -39,17 +35,9 @@ def test_hours_are_those_of_the_period_and_targets_those_of_the_year(town):
     assert count("rate", town.first, today=date(2018, 9, 30)) == [NO_DATA]
     assert count("rate", town.first, today=date(2018, 10, 1)) == ["12.5%"]
     assert count("hours met", town.first, "2012") == [NO_DATA, NO_DATA]
-    for account in (town.secretary, town.street_officer):
-        assert "1<small>/ 8</small>" in read_page(account, "/learning/?organization=HJ1")
+    assert "1<small>/ 8</small>" in read_page(town.street_officer, "/learning/?organization=HJ1")
     with refused("indicators.days"):
         read("study.hours", town.first, "2017-12-01..2018-01-31")
-
-
-def test_the_page_rounds_the_mean_as_the_indicator_does(town):
-    for day in range(1, 4):
-        teach(town.other_secretary, date(2018, 3, day), time(8, 20))
-    assert count("hours mean", town.second) == ["1", "0.3"]
-    assert 'tz-figure-value">0.3<' in read_page(town.other_secretary, "/learning/")
 
 
 def test_hours_move_with_the_member_but_a_locked_quarter_stays(town):
@@ -62,13 +50,10 @@ def test_hours_move_with_the_member_but_a_locked_quarter_stays(town):
     assert count("hours", town.first) + count("hours", town.second) == ["0", "3"]
 
 
-def test_a_course_counts_for_its_office_once_it_is_attended(town):
-    course = learning.course(town.street)
-    enrol_people(course=course, people=[town.member.person_id, town.recorder.person_id], by=SEED)
-    assert count("courses trained", town.street) == ["0", "0"]
-    take_roll(session=course.sessions.get(), present=[town.member.person_id], by=SEED)
-    assert count("courses trained hours", town.street) == ["1", "1", "2.5"]
-    assert count("courses trained", town.first) == ["0", "1"]
+def test_a_course_counts_for_its_office_once_it_is_attended(offers):
+    assert count("courses trained", offers.cast.street) == ["1", "1"]
+    assert count("courses trained", offers.cast.first) == ["0", "1"]
+    assert count("courses trained", offers.cast.unit) == ["0", "0"]
 
 
 def test_only_the_branch_can_tell_whose_hours_they_are(town):

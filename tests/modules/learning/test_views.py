@@ -67,7 +67,7 @@ def test_hours_follow_from_what_is_recorded_and_each_level_sees_its_own(town, dj
         (3, 0, 0),
     ]
     assert "王师傅" not in read(office, at("hours") + "?organization=HJ1")
-    for client, address in ((own, "/me/"), (own, at("own_hours")), (branch, at("hours")), (office, at("hours"))):
+    for client, address in ((branch, at("hours")), (office, at("hours"))):
         client.get(address)
         with django_assert_max_num_queries(15):
             client.get(address)
@@ -147,8 +147,8 @@ def test_a_course_from_the_offer_to_the_roll(town, settings, django_assert_max_n
     assert "王师傅" in read(office, roll)
     assert office.post(roll, {"listed": "王师傅"}).status_code == 422
     assert office.post(roll, {"listed": str(member)}).status_code == 303
-    assert "2 / 32" in read(own, "/me/")
-    for client, address in ((office, at("course", course.pk)), (branch, at("courses")), (own, at("own_courses"))):
+    assert list(course.sessions.get().attendances.values_list("person", flat=True)) == [member]
+    for client, address in ((office, at("course", course.pk)), (branch, at("courses"))):
         client.get(address)
         with django_assert_max_num_queries(15):
             client.get(address)

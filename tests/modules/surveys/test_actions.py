@@ -50,21 +50,6 @@ def test_five_different_questions_can_be_reworded_until_the_opening():
         reword(survey, "您对停车管理满意吗？", people=10)
 
 
-def test_a_survey_that_cannot_work_or_would_ask_twice_is_refused():
-    cast = district()
-    for code, wrong in (
-        ("surveys.people", {"people": 9}),
-        ("surveys.year", {"year": 2016}),
-        ("surveys.last-day", {"last_day": SEED.on - timedelta(days=1)}),
-    ):
-        with refused(code):
-            make.survey(cast.first, **wrong)
-    survey = make.survey(cast.first)
-    assert make.survey(cast.first, id=survey.pk) == survey
-    with refused("surveys.second"):
-        make.survey(cast.first)
-
-
 def test_an_organisation_can_neither_change_nor_mark_the_survey_that_judges_it():
     cast = district()
     schemes.published("default-year")

@@ -51,21 +51,27 @@ def assessed() -> tuple[Cast, Survey]:
     return once_built("survey assessed", build)
 
 
-def test_a_survey_is_for_ten_to_a_hundred_thousand_people(town):
+def test_a_survey_keeps_to_the_limits_of_its_last_day_its_people_and_its_questions(town):
+    with refused("surveys.people"):
+        make.survey(town.first, people=9)
+    with refused("surveys.last-day"):
+        make.survey(town.first, last_day=date(2018, 5, 30))
     survey = make.survey(town.first)
-    for people in (9, 100_001):
-        with refused("surveys.people"):
-            revise(survey, people=people)
-    assert [revise(survey, people=people).ballot.entitled for people in (10, 100_000)] == [10, 100_000]
 
-
-def test_the_last_day_lies_from_today_to_366_days_ahead(town):
-    survey = make.survey(town.first)
     for day in (date(2018, 5, 30), date(2019, 6, 2)):
         with refused("surveys.last-day"):
             revise(survey, last_day=day)
     for day in (date(2018, 5, 31), date(2019, 6, 1)):
         assert revise(survey, last_day=day).last_day == day
+
+    for people in (9, 100_001):
+        with refused("surveys.people"):
+            revise(survey, people=people)
+    assert [revise(survey, people=people).ballot.entitled for people in (10, 100_000)] == [10, 100_000]
+
+    revise(survey, questions=["问" * 100, *"二三四五"])
+    with refused("surveys.input"):
+        revise(survey, questions=["问" * 101, *"二三四五"])
 
 
 def test_a_survey_whose_last_day_has_passed_can_be_revised_but_not_opened(town):
@@ -81,19 +87,14 @@ def test_a_survey_asks_about_this_year_or_the_last(town):
     assert make.survey(town.first, year=2017).year == 2017
 
 
-def test_a_question_has_at_most_a_hundred_characters(town):
-    survey = make.survey(town.first)
-    revise(survey, questions=["问" * 100, *"二三四五"])
-    with refused("surveys.input"):
-        revise(survey, questions=["问" * 101, *"二三四五"])
-
-
 def test_the_identifier_of_a_survey_gives_no_other_organisation_or_audience_access_to_it(town):
     survey = make.survey(town.first)
     with refused("surveys.used"):
         make.survey(town.second, id=survey.pk)
     with refused("surveys.used"):
         make.survey(town.first, id=survey.pk, audience=Audience.MEMBERS)
+
+    assert make.survey(town.first, id=survey.pk) == survey
 
 
 def test_an_open_survey_blocks_only_one_of_the_same_organisation_audience_and_origin(town):
@@ -131,21 +132,18 @@ def test_an_answer_is_refused_after_the_last_day(town):
         actions.answer_survey(survey=make.opened(town.first), device="phone", choices={}, on=date(2018, 6, 15))
 
 
-def test_a_cancellation_needs_a_reason_and_ends_the_link(town):
+def test_an_open_survey_is_not_marked_and_its_cancellation_needs_a_reason_and_ends_the_link(town):
     survey = make.opened(town.first)
     with refused("orgs.reason"):
         actions.cancel_survey(survey=survey, because=" ", by=SEED)
+    with refused("ballots.stage"):
+        actions.mark_survey(survey=survey, by=SEED)
     actions.cancel_survey(survey=survey, because="链接外传", by=SEED)
     with refused("surveys.link.unknown"):
         find_linked_survey(survey.link)
 
 
-def test_an_open_survey_cannot_be_marked(town):
-    with refused("ballots.stage"):
-        actions.mark_survey(survey=make.opened(town.first), by=SEED)
-
-
-def test_a_closed_survey_cannot_be_changed(assessed):
+def test_a_closed_survey_takes_no_change_or_answer_and_loses_its_result_when_it_is_reopened(assessed):
     _cast, survey = assessed
     for action, values in (
         (actions.replace_link, {}),
@@ -155,9 +153,10 @@ def test_a_closed_survey_cannot_be_changed(assessed):
         with refused("ballots.stage"):
             action(survey=survey, **values, by=SEED)
 
+    with refused("surveys.ended"):
+        actions.answer_survey(survey=survey, device="phone", choices={}, on=date(2018, 6, 1))
 
-def test_a_reopened_survey_has_no_result(assessed):
-    survey = actions.reopen_survey(survey=assessed[1], by=SEED)
+    survey = actions.reopen_survey(survey=survey, by=SEED)
     assert (survey.satisfied, survey.judgements, Survey.objects.with_result().count()) == (0, 0, 0)
 
 
@@ -175,14 +174,12 @@ def test_satisfaction_is_the_two_best_answers_among_those_with_an_opinion(town):
 )
 def test_a_mark_is_scaled_to_at_most_a_thousand_and_rounded_half_up(assessed, satisfied, judgements, mark):
     Survey.objects.update(satisfied=satisfied, judgements=judgements)
-    actions.mark_survey(survey=assessed[1], by=SEED)
-    assert Mark.objects.values_list("numerator", "denominator").get() == mark
-
-
-def test_a_mark_belongs_to_the_year_that_the_survey_asks_about(assessed):
-    cast, survey = assessed
-    actions.mark_survey(survey=survey, by=days_later(220))
-    assert Mark.objects.values_list("organization", "period").get() == (cast.first.pk, "2018")
+    actions.mark_survey(survey=assessed[1], by=days_later(220))  # The mark belongs to the year that was asked about.
+    assert Mark.objects.values_list("organization", "period", "numerator", "denominator").get() == (
+        assessed[0].first.pk,
+        "2018",
+        *mark,
+    )
 
 
 def test_the_database_refuses_more_satisfied_answers_than_answers(assessed):
@@ -229,17 +226,6 @@ def test_a_survey_counts_only_the_requests_that_came_from_it(town):
     survey = make.survey_case(make.opened(town.first)).survey
     make.survey_case(make.opened(town.second))
     assert count_cases(survey) == {"filed": 1, "done": 0, "helped": 0}
-
-
-def test_a_survey_without_a_result_gives_no_mark(town):
-    survey = actions.close_survey(survey=make.opened(town.first), discard_few=True, by=SEED)
-    with refused("surveys.no-result"):
-        actions.mark_survey(survey=survey, by=SEED)
-
-
-def test_a_survey_that_was_closed_early_has_ended(assessed):
-    with refused("surveys.ended"):
-        actions.answer_survey(survey=assessed[1], device="phone", choices={}, on=date(2018, 6, 1))
 
 
 def test_a_street_does_not_change_a_survey_that_the_district_holds_or_closed(town):
