@@ -1,4 +1,4 @@
-"""What test_every_job.py shares with other test files."""
+"""A user who works from the to-do list, and a to-do list that has only the lines of registers."""
 
 from urllib.parse import urldefrag
 

@@ -110,10 +110,6 @@ def parse(text: str):
     return parse_definition(text.encode(), "register")
 
 
-def text_of(page: str) -> str:
-    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
-
-
 def list_names(page: str) -> list[str]:
     return re.findall(r">(\w桥)</a>", page)
 
@@ -154,14 +150,6 @@ def fill(client, cells: dict, *, code: str = CODE, log: str = "progress", query:
 
 def open_settings(town) -> Tab:
     return Tab(browser_of(town.district_officer), at("settings", "sites"), "title")
-
-
-def save_previewed(tab: Tab, changes):
-    """Saves changes that concern entries; the tab keeps their preview."""
-    assert tab.save(changes).status_code == 200, tab.page.xpath("string(//*[@role='alert'])")
-    saved = tab.save({"confirmed": tab.page.xpath("//button[@name='confirmed']/@value")})
-    assert saved.status_code == 303
-    return saved
 
 
 def latest():

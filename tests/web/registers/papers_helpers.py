@@ -1,4 +1,4 @@
-"""What test_papers.py shares with other test files."""
+"""Download and read the Word documents of an entry."""
 
 from io import BytesIO
 

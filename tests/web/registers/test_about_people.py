@@ -8,61 +8,51 @@ from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import browser_of, district
+from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HONOURS = (REGISTERS / "honours.yaml").read_text("utf-8")
 
 
-@pytest.fixture
-def cast(settings):
-    settings.TODAY = DAY
-    return district()
-
-
-def honour(cast, name: str, on: date = date(2017, 6, 29)):
+def honour(town, name: str, on: date = date(2017, 6, 29)):
     """An honour of the plain member that the district has entered."""
-    values = {"member": str(cast.member.person_id), "level": "county", "given_by": "区委", "awarded_on": on}
-    return entry(register("honours"), cast.district, honour=name, **values)
+    values = {"member": str(town.member.person_id), "level": "county", "given_by": "区委", "awarded_on": on}
+    return entry(register("honours"), town.district, honour=name, **values)
 
 
-def test_the_member_and_the_secretary_see_honours_and_that_one_was_withdrawn(cast):
-    held = honour(cast, "优秀共产党员")
-    withdrawn = honour(cast, "道德模范")
+def test_the_member_and_the_secretary_see_honours_and_that_one_was_withdrawn(town):
+    held = honour(town, "优秀共产党员")
+    withdrawn = honour(town, "道德模范")
     step_taken(withdrawn, "withdrawn")
-    member = browser_of(cast.member)
-    address = f"/people/{cast.member.person_id}/"
-    for page in (said(member.get("/me/more/")), said(browser_of(cast.secretary).get(address))):
+    entry(held.register, town.first, **held.values | {"honour": "服务标兵", "member": str(town.recorder.person_id)})
+    member = browser_of(town.member)
+    address = f"/people/{town.member.person_id}/"
+    for page in (said(member.get("/me/more/")), said(browser_of(town.secretary).get(address))):
         assert "优秀共产党员" in page and "道德模范" in page and page.count("撤销荣誉") == 1
-        assert at("entry", held.pk) not in page
-    assert at("entry", held.pk) in said(browser_of(cast.district_officer).get(address))
-    assert "优秀共产党员" not in said(browser_of(cast.secretary).get("/me/more/"))
+        assert at("entry", held.pk) not in page and "服务标兵" not in page
+    assert at("entry", held.pk) in said(browser_of(town.district_officer).get(address))
+    assert "优秀共产党员" not in said(browser_of(town.secretary).get("/me/more/"))
 
-
-@pytest.mark.parametrize("key", ["on_person_page: false", "on_person_page: true\nsensitive: true"])
-def test_a_later_version_takes_the_entries_off_the_page(cast, key):
-    honour(cast, "优秀共产党员")
-    register(text=HONOURS.replace("version: ", "version: 1").replace("on_person_page: true", key))
-    assert "优秀共产党员" not in said(browser_of(cast.secretary).get(f"/people/{cast.member.person_id}/"))
-
-
-def test_an_honour_may_be_won_again_but_is_entered_once_and_not_in_advance(cast):
-    honour(cast, "优秀共产党员")
-    honour(cast, "优秀共产党员", date(2016, 6, 29))
+    # An honour may be won again, but is entered once and not in advance.
+    honour(town, "优秀共产党员", date(2016, 6, 29))
     for day in (date(2017, 6, 29), date(2018, 7, 1)):
         with pytest.raises(Refused):
-            honour(cast, "优秀共产党员", day)
+            honour(town, "优秀共产党员", day)
+
+    # A later version that is sensitive takes the entries off the page.
+    register(text=HONOURS.replace("version: ", "version: 1") + "\nsensitive: true")
+    assert "优秀共产党员" not in said(browser_of(town.secretary).get(address))
 
 
-def test_a_talk_is_seen_only_by_the_office_that_held_it(cast):
+def test_a_talk_is_seen_only_by_the_office_that_held_it(town):
     talk = entry(
         register("responsibility-talks"),
-        cast.district,
+        town.district,
         with_whom="镇党委书记",
         subject="主体责任",
         led_by="书记",
         held_on=DAY,
     )
-    readers = (cast.district_officer, cast.street_officer, cast.secretary)
+    readers = (town.district_officer, town.street_officer, town.secretary)
     assert [browser_of(reader).get(at("entry", talk.pk)).status_code for reader in readers] == [200, 404, 404]

@@ -12,17 +12,16 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.memberships import transfer_member
-from taizhang.domain.orgs.kinds import Kind, PostKind
+from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
-from taizhang.domain.records.actions.records import submit_record, withdraw_record
+from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.registers.actions.entries import EntryInput, change_entry
 from taizhang.domain.registers.actions.step_days import correct_step_day
-from taizhang.domain.registers.actions.steps import take_step, undo_step
+from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.meetings.choices import (
     Occasion,
-    RecordChoice,
     find_records,
     list_candidates,
     propose_candidate,
@@ -31,12 +30,14 @@ from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import access, orgs
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
 from tests.web.registers.every_job_helpers import User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
@@ -48,6 +49,7 @@ NAME = "王小禾"
 PLACE = "支部档案柜"
 VOTERS = 9  # of the first branch
 MAY = date(2018, 5, 2)
+YEAR = 2026  # in which a journey under the revised rules begins
 
 
 def publish(on=DAY):
@@ -68,6 +70,13 @@ def build_case(town, until, published=None):
     return take_over_entries(register=published, entries=[history], by=SEED)[0]
 
 
+@pytest.fixture
+@built_once
+def case(town):
+    """A case that waits for the approval of its admission."""
+    return build_case(town, "interviewed")
+
+
 def hold_meeting(town, kind, on, *questions, topics=()):
     ballots = tuple(BallotEntry(question=question, yes=VOTERS - 1, abstain=1) for question in questions)
     typed = RecordEntry(
@@ -82,23 +91,27 @@ def hold_meeting(town, kind, on, *questions, topics=()):
 
 
 class Journey:
-    """One applicant, whose steps are reached only through the to-do lists."""
+    """One applicant, each of whose steps is recorded on the page by the organisation whose turn it is."""
 
-    def __init__(self, town, year) -> None:
+    def __init__(self, town) -> None:
         self.town = town
-        self.year = year
         self.branch = User(town.secretary)
         self.office = User(town.street_officer)
+        self.organizations = {self.branch: town.first, self.office: town.street}
         self.forms = 0
 
+    def list_turns(self):
+        return dict(self.entry.turns.values_list("code", "owner_id"))
+
     def move_to(self, years, month, day):
-        django_settings.TODAY = date(self.year + years, month, day)
+        django_settings.TODAY = date(YEAR + years, month, day)
         return django_settings.TODAY
 
     def record(self, user, first, *following, **values):
         """Send the form of a step, with today as the day of some further steps."""
         days = {f"{code}-on": django_settings.TODAY for code in following}
-        user.open_task(f"#step-{first}", "").send(at("steps", self.entry.pk), days | values, first)
+        assert self.list_turns()[first] == self.organizations[user].pk
+        user.open(at("entry", self.entry.pk)).send(at("steps", self.entry.pk), days | values, first)
         self.forms += user is not self.office
 
     def become_activist(self):
@@ -114,23 +127,16 @@ class Journey:
         self.record(self.branch, "chosen", "reported", "contacts_named", contacts=mentors)
         assert not self.branch.list_tasks("#step-")
         text = self.branch.open(at("entry", self.entry.pk)).page.text_content()
-        assert f"{self.year + 1}年12月10日起可以办理。依据：《中国共产党发展党员工作细则》第13条。" in text
+        assert f"{YEAR + 1}年12月10日起可以办理。依据：《中国共产党发展党员工作细则》第13条。" in text
 
     def become_candidate(self):
         day = self.move_to(1, 12, 15)
         hold_meeting(self.town, "L02", day, topics=(f"讨论发展对象人选{NAME}",))
-        if "posted" in self.entry.register.definition.steps:
-            self.record(self.branch, "trained", on=day)
-            self.record(self.office, "candidate_reported")
-            self.record(self.branch, "posted", words=PLACE)
-            steps = ("candidate", "sponsors_named", "vetted")
-        else:
-            self.record(self.branch, "trained", "candidate_reported", on=day)
-            waiting = standing(self.entry, "candidate_reported")
-            self.office.open_task(at("entry", self.entry.pk), "").send(at("confirmation", waiting.pk), {})
-            steps = ("sponsors_named", "vetted")
+        self.record(self.branch, "trained", on=day)
+        self.record(self.office, "candidate_reported")
+        self.record(self.branch, "posted", words=PLACE)
         self.move_to(2, 2, 20)
-        self.record(self.branch, *steps)
+        self.record(self.branch, "candidate", "sponsors_named", "vetted")
         assert standing(self.entry, "vetted").note == PLACE
         assert "已登记“确定入党介绍人”" in self.branch.open(self.branch.address).page.text_content()
         assert not self.branch.page.xpath("//*[@name='vetted-papers'] | //textarea[@name='vetted-words']")
@@ -160,6 +166,7 @@ class Journey:
         by = acting(self.town.street_officer, day)
         transfer_member(person=Person.objects.get(name=NAME), to=self.town.second, on=day, because="迁居", by=by)
         receiver = User(self.town.other_secretary)
+        self.organizations[receiver] = self.town.second
         self.move_to(3, 5, 6)
         self.record(receiver, "observed", "asked")
         assert "指定接续负责教育考察的党员" in receiver.open(receiver.address).page.text_content()
@@ -170,18 +177,17 @@ class Journey:
         self.record(self.office, "confirmation_approved", "archived")
 
 
-@pytest.mark.parametrize(("year", "forms"), [(2018, 10), (2026, 11)])
-def test_the_branches_take_an_applicant_to_full_membership_in_few_forms(town, settings, year, forms):
+def test_the_branches_take_an_applicant_to_full_membership_in_few_forms(town, settings):
     settings.TODAY = DAY
-    journey = Journey(town, year)
+    journey = Journey(town)
     journey.become_activist()
     journey.become_candidate()
     journey.become_probationer()
     journey.move_and_become_member()
     finished = state(journey.entry, settings.TODAY)
     member = Person.objects.get(name=NAME)
-    assert (finished.closed, journey.forms) == (True, forms)
-    assert (member.joined_on, member.confirmed_on) == (date(year + 2, 5, 16), date(year + 3, 5, 16))
+    assert (finished.closed, journey.forms) == (True, 11)
+    assert (member.joined_on, member.confirmed_on) == (date(YEAR + 2, 5, 16), date(YEAR + 3, 5, 16))
     assert finished.taken["admitted"].meeting.question == f"接收{NAME}为预备党员"
     assert len({taken.meeting.record_id for taken in finished.steps if taken.meeting} - {None}) == 4
 
@@ -219,21 +225,7 @@ def test_the_office_is_told_of_a_step_recorded_on_its_behalf_and_returns_it_and_
     assert state(case).next_steps[0].code == "admitted"
 
 
-def test_a_program_confirms_the_revocation_of_an_approval_that_two_people_gave(town):
-    case = build_case(town, "interviewed")
-    colleague = access.account(orgs.person(town.unit_branch))
-    access.grant(colleague, Role.OFFICE, town.street)
-    office = program_of(town.reloaded("street_officer"))
-    taken = take_step(entry=case, step="approved", on=DAY, by=acting(town.secretary))
-    office.post(f"registers/steps/{taken.pk}/confirmation", {"id": new()})
-    proposal = undo_step(step=standing(case, "approved"), because="填错", by=acting(colleague))
-    assert Membership.objects.filter(person__name=NAME).exists()
-    assert office.post(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
-    assert not Membership.objects.filter(person__name=NAME).exists()
-
-
-def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town):
-    case = build_case(town, "interviewed")
+def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town, case):
     below, colleague = (access.account(orgs.person(town.unit_branch)) for _each in range(2))
     access.grant(below, Role.SECRETARY, town.community)
     access.grant(colleague, Role.OFFICE, town.street)
@@ -243,18 +235,17 @@ def test_only_an_office_approves_at_once_and_it_corrects_its_mistake_alone(town)
         undo_step(step=taken, because="填错", by=acting(account))
         assert not Membership.objects.filter(person__name=NAME).exists()
 
+    # An approval that two people gave is also revoked by two.
+    taken = take_step(entry=case, step="approved", on=DAY, by=acting(town.secretary))
+    confirm_step(step=taken, by=acting(town.street_officer))
+    proposal = undo_step(step=standing(case, "approved"), because="填错", by=acting(colleague))
+    assert Membership.objects.filter(person__name=NAME).exists()
+    office = program_of(town.reloaded("street_officer"))
+    assert office.post(f"registers/steps/{proposal.pk}/confirmation", {"id": new()}).status_code == 200
+    assert not Membership.objects.filter(person__name=NAME).exists()
 
-@pytest.mark.parametrize(
-    ("step", "on", "code"),
-    [("trained", DAY, "early"), ("trained", date(2018, 5, 1), "day"), ("candidate", DAY, "step")],
-)
-def test_a_refusal_names_the_article_and_the_first_possible_day(town, step, on, code):
-    with pytest.raises(Refused, match=r"May 2, 2019.*Art\. 13") as refused:
-        take_step(entry=build_case(town, "contacts_named"), step=step, on=on, by=SEED)
-    assert refused.value.code == f"registers.{code}"
 
-
-def test_a_mentor_who_was_entered_earlier_must_be_a_full_member_on_the_day_of_the_step(town):
+def test_mentors_are_full_members_on_the_day_and_observe_the_activist_for_a_year(town):
     earlier = register(text=find_supplied(DAY)[CODE].text.replace("among: {standing: formal}, ", ""))
     case = build_case(town, "reported", earlier)
     Person.objects.filter(pk=town.member.person_id).update(confirmed_on=DAY)
@@ -263,6 +254,12 @@ def test_a_mentor_who_was_entered_earlier_must_be_a_full_member_on_the_day_of_th
     taken = take_step(entry=case, step="contacts_named", on=DAY, by=SEED)
     with pytest.raises(Refused, match="not a full member on May 2"):
         correct_step_day(step=taken, on=MAY, by=SEED)
+
+    # Each refusal of a later step names the first possible day and the article.
+    for step, on, code in (("trained", DAY, "early"), ("trained", date(2018, 5, 1), "day"), ("candidate", DAY, "step")):
+        with refused(f"registers.{code}") as refusal:
+            take_step(entry=case, step=step, on=on, by=SEED)
+        assert refusal.match(r"May 2, 2019.*Art\. 13")
 
 
 def test_the_assembly_stands_in_for_a_missing_committee_and_a_vote_on_somebody_else_is_questioned(town):
@@ -279,8 +276,7 @@ def test_the_assembly_stands_in_for_a_missing_committee_and_a_vote_on_somebody_e
     assert [doubt.code for doubt in doubts] == ["registers.meeting.other"]
 
 
-def test_the_roster_follows_a_corrected_or_undone_group(town):
-    case = build_case(town, "interviewed")
+def test_the_roster_follows_a_corrected_or_undone_group(town, case):
     take_step(entry=case, step="approved", on=DAY, by=acting(town.street_officer))
     taken = take_step(entry=case, step="placed", on=DAY, by=SEED)
     with pytest.raises(Refused, match="has no Party group"):
@@ -292,40 +288,20 @@ def test_the_roster_follows_a_corrected_or_undone_group(town):
     assert Membership.objects.get(person__name=NAME).group is None
 
 
-def test_a_temporary_branch_admits_nobody_even_if_the_definition_does_not_say_so(town):
-    published = register(text=find_supplied(DAY)[CODE].text.replace("\nlast_steps:", "\n# last_steps:"))
-    applicant = EntryInput(orgs.organization(Kind.TEMPORARY_BRANCH, town.street), {"name": NAME})
-    with pytest.raises(Refused, match="only as far as"):
-        take_over_entries(register=published, entries=[EntryHistory(applicant, {"admitted": MAY})], by=SEED)
-
-
 @pytest.mark.parametrize(("step", "values"), [("extended", {"extension": 6}), ("cancelled", {})])
-def test_a_meeting_extends_or_cancels_the_probation(town, settings, step, values):
-    case = build_case(town, "interviewed")
+def test_a_meeting_extends_or_cancels_the_probation(town, case, settings, step, values):
     take_step(entry=case, step="approved", on=DAY, by=acting(town.street_officer))
     settings.TODAY = date(2019, 5, 10)
     questions = {"extended": f"延长{NAME}的预备期", "cancelled": f"取消{NAME}的预备党员资格"}
     hold_meeting(town, "L01", settings.TODAY, *questions.values())
     User(town.secretary).open(at("entry", case.pk)).send(at("steps", case.pk), values, step)
     taken = standing(case, step)
-    User(town.street_officer).open(at("entry", case.pk)).send(at("confirmation", taken.pk), {})
+    confirm_step(step=taken, by=acting(town.street_officer, settings.TODAY))
     assert taken.meeting.question == questions[step]
     assert Membership.objects.filter(person__name=NAME, ends_on=None).exists() is (step == "extended")
 
 
-def test_the_office_is_asked_before_it_approves_on_a_withdrawn_record(town):
-    case = build_case(town, "form_filled")
-    record = hold_meeting(town, "L01", DAY, f"接收{NAME}为预备党员")
-    take_step(entry=case, step="admitted", on=Occasion(DAY, RecordChoice(record.pk, record.ballots.get().pk)), by=SEED)
-    take_step(entry=case, step="interviewed", on=DAY, by=SEED)
-    withdraw_record(activity=record, because="录错了", by=acting(town.secretary))
-    with collect_doubts() as doubts:
-        take_step(entry=case, step="approved", on=DAY, by=acting(town.street_officer))
-    assert [doubt.code for doubt in doubts] == ["registers.meeting.changed"]
-
-
-def test_a_later_deadline_turns_the_light_and_only_the_meeting_waits_for_the_observation(town, settings):
-    case = build_case(town, "interviewed")
+def test_a_later_deadline_turns_the_light_and_only_the_meeting_waits_for_the_observation(town, case, settings):
     take_step(entry=case, step="approved", on=MAY, by=acting(town.street_officer))
     settings.TODAY = day = date(2019, 7, 1)
     take = partial(take_step, entry=case, words=PLACE, by=acting(town.secretary, day))

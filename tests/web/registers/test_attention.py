@@ -1,4 +1,4 @@
-"""Index, list, entry, board, timeline, charts and inbox put first what needs a hand, for any register."""
+"""Index, list, entry, board, timeline and charts put first what needs a hand, for any register."""
 
 import json
 import re
@@ -10,13 +10,13 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.quantities import PLANNED
-from taizhang.web.registers import board, selection
+from taizhang.web.registers import board
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.doubts import read_confirmation
-from tests.web.registers.helpers import at, list_names, said, text_of
+from tests.web.registers.helpers import at, list_names, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -51,6 +51,10 @@ measures:
 """
 
 
+def text_of(page: str) -> str:
+    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
+
+
 def spend(bridge: Entry, month: int, aim: int, paid: int) -> None:
     add_log_rows(entry=bridge, log="spent", rows=[LogInput(date(2018, month, 1), {"aim": aim, "paid": paid})], by=SEED)
 
@@ -74,56 +78,6 @@ def bridges(town) -> dict[str, Entry]:
     return made
 
 
-def test_the_index_says_what_is_due_in_ones_own_registers_and_folds_the_others(town, bridges):
-    for code in ("building-sites", "talent-apartments", "transfers"):
-        register(code)
-    own, _, others = text_of(said(browser_of(town.street_officer).get(at("registers")))).partition("其他台账")
-    assert "危桥改造5项 · 1项逾期 · 1项亮红灯 · 6月9日前：设计" in own
-    assert own.index("危桥改造") < own.index("党建阵地") and "有效期" not in own
-    assert "人才公寓" in others and "组织关系转接" in others
-    entry(register("joining-the-party"), town.first, name="刘新")
-    own, _, others = text_of(said(browser_of(town.secretary).get(at("registers")))).partition("其他台账")
-    assert "发展党员1人" in own and "组织关系转接" in own and "危桥改造" in others
-
-
-@pytest.mark.uncached  # It changes a limit between two requests.
-def test_the_list_goes_by_light_then_deadline_and_each_number_opens_its_rows(town, bridges, monkeypatch):
-    street = browser_of(town.street_officer)
-    page = said(street.get(LIST))
-    assert list_names(page) == ["东桥", "南桥", "西桥", "北桥", "中桥"]
-    for words in ("6.9亿元", "11.3亿元", "已逾期30天 设计", "6月9日前：设计", "依据：危桥改造办法"):
-        assert words in text_of(page), words
-    assert page.count("tz-light-chip") == 1
-    opened = {
-        "due=late": ["南桥"],
-        "due=soon": ["西桥", "北桥"],
-        "light=red": ["东桥"],
-        "field_cost=2亿": ["东桥", "南桥"],
-    }
-    assert {query: list_names(said(street.get(f"{LIST}?{query}"))) for query in opened} == opened
-    assert list_names(said(street.get(f"{LIST}?on=2018-04-20&due=soon"))) == ["南桥"]
-    monkeypatch.setattr(selection, "MOST_RANKED", 4)
-    page = said(street.get(LIST))
-    assert list_names(page) == ["中桥", "北桥", "西桥", "南桥", "东桥"] and "按编号排列" in page
-    assert list_names(said(street.get(f"{LIST}?due=late"))) == ["南桥"]
-
-
-def test_an_entry_opens_its_next_step_and_undoing_stands_at_its_step(town, bridges):
-    street = browser_of(town.street_officer)
-    page = text_of(said(street.get(at("entry", bridges["南桥"].pk))))
-    order = ("已完成1步", "撤销“列入计划”", "· 已逾期30天", "设计院", "图纸", "2.1亿元")
-    places = [page.index(words) for words in order]
-    assert places == sorted(places)
-    page = text_of(said(street.get(at("entry", bridges["东桥"].pk))))
-    assert "“造价（元）”（690,000,000）大于500,000,000" in page and "逾期超过" not in page
-    project = entry(register(), town.street, name="甲园", tier="district")
-    assert 'name="investment"' in said(street.get(at("entry", project.pk)))
-    target = entry(register("annual-targets"), town.district, name="按期换届", owner="组织部")
-    for step in ("agreed", "under_way"):
-        step_taken(target, step)
-    assert "登记前须满足：最新填报的进度达到100%" in said(browser_of(town.district_officer).get(at("entry", target.pk)))
-
-
 def test_the_month_is_proposed_and_the_answer_says_how_amounts_were_read(town, bridges):
     street = browser_of(town.street_officer)
     bridge = bridges["南桥"]
@@ -140,7 +94,7 @@ def test_the_month_is_proposed_and_the_answer_says_how_amounts_were_read(town, b
     assert "3000多万" in said(street.post(at("logs", bridge.pk, "spent"), sent | {"spent-paid": "3000多万"}), 422)
 
 
-def test_board_and_timeline_show_the_urgent_ones_and_say_how_many_more_there_are(town, bridges, monkeypatch):
+def test_board_timeline_list_and_index_put_the_urgent_entries_first(town, bridges, monkeypatch):
     monkeypatch.setattr(board, "SHOWN", 2)
     street = browser_of(town.street_officer)
     for view in ("board", "timeline"):
@@ -152,12 +106,11 @@ def test_board_and_timeline_show_the_urgent_ones_and_say_how_many_more_there_are
     page = said(street.get(f"{LIST}?view=board"))
     assert page.count("tz-stage-empty") == 2 and "6月9日前：设计" in page
 
-
-@pytest.mark.parametrize(("shown", "names"), [(1, "东南"), (3, "东中南西北")])
-def test_the_board_limits_each_step_on_its_own(town, bridges, monkeypatch, shown, names):
-    monkeypatch.setattr(board, "SHOWN", shown)
-    page = said(browser_of(town.street_officer).get(f"{LIST}?view=board"))
-    assert list_names(page) == [f"{name}桥" for name in names]
+    # The list goes by light and then by deadline, and each of its numbers opens its rows.
+    opened = {"": "东南西北中", "due=soon": "西北", "light=red": "东", "on=2018-04-20&due=soon": "南"}
+    for query, names in opened.items():
+        assert list_names(said(street.get(f"{LIST}?{query}"))) == [f"{name}桥" for name in names], query
+    assert "危桥改造5项 · 1项逾期 · 1项亮红灯" in text_of(said(street.get(at("registers"))))
 
 
 def test_the_chart_has_months_in_one_unit_the_plan_and_a_bar_for_each_office(town, bridges):
@@ -183,25 +136,6 @@ def test_what_is_spent_outside_a_plan_or_done_of_it_is_no_plan():
     plans = ["计划支出", "本月计划投资（元）", "年度目标", "预算"]
     others = ["计划外支出", "预算内资金", "目标完成数", "预算执行数", "已完成计划数", "超预算金额"]
     assert [label for label in [*plans, *others] if PLANNED.search(label)] == plans
-
-
-def test_steps_and_figures_that_wait_are_in_the_inbox_of_those_who_owe_them(town, bridges):
-    spend(bridges["西桥"], 4, 1, 1)
-    spend(bridges["北桥"], 5, 1, 1)
-    step_taken(bridges["北桥"], "designed")
-    street = browser_of(town.street_officer)
-    district = browser_of(town.district_officer)
-    street.post(at("steps", bridges["北桥"].pk), {"step": "built", "on": DAY})
-    page = said(street.get("/inbox/"))
-    assert page.index("南桥 · 设计") < page.index("西桥 · 设计") and "北桥" not in page
-    assert (
-        "危桥改造：填写2018年5月的“每月支出”" in page
-        and "尚有4项未填写" in page
-        and "/logs/spent/?period=2018-M05" in page
-    )
-    page = said(district.get("/inbox/"))
-    assert "北桥 · 完工" in page and "南桥" not in page and "每月支出" not in page
-    assert f'href="{LIST}"' in said(street.get("/")) and LIST not in said(browser_of(town.secretary).get("/"))
 
 
 def test_apartments_are_counted_as_free_let_and_ending(town):

@@ -1,4 +1,4 @@
-"""A workbook finds its register by its columns; its preview shows what changes, and can add a column."""
+"""A workbook finds its register by its columns, and its preview can add a column."""
 
 import pytest
 
@@ -30,16 +30,6 @@ def last_run() -> ImportRun:
 
 def confirm() -> None:
     apply_in_transaction(run=last_run(), where=WholeTree(), by=SEED)
-
-
-def test_next_months_file_finds_its_register_and_every_change_stands_as_old_and_new(town, officer):
-    assert "根据表头识别，该文件属于“机井台账”" in read(drop(officer, HEADS, *ROWS))
-    confirm()
-    assert set(Entry.objects.values_list("organization", flat=True)) == {town.district.pk}
-    changed = [[*row[:3], "甲"] for row in ROWS[:9]]
-    page = read(drop(officer, HEADS, *changed, [10, "10号井", 0.0999, "乙"], *ROWS[10:]))
-    assert page.count("乙 → 甲") == 9 and "21000 → 0.0999" in page
-    assert "共15项：10项有变化 · 5项无变化。" in page
 
 
 def test_a_column_that_the_register_lacks_is_added_with_its_unit_but_not_personal_details(

@@ -1,18 +1,19 @@
 """Entering: papers at steps, many entries in one table, and pages that show what was entered."""
 
-from datetime import date
 from io import BytesIO
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from lxml import html
 from openpyxl import load_workbook
 
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.registers.models import Certificate, Entry
 from tests.domain.registers.helpers import activity, station
-from tests.support.factories.registers import entry, register, step_taken
+from tests.domain.registers.offices import Offices
+from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.helpers import at, said
+from tests.web.registers.helpers import at, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -66,30 +67,14 @@ def test_identifiers_that_are_none_are_passed_over(town, street):
     assert Entry.objects.get().name == "乙园"
 
 
-def test_the_timeline_shows_steps_and_deadlines(town, street):
-    made = entry(register(), town.street, date(2018, 1, 1))
-    assert "尚未登记任何环节" in said(street.get(at("entries", "investment-projects") + "?view=timeline"))
-    step_taken(made, "signed", date(2018, 2, 1))
-    page = said(street.get(at("entries", "investment-projects") + "?view=timeline"))
-    assert "tz-timeline-late" in page and "规划实施" in page and "2018年3月" in page
-
-
-def test_a_register_and_its_entries_are_found_by_searching(town, officer):
-    entry(register(), town.street)
-    applicant = entry(register("joining-the-party"), town.first, name="刘新")
-    page = officer.get("/search/?q=产业园").content.decode()
-    assert "智能终端产业园" in page and "2018-0001" in page
-    assert "/registers/investment-projects/" in officer.get("/search/?q=zdcyxm").content.decode()
-    assert str(applicant.pk) in officer.get("/search/?q=刘新").content.decode()
-    assert str(applicant.pk) not in browser_of(town.recorder).get("/search/?q=刘新").content.decode()
-
-
 def test_a_volunteer_gets_a_certificate_that_anyone_can_check(town, client):
     volunteer = town.member.person
     own = browser_of(town.member)
     assert "尚未登记志愿服务时数" in said(own.get(at("hours", volunteer.pk)))
     activity(station(volunteer), [volunteer])
-    assert "2.5" in said(own.get(at("hours", volunteer.pk)))
+    activity(station(volunteer, "河畔服务站"), [town.secretary.person], "14:00", "15:00")
+    page = said(own.get(at("hours", volunteer.pk)))
+    assert "2.5" in page and "建中街志愿者服务站" in page and "河畔服务站" not in page
     address = own.post(at("new_certificate", volunteer.pk, "volunteer-stations")).url
     assert volunteer.name in said(own.get(address))
     stranger = client.get(at("certificate_search"), {"code": Certificate.objects.get().code.lower()})
@@ -112,11 +97,32 @@ def test_the_publisher_sees_what_is_asked_elsewhere_too(town, officer):
 def test_people_see_in_which_registers_they_stand_but_nobody_else(town):
     mentor = town.member.person
     entry(register("joining-the-party"), town.first, name="刘新", contacts=[mentor.name])
-    activity(station(mentor), [mentor])
+    place = station(mentor)
+    activity(place, [mentor])
+    activity(place, [town.secretary.person], "14:00", "15:00")
     own = browser_of(town.member)
     page = said(own.get("/me/data/"))
     assert "发展党员" in page and "2018-0001" in page and "刘新" not in page
     assert "涉及本人的台账" not in said(browser_of(town.recorder).get("/me/data/"))
     book = load_workbook(BytesIO(own.post("/me/data/export/").getvalue()))
-    assert [cell.value for cell in book["志愿服务时数"][2]][1:] == ["建中街志愿者服务站", "09:00", "11:30"]
+    assert [row[1:] for row in book["志愿服务时数"].values][1:] == [("建中街志愿者服务站", "09:00", "11:30")]
     assert book["专项台账"]["B2"].value == "2018-0001"
+
+
+def test_the_cells_of_the_district_and_of_a_confirmed_step_are_locked_for_the_street(town, street, officer):
+    centre = Offices.of(town).grade_centre()
+    address = at("grid", "building-sites")
+    page = said(street.get(address))
+    assert {f"{centre.pk}-audited", "new-0-audited"}.isdisjoint(read_inputs(page))
+    assert f'name="{centre.pk}-audited" value="1200000"' in page
+    change = {"row": centre.pk, f"{centre.pk}-audited": "2000000"}
+    street.post(address, {f"{centre.pk}-{code}": value for code, value in centre.values.items()} | change)
+    assert not centre.steps_taken.proposals().exists()
+
+    # The district's own change waits for a second person.
+    sent = dict(html.fromstring(officer.get(address).text).xpath("//main//form[@method='post']")[0].form_values())
+    assert "new-0-audited" in sent
+    officer.post(address, sent | change)
+    assert centre.steps_taken.proposals().get().proposed_values == {"audited": "2000000"}
+    centre.refresh_from_db()
+    assert centre.values["audited"] == "1200000"

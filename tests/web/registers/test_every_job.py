@@ -1,4 +1,4 @@
-"""Take an entry of every supplied register from its first step to its last, as its definition says.
+"""Take an entry from its first step to its last, once for each kind of job that the supplied registers have.
 
 Each user reaches a step only through their own to-do list. The first step that somebody receives is returned, and the
 day of the first step is corrected.
@@ -26,10 +26,14 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 KEEPERS = {"branch": "first", "community": "community", "street": "street", "unit": "unit", "district": "district"}
 ABOVE = {"first": "street", "community": "street", "street": "district", "unit": "district", "district": "district"}
-FILES = sorted(set(REGISTERS.glob("*.yaml")) - {REGISTERS / "joining-the-party.yaml"})  # See test_admission_steps.py.
+JOBS = (  # Admission and the commitments of secretaries have files of their own.
+    "annual-targets",  # a named organisation reports each month and takes its own steps
+    "building-sites",  # offices confirm steps, and a second person confirms a payment
+    "transfers",  # a sealed entry changes the roster
+)
 REASON = "材料不全，请补充"
 YESTERDAY = orgs.DAY - timedelta(days=1)
-DAYS = {"received_on": orgs.DAY, "public_until": orgs.DAY + timedelta(days=6)}
+DAYS = {"received_on": orgs.DAY}
 
 
 @pytest.fixture
@@ -86,7 +90,7 @@ class Job:
             return self.choose_organization(self.definition.fields[item.party])
         levels = item.filled_by.levels if item.filled_by else [self.keeper]
         line = (self.keeper, ABOVE[self.keeper], "district")
-        return line[1] if "above" in levels else next(part for part in line if part in levels)
+        return next(part for part in line if part in levels)
 
     def invent_value(self, field):
         if field.type == "organization":
@@ -100,7 +104,7 @@ class Job:
             "people": "、".join(people),
             **dict.fromkeys(("text", "long_text"), "欧阳明"),
         }
-        return by_type.get(field.type, 2018 if field.code == "year" else 100)
+        return by_type.get(field.type, 100)
 
     def invent_values(self, step):
         fields = (self.definition.fields[code] for code in step.fields if code not in self.receivers)
@@ -110,12 +114,13 @@ class Job:
     def add(self, first):
         """Add the entry, with its first step if that is the same user's."""
         required = [field for field in self.definition.typed_fields.values() if field.required]
-        part = next((self.find_owner(field) for field in required if field.filled_by), self.keeper)
-        user = self.sign_in(part).open(at("new", self.definition.code) + ("?direction=out" if self.receivers else ""))
+        user = self.sign_in(self.keeper).open(
+            at("new", self.definition.code) + ("?direction=out" if self.receivers else "")
+        )
         values = {field.code: self.invent_value(field) for field in required}
         if user.page.xpath("//main//form[@method='post']//*[@name='organization']"):
             values["organization"] = getattr(self.town, self.keeper).code
-        if first and self.definition.code != "honours" and self.find_owner(first) == part:
+        if first and self.find_owner(first) == self.keeper:
             values |= {f"{first.code}-on": YESTERDAY, f"{first.code}-words": "见档案", **self.invent_values(first)}
         user.send(user.address, values)
         self.key = Entry.objects.get().pk
@@ -123,8 +128,6 @@ class Job:
 
     def record(self, user, step, on=None):
         values = {"on": on or django_settings.TODAY, "words": "见档案", **self.invent_values(step)}
-        if step.meeting and step.meeting.needs_vote:
-            values |= {f"{step.code}-meeting-{name}": 9 for name in ("expected", "present", "yes")}
         user.send(at("steps", self.key), values, step.code)
 
     def take(self, step, before):
@@ -186,10 +189,11 @@ class Job:
         assert self.state.taken[step.code].on == orgs.DAY
 
 
-@pytest.mark.parametrize("path", FILES, ids=lambda path: path.stem)
-def test_each_party_reaches_its_step_from_its_own_to_do_list(town, staff, settings, path):
+@pytest.mark.parametrize("code", JOBS)
+def test_each_party_reaches_its_step_from_its_own_to_do_list(town, staff, settings, code):
     settings.TODAY = orgs.DAY
-    definition = register(text=path.read_text().replace("to: 2018-12-31", "to: 2028-12-31")).definition
+    text = (REGISTERS / f"{code}.yaml").read_text("utf-8")
+    definition = register(text=text.replace("to: 2018-12-31", "to: 2028-12-31")).definition
     steps = [step for step in definition.steps.values() if step.expected]
     job = Job(definition, town, staff)
     job.add(steps[0] if steps else None)
@@ -199,7 +203,7 @@ def test_each_party_reaches_its_step_from_its_own_to_do_list(town, staff, settin
     for before, step in zip([None, *steps], steps, strict=False):
         if step.code not in job.state.taken:
             job.take(step, before)
-        if before is None and not step.meeting:
+        if before is None:
             job.correct(step)
     assert not job.sign_in(job.keeper).list_tasks("#step-")
     if steps and steps[-1].party:

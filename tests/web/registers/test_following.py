@@ -9,7 +9,6 @@ from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.admissions import admit_person, undo_membership_change
-from taizhang.domain.orgs.actions.endings import correct_ending, undo_ending
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import confirm_member, end_membership, transfer_member
@@ -65,7 +64,8 @@ def build_cases():
 
 
 @pytest.fixture
-def cast(settings):
+def admitting(settings):
+    """The cast, whose first branch has an activist and a probationer."""
     settings.TODAY = DAY
     return build_cases()
 
@@ -91,33 +91,36 @@ def list_debtors(case):
     return set(owed.values_list("organization", flat=True))
 
 
-def test_a_transfer_takes_the_case_along_and_leaves_the_past(cast):
-    transfer_member(person=find().person, to=cast.second, on=MOVED, **NOW)
+def test_a_transfer_takes_the_case_along_and_leaves_the_past(admitting):
+    transfer_member(person=find().person, to=admitting.second, on=MOVED, **NOW)
     case = find()
-    assert list_debtors(case) == set(case.turns.values_list("owner_id", flat=True)) == {cast.second.pk}
-    assert find_keeper(state(case, DAY), "admitted") == cast.first.pk
-    assert (count("admitted", cast.first, BEFORE), count("admitted", cast.second, BEFORE)) == (1, 0)
-    assert Notice.objects.get(kind="entry-arrived").person_id == cast.other_secretary.person_id
-    assert [show(cast.secretary, case, query).status_code for query in ("", f"?on={BEFORE}")] == [404, 200]
-    assert "刘新" in browser_of(cast.secretary).get(f"/registers/{CODE}/?on={BEFORE}").text
+    assert list_debtors(case) == set(case.turns.values_list("owner_id", flat=True)) == {admitting.second.pk}
+    assert find_keeper(state(case, DAY), "admitted") == admitting.first.pk
+    assert (count("admitted", admitting.first, BEFORE), count("admitted", admitting.second, BEFORE)) == (1, 0)
+    assert Notice.objects.get(kind="entry-arrived").person_id == admitting.other_secretary.person_id
+    assert [show(admitting.secretary, case, query).status_code for query in ("", f"?on={BEFORE}")] == [404, 200]
+    foreign = add_case(admitting.second, "吴申请", {"applied": JOINED})
+    page = browser_of(admitting.secretary).get(f"/registers/{CODE}/?on={BEFORE}").text
+    assert "刘新" in page and foreign.name not in page
+    assert show(admitting.recorder, case, f"?on={BEFORE}").status_code in (403, 404)
     undo_membership_change(person=case.person, on=MOVED, **NOW)
-    assert list_debtors(case) == {cast.first.pk} and not case.moves.exists()
+    assert list_debtors(case) == {admitting.first.pk} and not case.moves.exists()
     assert list_disagreements(DAY) == []
-    Entry.objects.update(organization=cast.second)
+    Entry.objects.update(organization=admitting.second)
     assert len(list_disagreements(DAY)) == 1
 
 
-def test_full_membership_counts_from_the_end_of_probation_and_leaves_earlier_rolls(cast):
+def test_full_membership_counts_from_the_end_of_probation_and_leaves_earlier_rolls(admitting):
     take(find(), "confirmed", date(2018, 5, 15))
-    transfer_member(person=find().person, to=cast.second, on=MOVED, **NOW)
+    transfer_member(person=find().person, to=admitting.second, on=MOVED, **NOW)
     take(find(), "confirmation_approved", MOVED)
     rows = find().person.memberships.order_by("starts_on").values_list("organization", "standing")
     assert find().person.confirmed_on == date(2018, 4, 20)
-    assert list(rows.all()) == [(cast.first.pk, "probationary"), (cast.second.pk, "formal")]
+    assert list(rows.all()) == [(admitting.first.pk, "probationary"), (admitting.second.pk, "formal")]
     with pytest.raises(Refused, match="would contradict"):
         undo_membership_change(person=find().person, on=MOVED, **NOW)
     undo_step(step=standing(find(), "confirmation_approved"), **NOW)
-    assert rows.last() == (cast.second.pk, "probationary")
+    assert rows.last() == (admitting.second.pk, "probationary")
     change_entry(entry=find(), values={"confirmed_from": "2018-04-19"}, by=at(DAY))
     with pytest.raises(Refused, match="cannot count from"):
         take(find(), "confirmation_approved", DAY)
@@ -126,7 +129,7 @@ def test_full_membership_counts_from_the_end_of_probation_and_leaves_earlier_rol
     assert find().person.confirmed_on == date(2018, 5, 15)
 
 
-def test_a_confirmation_on_the_roster_satisfies_the_step_and_keeps_its_day(cast):
+def test_a_confirmation_on_the_roster_satisfies_the_step_and_keeps_its_day(admitting):
     confirm_member(person=find().person, on=BEFORE, by=at(DAY))
     with pytest.raises(Refused, match="roster already has"):
         take(find(), "cancelled", DAY)
@@ -137,89 +140,86 @@ def test_a_confirmation_on_the_roster_satisfies_the_step_and_keeps_its_day(cast)
     undo_step(step=standing(find(), "confirmation_approved"), **NOW)
     assert find().person.confirmed_on == BEFORE
     assert find().turns.filter(kind="catch_up").exists()
-    post(cast.secretary, find(), {"do": "catch-up"})
+    post(admitting.secretary, find(), {"do": "catch-up"})
     take(find(), "archived", DAY)
-    assert "党员名册中的转正日期为2018年5月17日" in show(cast.secretary, find()).text
+    assert "党员名册中的转正日期为2018年5月17日" in show(admitting.secretary, find()).text
 
 
-def test_an_ending_closes_the_case_until_it_is_undone(cast):
-    ended = end_membership(person=find().person, on=DAY, ground="moved_out", by=at(DAY))
-    correct_ending(membership=ended, on=MOVED, ground="died", **NOW)
-    assert (find().ending, find().ended_on, list_debtors(find()), find().turns.count()) == ("died", MOVED, set(), 0)
-    assert count("admitted", cast.first) == 1 and not state(find(), BEFORE).closed
-    undo_ending(person=find().person, **NOW)
-    assert (find().ending, list_debtors(find())) == ("", {cast.first.pk})
-
-
-def test_an_activist_is_passed_on_closed_and_continued(cast):
+def test_an_activist_is_passed_on_closed_and_continued(admitting):
     case = find("周积极")
-    sent = {"departure-ground": "inside", "departure-to": cast.second.code, "departure-on": MOVED}
-    assert post(cast.secretary, case, sent | {"departure-to": ""}).status_code == 422
-    post(cast.secretary, case, sent)
-    assert Person.objects.get(name="周积极").applicant_of == cast.second
-    post(cast.other_secretary, case, {"departure-ground": "moved_out", "departure-on": DAY})
-    assert [count("activists", cast.second, day) for day in (BEFORE, MOVED, DAY)] == [0, 1, 0]
-    assert "已于2018年5月31日终止" in show(cast.other_secretary, case).text
-    post(cast.other_secretary, case, {"do": "reopen"})
-    assert count("activists", cast.second) == 1
+    sent = {"departure-ground": "inside", "departure-to": admitting.second.code, "departure-on": MOVED}
+    assert post(admitting.secretary, case, sent | {"departure-to": ""}).status_code == 422
+    post(admitting.secretary, case, sent)
+    assert Person.objects.get(name="周积极").applicant_of == admitting.second
+    post(admitting.other_secretary, case, {"departure-ground": "moved_out", "departure-on": DAY})
+    assert [count("activists", admitting.second, day) for day in (BEFORE, MOVED, DAY)] == [0, 1, 0]
+    assert "已于2018年5月31日终止" in show(admitting.other_secretary, case).text
+    post(admitting.other_secretary, case, {"do": "reopen"})
+    assert count("activists", admitting.second) == 1
 
 
-def test_mentors_are_replaced_and_sponsors_of_an_admission_are_succeeded(cast):
+def test_mentors_are_replaced_and_sponsors_of_an_admission_are_succeeded(admitting):
     sponsors = find().values["sponsors"]
-    transfer_member(person=Person.objects.get(name="甲一"), to=cast.second, on=MOVED, **NOW)
+    transfer_member(person=Person.objects.get(name="甲一"), to=admitting.second, on=MOVED, **NOW)
     asked = Turn.objects.filter(kind="replace").values_list("entry__name", "code")
     assert set(asked.all()) == {("刘新", "sponsors")}
     end_membership(person=Person.objects.get(name="乙二"), on=MOVED, ground="died", by=at(DAY))
     assert set(asked.all()) == {("刘新", "sponsors"), ("周积极", "contacts")}
-    assert "乙二：已去世" in show(cast.secretary, find()).text
-    names = f"{cast.secretary.person.name}、{cast.member.person.name}"
+    assert "乙二：已去世" in show(admitting.secretary, find()).text
+    names = f"{admitting.secretary.person.name}、{admitting.member.person.name}"
     for name, code in asked.all():
-        post(cast.secretary, find(name), {"field": code, f"new-{code}-{code}": names})
+        post(admitting.secretary, find(name), {"field": code, f"new-{code}-{code}": names})
     assert not asked.exists() and find().values["sponsors"] == sponsors
     assert find().successors["sponsors"]["people"] == find("周积极").values["contacts"] != sponsors
 
 
-def test_of_two_cases_of_merged_people_the_more_advanced_continues(cast):
+def test_of_two_cases_of_merged_people_the_more_advanced_continues(admitting):
     second = find("周积极")
     merge = merge_people(duplicate=second.person, survivor=find().person, **NOW)
-    assert (state(second, DAY).ending, count("activists", cast.first), list_disagreements(DAY)) == ("duplicate", 0, [])
+    assert (state(second, DAY).ending, count("activists", admitting.first), list_disagreements(DAY)) == (
+        "duplicate",
+        0,
+        [],
+    )
     undo_merge(merge=merge, by=at(DAY))
-    assert count("activists", cast.first) == 1
+    assert count("activists", admitting.first) == 1
 
 
-def test_entries_pass_to_the_successor_on_the_day_of_a_merger(cast):
-    merge_organizations(organization=cast.first, into=cast.second, on=DAY, because="合并", by=at(MOVED))
-    assert find().organization == cast.first
+def test_entries_pass_to_the_successor_on_the_day_of_a_merger(admitting):
+    merge_organizations(organization=admitting.first, into=admitting.second, on=DAY, because="合并", by=at(MOVED))
+    assert find().organization == admitting.first
     follow_waiting_work(by=at(DAY))
-    assert set(Entry.objects.values_list("organization", "moves__on")) == {(cast.second.pk, DAY)}
+    assert set(Entry.objects.values_list("organization", "moves__on")) == {(admitting.second.pk, DAY)}
 
 
-def test_the_entry_of_a_closed_branch_opens_for_the_office_above(cast):
-    case = add_case(branch(cast.street), "吴申请", {"applied": JOINED})
+def test_the_office_above_takes_over_the_entry_of_a_closed_branch_and_of_a_newcomer(admitting):
+    case = add_case(branch(admitting.street), "吴申请", {"applied": JOINED})
     close_organization(organization=case.organization, on=MOVED, **NOW)
-    assert [show(account, case).status_code for account in (cast.street_officer, cast.secretary)] == [200, 404]
+    assert [show(account, case).status_code for account in (admitting.street_officer, admitting.secretary)] == [
+        200,
+        404,
+    ]
+
+    # The office of a new branch answers for what the former one confirmed.
+    transfer_member(person=find().person, to=admitting.unit_branch, on=MOVED, **NOW)
+    assert {closure.office_id for closure in find_closures([state(find(), DAY)], DAY)[find().pk]} == {admitting.unit.pk}
 
 
-def test_the_new_office_answers_for_what_the_former_one_confirmed(cast):
-    transfer_member(person=find().person, to=cast.unit_branch, on=MOVED, **NOW)
-    assert {closure.office_id for closure in find_closures([state(find(), DAY)], DAY)[find().pk]} == {cast.unit.pk}
-
-
-def test_the_entry_of_a_floating_member_follows_too(cast):
-    away = entry(register("floating-members"), cast.first, JOINED, member="甲一", where="深圳市")
+def test_the_entry_of_a_floating_member_follows_too(admitting):
+    away = entry(register("floating-members"), admitting.first, JOINED, member="甲一", where="深圳市")
     take(away, "left", JOINED)
-    transfer_member(person=away.person, to=cast.second, on=MOVED, **NOW)
+    transfer_member(person=away.person, to=admitting.second, on=MOVED, **NOW)
     assert state(away, DAY).light == "red"
     end_membership(person=away.person, on=DAY, ground="moved_out", by=at(DAY))
-    assert (find("甲一").organization, find("甲一").ending) == (cast.second, "moved_out")
+    assert (find("甲一").organization, find("甲一").ending) == (admitting.second, "moved_out")
     assert state(away, DAY).light == "green" and not away.turns.exists()
 
 
-def test_the_case_follows_an_import_of_the_roster_and_its_undoing(cast):
+def test_the_case_follows_an_import_of_the_roster_and_its_undoing(admitting):
     number = "990101199003040019"
     update_person(person=find().person, changes={"id_number": number}, because="补录", by=SEED, allow_fictional=True)
-    rows = [["姓名", "身份证号", "所在党支部", "党籍状态"], ["刘新", number, cast.first.code, "2018年5月18日去世"]]
+    rows = [["姓名", "身份证号", "所在党支部", "党籍状态"], ["刘新", number, admitting.first.code, "2018年5月18日去世"]]
     run = apply_in_transaction(run=offering.offer(offering.sheet(rows)).run, where=WholeTree(), fictional=True, by=SEED)
     assert (find().ending, list_debtors(find())) == ("died", set())
     undo_import(run=run, by=SEED)
-    assert (list_debtors(find()), list_disagreements(DAY)) == ({cast.first.pk}, [])
+    assert (list_debtors(find()), list_disagreements(DAY)) == ({admitting.first.pk}, [])

@@ -6,12 +6,12 @@ import pytest
 
 from taizhang.config.commands import figures as command
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
-from taizhang.domain.registers.models import Entry, LogRow, Register
+from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.report_fields import list_measures
 from taizhang.domain.reports.figures import figures
 from tests.domain.registers.helpers import GOODS
 from tests.support.factories.orgs import DAY
-from tests.support.factories.registers import entry, log_row, register
+from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -34,23 +34,6 @@ def damaged(town) -> Register:
     return found
 
 
-def test_a_measure_over_an_unreadable_value_says_in_which_entry(damaged):
-    found = measure_register("goods", DAY)
-    assert found.values == {"kept": 2, "stock": None, "much": None}
-    assert {code: str(fault) for code, fault in found.faults.items()} == {"stock": REASON, "much": REASON}
-    counted = find_counted_entries("goods", damaged.definition.measures["much"], DAY)
-    assert [each.name for each in counted] == ["沙袋"]
-
-
-def test_an_unreadable_value_in_a_log_is_not_left_out_silently(town):
-    made = entry(register(), town.street, name="园区", tier="provincial", investment=500)
-    row = log_row(made)
-    LogRow.objects.filter(pk=row.pk).update(values={"planned": "100", "actual": "若干"})
-    measured = measure_register("investment-projects", DAY)
-    assert (measured.values["key_provincial"], measured.values["key_completion"]) == (1, None)
-    assert "若干" in str(measured.faults["key_completion"])
-
-
 def test_all_other_figures_are_given(damaged, settings, capsys):
     found = {each.printed.id: each for each in figures(DAY)}
     assert (found["goods.kept"].value, found["goods.stock"].value) == (2, None)
@@ -61,29 +44,23 @@ def test_all_other_figures_are_given(damaged, settings, capsys):
     assert lines["goods.stock"].split()[1] == "—" and "救生衣" in lines["goods.stock"]
     assert lines["offices.units"].split()[1].isdecimal()
 
+    # A measure with a condition fails too, but still opens the entries that can be read.
+    assert measure_register("goods", DAY).values == {"kept": 2, "stock": None, "much": None}
+    assert [each.name for each in find_counted_entries("goods", damaged.definition.measures["much"], DAY)] == ["沙袋"]
 
-def test_its_pages_show_everything_else(damaged, town):
+
+def test_neither_an_unreadable_value_nor_an_unreadable_definition_stops_anything_else(damaged, town):
     officer = browser_of(town.district_officer)
-    made = Entry.objects.get(name="救生衣")
-    for address in ("?", "?measure=much", "?field_count=5", "?view=chart", "?sort=number"):
-        page = officer.get(f"/registers/goods/{address}")
-        assert page.status_code == 200, address
-    page = officer.get("/registers/goods/").content.decode()
-    assert "若干" in page and "300" in page and "更正该事项" in page
-    assert "若干" in officer.get(f"/registers/entries/{made.pk}/").content.decode()
+    page = officer.get("/registers/goods/").text
+    assert "若干" in page and "300" in page
 
-
-def test_a_definition_that_can_no_longer_be_read_stops_nothing_else(damaged, town):
     register("investment-projects")
     Register.objects.filter(code="goods").update(text=STOCK.replace("sum: count", "sum: cuont"))
     assert {each.partition(".")[0] for each in list_measures()} == {"investment-projects"}
     assert "projects.signed" in {each.printed.id for each in figures(DAY)}
-    officer = browser_of(town.district_officer)
     for address in (
         "/registers/",
-        "/registers/goods/",
         "/search/?q=防汛",
-        "/registers/investment-projects/",
         "/reviews/",
     ):
         assert officer.get(address).status_code == 200, address

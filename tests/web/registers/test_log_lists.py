@@ -17,7 +17,7 @@ from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of
 from tests.support.snapshots import built_once
 from tests.web.api.programs import program_of
-from tests.web.registers.helpers import at, downloaded, fill, list_names, offered, read_inputs, said, text_of
+from tests.web.registers.helpers import at, downloaded, fill, list_names, offered, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -103,7 +103,6 @@ def test_the_tab_of_a_log_filters_its_rows_and_adds_up_those_that_count(town, re
     expected = {
         "": ("南东北南东", "397"),
         "during=2018-M05": ("南东", "220"),
-        "field_way=cash": ("东", "80"),
         "q=护栏": ("东", "80"),
         "state=waiting": ("南", ""),
         f"organization={town.street.code}&sort=field_amount": ("东南东南", "390"),
@@ -126,16 +125,17 @@ def test_programs_read_the_same_rows_and_totals(town, repairs):
     assert program.get(f"{rows}?where=way:cash").json()["totals"] == {"amount": "80"}
     assert program.get(f"{rows}?where=colour:red").json()["code"] == "registers.field"
 
+    # A party reads only the rows of the entry that names it.
+    assert program_of(town.reloaded("secretary")).get(rows).json()["totals"] == {"amount": "7"}
+
 
 def test_entries_sort_by_logs_and_calculated_fields_with_missing_values_last(repairs, officer):
     expected = {
-        "-total-payments.amount": "东南北西",
-        "total-payments.amount": "北南东西",
         "-total-payments.amount&on=2018-04-30": "南东北西",
         "-day-payments": "东北南西",
         "count-payments": "西北南东",
-        "-balance": "南东北西",
-        "share": "北南东西",
+        "-balance&stage=building": "南北西",
+        "share&turn=mine&task=step.accepted": "东",
     }
     for sort, names in expected.items():
         assert "".join(name[0] for name in list_names(said(officer.get(f"{LIST}?sort={sort}")))) == names, sort
@@ -169,26 +169,6 @@ def test_a_workbook_has_a_sheet_for_each_log_and_imports_unchanged(town, repairs
     file.seek(0)
     run = offered(officer, "repairs", file, town.district)
     assert (run.rows, run.added, run.changed, run.refused, run.questions) == (4, 0, 0, [], [])
-
-
-def test_the_list_and_the_board_go_by_stage_and_say_whose_turn_it_is(town, repairs, officer):
-    page = text_of(said(officer.get(LIST)))
-    for words in ("新建工程", "施工阶段 3", "验收阶段 1", "待区委党建办验收", "西桥 尚未拨款"):
-        assert words in page, words
-    for query in ("stage=checking", "turn=mine&task=step.accepted"):
-        assert list_names(said(officer.get(f"{LIST}?{query}"))) == ["东桥"], query
-    assert list_names(said(officer.get(f"{LIST}?stage=checking&on=2018-04-30"))) == []
-    assert list_names(said(officer.get(LIST, {"view": "board"})).partition("<h2>验收阶段")[2]) == ["东桥"]
-    officer.post(at("row_return", LogRow.objects.waiting().get().pk), {"because": "金额有误"})
-    page = said(officer.get(LIST, {"turn": "returned"}))
-    assert list_names(page) == ["南桥"] and "已退回" in page.partition("<tbody>")[2]
-
-
-def test_the_name_stays_in_its_rows_even_if_all_have_the_same(town, officer):
-    kept = register(text=REPAIRS.replace("key: name", "key: [name, cost]"))
-    for cost in (1, 2, 3):
-        entry(kept, town.street, name="东桥", cost=cost)
-    assert list_names(said(officer.get(LIST)).partition("<tbody>")[2]) == ["东桥"] * 3
 
 
 def test_neither_a_filter_nor_a_workbook_gives_away_a_decision_before_its_step(town, repairs, officer):

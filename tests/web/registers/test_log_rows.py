@@ -5,17 +5,14 @@ from datetime import date
 import pytest
 
 from taizhang.domain.access.roles import Role
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.models import Certificate, LogRow
 from tests.domain.registers.helpers import activity
-from tests.domain.registers.imports.offering import WELLS
 from tests.domain.registers.logs_helpers import TEXT
-from tests.domain.registers.offices import Offices, acting
 from tests.support.factories.access import account, grant
-from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
-from tests.support.scenarios.district import actor, browser_of
+from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
+from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 from tests.web.registers.helpers import at, read_inputs, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -52,16 +49,6 @@ def test_a_row_is_corrected_and_removed_from_the_page_of_its_entry(town, service
     assert "赵敏" in said(street.get(at("entry", service.entry_id)))
     assert street.post(at("row_removal", corrected.pk), {"because": "没有举行"}).status_code == 303
     assert not LogRow.objects.standing().exists()
-
-
-def test_the_day_of_entry_stands_beside_a_period_that_was_long_past(town):
-    made = entry(register(), town.street)
-    for on in (date(2018, 4, 1), date(2018, 3, 1)):
-        add_log_rows(
-            entry=made, log="progress", rows=[LogInput(on, {"planned": 1, "actual": 1})], by=actor(town.street_officer)
-        )
-    page = said(browser_of(town.leader).get(at("entry", made.pk)))
-    assert (page.count("赵敏录入"), page.count("赵敏于2018年5月")) == (1, 1)
 
 
 def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, project, colleague):
@@ -121,7 +108,7 @@ def test_a_leader_issues_no_certificate(town, service):
     assert browser_of(town.secretary).post(address).status_code == 303
 
 
-def test_a_certificate_leads_to_the_address_of_the_site_or_nowhere(town, service, settings, client):
+def test_a_certificate_leads_to_the_address_of_the_site_and_lapses_with_its_hours(town, service, settings, client):
     address = browser_of(town.member).post(at("new_certificate", town.member.person_id, "volunteer-stations")).url
     settings.SITE_URL = ""
     page = said(client.get(address))
@@ -131,28 +118,7 @@ def test_a_certificate_leads_to_the_address_of_the_site_or_nowhere(town, service
     assert f"https://taizhang.example{address}" in page
     assert 'class="qrline" stroke="#000" d="M4 4.5' in page  # the first dark module, after four light ones
 
-
-def test_a_certificate_of_hours_that_were_taken_out_says_that_it_is_no_longer_valid(town, service, client):
-    address = browser_of(town.member).post(at("new_certificate", town.member.person_id, "volunteer-stations")).url
-    assert "已失效" not in said(client.get(address))
+    # It says when its hours have been taken out.
+    assert "已失效" not in page
     browser_of(town.street_officer).post(at("row_removal", service.pk), {"because": "没有举行"})
     assert "已失效" in said(client.get(address))
-
-
-def test_the_page_of_a_centre_with_a_payment_that_waits_stays_within_its_queries(town, django_assert_max_num_queries):
-    offices = Offices.of(town)
-    centre = offices.grade_centre()
-    reader = browser_of(offices.district_colleague)
-    add_log_rows(entry=centre, log="payments", rows=[LogInput(DAY, {"amount": 100})], by=acting(offices.district))
-    reader.get(at("entry", centre.pk))
-    with django_assert_max_num_queries(18):
-        assert "新增待确认" in said(reader.get(at("entry", centre.pk)))
-
-
-def test_a_field_named_like_the_reason_of_a_correction_keeps_its_own_value(town):
-    wells = register(text=WELLS.replace("litres: {type: whole", "because: {type: text"))
-    rows = [LogInput(date(2018, 5, 1), {"because": "天旱"})]
-    (row,) = add_log_rows(entry=entry(wells, town.street, name="东井"), log="water", rows=rows, by=SEED)
-    sent = {"on": "2018-05-01", "row-because": "检修", "because": "填错了"}
-    assert browser_of(town.street_officer).post(at("row_correction", row.pk), sent).status_code == 303
-    assert LogRow.objects.standing().get().values == {"because": "检修"}

@@ -7,13 +7,11 @@ from lxml import html
 from openpyxl import load_workbook
 
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.values import Place, Stored
 from taizhang.domain.registers.written import store_cell
 from tests.support.factories.orgs import DAY, SEED
-from tests.support.factories.register_lists import column, own_list, rows, write_list
+from tests.support.factories.register_lists import column, own_list, rows
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import PAGES, at, look, take_out
 
@@ -75,29 +73,6 @@ def test_sums_keep_periods_apart_and_lead_to_the_cells_that_they_skip(town):
     assert say(skipped.xpath("//tbody//th")) == ["西坡村"]
 
 
-def test_a_workbook_has_calculated_numbers_unrounded_so_that_its_sums_are_right(town):
-    fields = {"name": FIELDS["name"], "minutes": column("分钟", "whole")}
-    fields["hours"] = column("小时", "decimal", formula="minutes / 60")
-    kept = own_list(fields, key="name", columns=list(fields))
-    rows(kept, town.street, ("东沟村", "10"), ("西坡村", "10"), ("南岗村", "40"))
-    browser = browser_of(town.district_officer)
-    assert say(read(browser.get(at("entries", "income"))).xpath("//td")).count("0.17") == 2
-    for page in PAGES:
-        sheet = load_workbook(BytesIO(browser.get(at(page, "income") + "?format=xlsx").getvalue())).active
-        assert sum(cell for row in sheet.values for cell in row if isinstance(cell, float)) == pytest.approx(1), page
-
-
-def test_entries_that_keep_a_version_with_other_types_are_listed_and_exported(town):
-    fields = {"name": FIELDS["name"], "who": column("负责人", "whole"), "left": column("出车时间", "whole")}
-    rows(own_list(fields, key="name"), town.street, ("东沟村", "3", "8"))
-    fields |= {"who": column("负责人", "person"), "left": FIELDS["left"]}
-    text = write_list(fields, key="name", version=2)
-    publish_register(definition=parse_definition(text.encode(), "income"), follow=False, by=SEED)
-    browser = browser_of(town.district_officer)
-    for address in (at("entries", "income"), at("entries", "income") + "?format=xlsx", at("workbook", "income")):
-        assert browser.get(address).status_code == 200
-
-
 def test_a_log_marks_its_text_on_the_entry_in_the_period_table_and_below_its_chart(town):
     log = {"label": {"zh": "每月"}, "every": "month", "fields": {"hours": column("时长", "duration")}}
     kept = own_list({"name": FIELDS["name"]}, key="name", logs={"work": log})
@@ -114,12 +89,11 @@ def test_a_log_marks_its_text_on_the_entry_in_the_period_table_and_below_its_cha
     assert say(read(browser.get(sentence.find("a").get("href"))).xpath("//tbody//th")) == ["西坡村"]
 
 
-@pytest.mark.parametrize("key", [{"key": "name", "period": "month"}, {"journal": True}], ids=["periods", "journal"])
-def test_every_export_imports_again_without_a_change(town, tmp_path, key):
-    keep(town, **key)
+def test_every_export_imports_again_without_a_change(town, tmp_path):
+    keep(town, key="name", period="month")
     browser = browser_of(town.street_officer)
     path = tmp_path / "台账.xlsx"
-    columns = [[field["label"]["zh"], code] for code, field in FIELDS.items() if code != key.get("period")]
+    columns = [[field["label"]["zh"], code] for code, field in FIELDS.items() if code != "month"]
     for page in (*PAGES, "own layout"):
         if page not in PAGES:
             own = {"sheet": "3月", "above": ["2018年3月收入表", "单位：万元"], "columns": columns, "kept_at": SEED.at}

@@ -28,6 +28,7 @@ from tests.support.factories.inspections import untrue_finding
 from tests.support.factories.orgs import DAY
 from tests.support.factories.step_meetings import MATTERS, proposed_matter
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, problem, program_of
 from tests.web.registers.helpers import at, said
 from tests.web.registers.papers_helpers import download
@@ -72,6 +73,7 @@ class Village:
 
 
 @pytest.fixture
+@built_once
 def village(town) -> Village:
     return Village(town)
 

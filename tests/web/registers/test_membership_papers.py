@@ -22,7 +22,6 @@ from taizhang.domain.registers.supplied import find_supplied
 from taizhang.domain.registers.word_forms.catalogue import BuiltForm
 from taizhang.domain.registers.word_forms.documents import BLANK, write_documents
 from taizhang.domain.registers.word_forms.plan import plan_documents
-from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
 from tests.kernel.word.helpers import unpack
 from tests.support.factories.dues import overpayment
@@ -36,7 +35,7 @@ TODAY = date(2026, 12, 16)
 VOTE = MeetingCount(expected=12, present=10, yes=9, abstain=1)
 
 
-def begin(branch: Organization, until: str, on: date, today: date, *, is_earlier: bool = False) -> Entry:
+def begin(branch: Organization, until: str, on: date, today: date) -> Entry:
     """A case under the edition of today, whose last step was taken on a day."""
     edition = register(text=find_supplied(today)["joining-the-party"].text)
     order = edition.definition.order
@@ -45,9 +44,7 @@ def begin(branch: Organization, until: str, on: date, today: date, *, is_earlier
     days = {
         code: date(on.year - 2, 1, 8) if place < 5 else on for place, code in enumerate(order[: order.index(until) + 1])
     }
-    history = EntryHistory(
-        EntryInput(branch, values, days["applied"]), days, before_start=frozenset(days if is_earlier else ())
-    )
+    history = EntryHistory(EntryInput(branch, values, days["applied"]), days)
     return take_over_entries(register=edition, entries=[history], by=at(today))[0]
 
 
@@ -115,15 +112,6 @@ def test_only_the_office_is_offered_the_draft_of_its_decision(town):
     assert "paper-pre_examination" in officer.get(address).text
     draft = download(officer, case, "paper-pre_examination")
     assert "第十九条" in draft and "合格" not in draft
-
-
-def test_steps_from_before_the_entry_have_no_papers(town):
-    case = begin(town.first, "pre_examined", date(2018, 5, 2), DAY, is_earlier=True)
-    archive = browser_of(town.street_officer).get(reverse("registers:document", args=[case.pk]), {"download": "all"})
-    names = " ".join(unpack(archive.content))
-    assert "全程纪实表" in names and "备案" not in names and "预审" not in names
-    with refused("templates.no-entry"):
-        write(case, "pre_examination", DAY)
 
 
 def test_the_letter_has_its_addressee_its_validity_and_only_recorded_dues(town):

@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.factories.registers import as_imported, entry
 from tests.support.scenarios.district import browser_of
-from tests.web.api.programs import new, program_of
+from tests.web.api.programs import program_of
 from tests.web.registers.helpers import (
     MOBILE,
     NUMBER,
@@ -61,27 +61,12 @@ def test_marked_text_is_shown_beside_its_field_until_it_is_replaced_or_cleared(t
     assert "上门" not in said(officer.get(at("new", "trial")))
 
 
-def test_a_program_reads_the_texts_and_sends_the_values_back_without_a_change(town, made):
-    program = program_of(town.street_officer)
-    address = f"registers/entries/{made.pk}"
-    read = program.get(address)
-    assert read.json()["values"] == {"name": "甲", "out": "2018-05-02T08:30", "away": "30:45", "way": "a"}
-    assert read.json()["written"] == {
-        "pay": "待定",
-        "begun": "年底前",
-        "out": "2018/5/2 8:30",
-        "phone": "129****0031（儿子）",
-    }
-    answer = program.put(address, {"id": new(), "values": read.json()["values"]}, if_match=read.headers["ETag"])
-    assert answer.status_code == 200 and not made.corrections.exists()
-    answer = program.put(address, {"id": new(), "values": {"pay": None}}, if_match=read.headers["ETag"])
-    assert "pay" not in answer.json()["written"]
-
-
 def test_a_protected_number_in_marked_text_is_shown_only_with_a_reason(town):
     trial = publish(*FIELDS)
     cells = {"pay": f"见{NUMBER}", "phone": f"{MOBILE}（儿子）"}
     made = entry(trial, town.street, **as_imported(trial.definition.fields, CELLS | cells))
+    written = program_of(town.street_officer).get(f"registers/entries/{made.pk}").json()["written"]
+    assert (written["begun"], written["phone"]) == ("年底前", "129****0031（儿子）") and NUMBER not in written["pay"]
     officer = browser_of(town.street_officer)
     for code, text in cells.items():
         assert text in said(officer.post(at("reveal", made.pk), {"what": code, "because": "核对"}))

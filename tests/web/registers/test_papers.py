@@ -16,6 +16,7 @@ from tests.kernel.word.helpers import unpack
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
 from tests.web.registers.helpers import at
 from tests.web.registers.papers_helpers import download, read
@@ -57,6 +58,7 @@ PHONE = "12900000042"
 
 
 @pytest.fixture
+@built_once
 def grant(town) -> Entry:
     """A grant that the street has decided, and the district has yet to confirm."""
     asked = entry(register(text=GRANTS), town.first, date(2018, 5, 1), name="{{cost}}书屋", phone=PHONE)

@@ -90,13 +90,6 @@ def test_access_follows_the_field_and_a_merger(town, goal):
     )
 
 
-def test_a_sealed_entry_needs_the_right_to_reveal(town):
-    sealed = entry(register(text=TEXT + "sensitive: true"), town.district, name="整治背街", lead="HJ1")
-    for account, may in ((town.secretary, True), (town.recorder, False)):
-        assert sees(account, sealed) is may
-        assert (sealed.name in browser_of(account).get("/search/?q=整治", follow=True).text) is may
-
-
 def test_a_party_reports_and_takes_its_step_with_its_fields(town, goal):
     client = browser_of(town.secretary)
     fill(client, {f"{goal.pk}-done": "3", f"{goal.pk}-who": "王师傅"}, code="goals")
@@ -112,7 +105,7 @@ def test_a_party_reports_and_takes_its_step_with_its_fields(town, goal):
         take_step(entry=goal, step="filed", on=DAY, by=actor(town.secretary, NOW))
 
 
-def test_the_actions_refuse_a_party_everything_else(town, goal):
+def test_a_party_is_refused_everything_else(town, goal):
     read_only = entry(goal.register, town.district, name="整治校园", partner="HJ1")
     by = actor(town.secretary, NOW)
     for act, arguments in (
@@ -126,3 +119,7 @@ def test_the_actions_refuse_a_party_everything_else(town, goal):
             act(**arguments, by=by)
     with refused("registers.person"):
         add_log_rows(entry=goal, log="progress", rows=[LogInput(DAY, {"who": "陈玉梅"})], by=by)
+
+    # Once the register is sealed, a party needs the right to reveal.
+    register(text=TEXT.replace("version: 1", "version: 2") + "sensitive: true")
+    assert [sees(account, goal) for account in (town.secretary, town.recorder)] == [True, False]

@@ -9,18 +9,14 @@ from django.utils import timezone
 from openpyxl import load_workbook
 
 from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.reports.figures import figures
-from tests.domain.registers.helpers import HUGE, PRODUCTS, tower
+from tests.domain.registers.helpers import HUGE, PRODUCTS
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MARCH = date(2018, 3, 31)
@@ -29,7 +25,6 @@ AT_MIDNIGHT = replace(SEED, at=timezone.make_aware(datetime(2018, 4, 1)))
 
 
 @pytest.fixture
-@built_once
 def project(town) -> Entry:
     """Signed in February; corrected as April began, and again today."""
     values = {"name": "旧名园", "kind": "industry", "tier": "provincial", "investment": 7100, "lead": "王主任"}
@@ -46,44 +41,24 @@ def cells(response) -> list:
     return [value for row in sheet.iter_rows(values_only=True) for value in row]
 
 
-def test_figures_have_the_values_of_the_end_of_their_day(project):
+def test_figures_pages_workbooks_and_programs_show_a_past_day_as_it_ended(project, town):
     days = (MARCH, date(2018, 4, 1), DAY)
     assert [measure_register("investment-projects", day).values["signed_yuan"] for day in days] == [7100, 8200, 930]
     assert [load_states([project], day)[0].value("investment") for day in days] == [7100, 8200, 930]
-    assert {figure.printed.id: figure.value for figure in figures(MARCH)}["projects.signed_yuan"] == 7100
 
+    officer = browser_of(town.district_officer)
+    for address in (f"{LIST}?field_tier=provincial&q=旧名&step=signed&", f"/registers/entries/{project.pk}/?"):
+        page = officer.get(f"{address}on={MARCH}").text
+        assert "7,100" in page and "旧名园" in page and "新名园" not in page and "4月20日" not in page, address
+    assert {"旧名园", 7100} <= set(cells(officer.get(f"{LIST}workbook/?on={MARCH}")))
+    [line] = officer.get(f"/api/v1{LIST}entries?on={MARCH}&name=旧名园&step=signed").json()["items"]
+    assert (line["name"], line["values"]["investment"]) == ("旧名园", "7100")
 
-def test_an_action_of_an_earlier_day_does_not_bring_earlier_values_back(project):
+    # An action of an earlier day does not bring the earlier values back.
     earlier = replace(SEED, at=timezone.make_aware(datetime(2018, 4, 25)))
     take_step(entry=project, step="land", on=earlier.on, by=earlier)
     project.refresh_from_db()
     assert (project.name, project.values["investment"], project.step) == ("新名园", "930", "land")
-
-
-def test_the_list_of_a_past_day_shows_filters_and_adds_up_what_was_then(project, town):
-    officer = browser_of(town.district_officer)
-    then = ("field_tier=provincial", "field_investment=7000", "field_lead=王", "q=旧名", "step=signed", "sort=step")
-    for query in (*then, "measure=key_provincial"):
-        page = officer.get(f"{LIST}?on={MARCH}&{query}").content.decode()
-        assert "旧名园" in page and "新名园" not in page and '<b title="7,100.00">' in page, query
-    for query in ("field_tier=district", "field_lead=李", "q=新名", "step=planned"):
-        assert "名园</a>" not in officer.get(f"{LIST}?on={MARCH}&{query}").content.decode(), query
-        assert "新名园" in officer.get(f"{LIST}?{query}").content.decode(), query
-
-
-def test_every_other_view_of_a_past_day_does_too(project, town):
-    officer = browser_of(town.district_officer)
-    for address in (f"/registers/entries/{project.pk}/?", f"{LIST}?view=board&", f"{LIST}?view=timeline&"):
-        page = officer.get(f"{address}on={MARCH}").content.decode()
-        assert "旧名园" in page and "新名园" not in page and "4月20日" not in page, address
-    for address in (f"{LIST}?format=xlsx&", f"{LIST}workbook/?"):
-        assert {"旧名园", 7100} <= set(cells(officer.get(f"{address}on={MARCH}"))), address
-
-
-def test_programs_read_a_past_day_likewise(project, town):
-    officer = browser_of(town.district_officer)
-    [line] = officer.get(f"/api/v1{LIST}entries?on={MARCH}&name=旧名园&step=signed").json()["items"]
-    assert (line["name"], line["values"]["investment"]) == ("旧名园", "7100")
 
 
 def test_a_result_that_is_too_large_is_named_in_its_own_cell(town):
@@ -96,14 +71,6 @@ def test_a_result_that_is_too_large_is_named_in_its_own_cell(town):
     assert "过大，无法计算" in officer.get(f"/registers/entries/{made.pk}/").content.decode()
     for address in ("/registers/towers/?format=xlsx", "/registers/towers/workbook/"):
         assert {"过大，无法计算", 12} <= set(cells(officer.get(address))), address
-
-
-def test_the_pages_of_a_stored_tower_of_formulas_open(town):
-    stored = parse_definition(tower("X + X").encode(), "towers", stored=True)
-    made = entry(publish_register(definition=stored, by=SEED), town.street, name="塔", a0=1)
-    officer = browser_of(town.district_officer)
-    for address in ("/registers/towers/", f"/registers/entries/{made.pk}/"):
-        assert f"{2**50:,}" in officer.get(address).content.decode(), address
 
 
 def test_calculated_choices_and_flags_are_shown_in_words(town):

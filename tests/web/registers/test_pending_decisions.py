@@ -10,7 +10,7 @@ from tests.web.registers.helpers import TEXT, at, said
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-def test_only_the_deciding_office_sorts_by_a_decision_and_reads_it_in_the_grid(town):
+def test_only_the_deciding_office_sorts_by_a_decision_adds_it_up_and_reads_it_in_the_grid(town):
     halls = register(text=TEXT.replace("verdict: {type: text", "verdict: {type: money") + "columns: [verdict]")
     amounts = {"甲室": 200, "乙室": 987654, "丙室": 100}
     for name, verdict in amounts.items():
@@ -19,6 +19,7 @@ def test_only_the_deciding_office_sorts_by_a_decision_and_reads_it_in_the_grid(t
         browser = browser_of(account)
         page = said(browser.get(at("entries", "halls"), {"sort": "-verdict"}))
         assert (min(amounts, key=page.index) == "乙室") is knows
+        assert ("987,954" in page) is knows  # the sum
         assert ("987654" in said(browser.get(at("grid", "halls")))) is knows
 
 

@@ -31,6 +31,7 @@ def test_what_is_offered_for_the_chosen_organisation_and_day_is_accepted(town):
     assert len(offer("mentors", "q=wsf&day=2018-05-30")) == 1
     made = entry(trial, town.street, name="甲", mentors="、".join(offer("mentors", "q=wsf&day=no")))
     assert set(made.values["mentors"]) == {str(twin.pk), str(town.member.person_id)}
+    entry(trial, town.street, name="乙")
     assert offer("earlier", "q=甲") == [f"{made.number} 甲"]
 
 

@@ -21,11 +21,10 @@ def officer(town):
 def test_a_register_is_withdrawn_on_its_page_with_a_reason(town, officer):
     register(text=UMBRELLAS)
     made = entry(register(text=GOODS), town.street, name="沙袋")
+    readers = (officer, browser_of(town.street_officer))
+    assert ["/goods/withdrawal/" in reader.get("/registers/goods/").text for reader in readers] == [True, False]
     for code in ("lost-umbrellas", "goods"):
-        address = f"/registers/{code}/withdrawal/"
-        assert address in officer.get(f"/registers/{code}/").content.decode()
-        assert address not in browser_of(town.street_officer).get(f"/registers/{code}/").content.decode()
-        officer.post(address, {"because": "发错了"})
+        officer.post(f"/registers/{code}/withdrawal/", {"because": "发错了"})
     assert Register.objects.get().code == "goods"
     page = officer.get("/registers/").content.decode()
     assert "失物雨伞" not in page and "撤回" in page

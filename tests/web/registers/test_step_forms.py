@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from lxml import html
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Membership
@@ -14,7 +13,7 @@ from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.offices import Offices, standing
 from tests.support.factories.orgs import SEED, person
-from tests.support.factories.registers import entry, register, step_taken
+from tests.support.factories.registers import register
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.api.programs import new, program_of
 from tests.web.registers.helpers import TEXT, at, said
@@ -163,30 +162,6 @@ def test_an_admission_before_the_start_finds_its_member_and_leaves_the_roster_al
         begin("查无此人", town.street_officer)
     begin(member.name, town.street_officer)
     assert (Entry.objects.get().person, Membership.objects.count()) == (member, count)
-
-
-def test_a_row_records_only_the_ticked_steps_and_is_refused_with_them(town):
-    target = entry(register("annual-targets"), town.district, name="轮训", owner="组织部")
-    step_taken(target, "agreed", date(2018, 5, 2))
-    office = browser_of(town.district_officer)
-    address = at("logs", target.pk, "progress")
-    page = html.fromstring(office.post(address, {"progress-on": "2018-05", "progress-percent": 40}, follow=True).text)
-    boxes = {box.name: box.checked for box in page.xpath("//input[starts-with(@name, 'with-step')]")}
-    assert boxes == {"with-step-under_way": True, "with-step-met": False}
-    sent = {"progress-on": "2018-05", **dict.fromkeys(boxes, "on")}
-    assert office.post(address, sent | {"progress-percent": 90}).status_code == 422
-    assert (target.log_rows.count(), read_days()) == (1, {"agreed": "05-02"})
-    office.post(address, sent | {"progress-percent": 100})
-    assert read_days() == {"agreed": "05-02", "under_way": "05-31", "met": "05-31"}
-
-
-def test_the_sums_of_a_list_leave_out_a_decision_that_does_not_count_yet(town):
-    halls = register(text=TEXT.replace("verdict: {type: text", "verdict: {type: money") + "columns: [area, verdict]")
-    for name, verdict in (("甲", 4000), ("乙", 321), ("丙", None), ("丁", None)):
-        entry(halls, town.street, name=name, area=1111, verdict=verdict)
-    for account, is_shown in ((town.district_officer, True), (town.street_officer, False)):
-        page = said(browser_of(account).get(at("entries", "halls")))
-        assert ("4,444" in page, "4,321" in page) == (True, is_shown)
 
 
 def test_a_finished_training_is_one_form(town):

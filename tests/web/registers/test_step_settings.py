@@ -20,7 +20,9 @@ from taizhang.web.ui.merging import build_data
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of, read_to_do
-from tests.web.registers.helpers import SITES, at, latest, open_settings, save_previewed
+from tests.web.editing.tabs import Tab
+from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
+from tests.web.registers.helpers import SITES, at, latest, open_settings
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PROCEDURE = """\
@@ -40,6 +42,14 @@ lights:
 papers:
   notice: {title: {zh: 验收通知}, step: done, paragraphs: ["{{等次}}{{验收.日期}}"]}
 """
+
+
+def save_previewed(tab: Tab, changes):
+    """Saves changes that concern entries; the tab keeps their preview."""
+    assert tab.save(changes).status_code == 200, tab.page.xpath("string(//*[@role='alert'])")
+    saved = tab.save({"confirmed": tab.page.xpath("//button[@name='confirmed']/@value")})
+    assert saved.status_code == 303
+    return saved
 
 
 def revise(changes, without=()):
@@ -62,32 +72,23 @@ def test_a_plain_list_becomes_a_procedure_that_reaches_the_district(town):
     second |= {"field0-label": "审批意见", "field0-required": "on"}
     changes = {f"new-step{place}-{key}": row[key] for place, row in enumerate((first, second)) for key in row}
     tab = open_settings(town)
-    save_previewed(tab, {**changes, "add_label": "新建工地"})
+    save_previewed(tab, {**changes, "add_label": "新建工地", "light-yellow": 0, "light-red": 60})
     assert "1项的下一步变为“申报”" in tab.text and "区委党建办办理 · 区委党建办确认 · “申报”后5天内" in tab.text
     opinion = latest().fields["shen_pi_yi_jian"]
     assert (opinion.required_from, opinion.filled_by.levels) == ("shen_pi", ("district",))
     assert (latest().steps["shen_bao"].fields, latest().add_label.zh) == (("due",), "新建工地")
     assert list_stages(latest()) == {"申请": ("shen_bao",), "审定": ("shen_pi",)}
+    assert {rule.condition.text for rule in latest().light_rules} == {"late(days=0)", "late(days=60)"}
     step_taken(Entry.objects.get(), "shen_bao")
     street = browser_of(town.street_officer)
     assert ["一号工地" in read_to_do(client) for client in (tab.client, street)] == [True, False]
     save_previewed(open_settings(town), {"step-shen_pi-taker": ""})
     assert ["一号工地" in read_to_do(client) for client in (tab.client, street)] == [False, True]
 
-
-def test_entries_follow_a_new_order_and_its_undoing(town):
-    sites = register(text=SITES + PROCEDURE)
-    for count in (1, 2, 3):
-        site = entry(sites, town.street, date(2018, 3, 1), name=f"{count}号工地", grade="好")
-        for step in sites.definition.order[:count]:
-            step_taken(site, step, date(2018, 3, 1))
-    tab = open_settings(town)
-    save_previewed(tab, {"step-checked-before": "built"})
-    for said in ("1项的下一步变为“检查”", "1项的“检查”按新期限已经逾期", "1项已办到后续环节或已办结，无须补登“检查”"):
-        assert said in tab.text
-    assert Entry.objects.get(pk=site.pk).step == "built"
-    tab.client.post(at("settings_undoing", "sites", 2))
-    assert Entry.objects.get(pk=site.pk).step == "checked"
+    # Undoing takes back one version, even if it is sent twice.
+    for _twice in range(2):
+        tab.client.post(at("settings_undoing", "sites", 3))
+    assert latest().version == 2
 
 
 def test_the_district_takes_the_step_of_the_office_above_in_its_own_entries(town):

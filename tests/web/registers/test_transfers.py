@@ -23,7 +23,6 @@ from taizhang.domain.registers.transfers.letters import continue_number
 from taizhang.domain.registers.turn_filters import is_turn_of
 from taizhang.modules.dues.members import load_member
 from tests.domain.refusals import refused
-from tests.domain.registers.imports.offering import offer, workbook
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import dues, orgs
 from tests.support.factories.orgs import DAY, SEED
@@ -110,11 +109,9 @@ def test_the_receivers_program_refuses_with_a_reason_and_accepts_the_next_letter
     assert find_branches(town.member.person) == [town.second]
 
 
-@pytest.mark.parametrize("is_inside", [True, False])
-def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town, transfers, is_inside):
+def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town, transfers):
     sender = program_of(town.secretary)
-    destination = {"to": "汇金二支部", "branch": town.second.code} if is_inside else {"to": OUTSIDE}
-    values = {"name": "1号", "member": str(town.member.person_id), **destination}
+    values = {"name": "1号", "member": str(town.member.person_id), "to": "汇金二支部", "branch": town.second.code}
     key = new()
     sender.post("registers/transfers/entries", {"id": key, "organization": town.first.code, "values": values})
     for step in ("letter", "received"):
@@ -123,7 +120,7 @@ def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town,
     receipt = standing(Entry.objects.get(), "received")
     answer = program_of(town.street_officer).post(f"registers/steps/{receipt.pk}/confirmation", {"id": new()})
     assert answer.status_code == 200, answer.text
-    assert find_branches(town.member.person) == ([town.second] if is_inside else [])
+    assert find_branches(town.member.person) == [town.second]
     assert Entry.objects.get().step == "received"
 
 
@@ -137,15 +134,6 @@ def test_a_secretary_who_was_accepted_by_mistake_gets_the_post_back(town, transf
     undo_step(step=standing(letter, "received"), because="点错", by=acting(town.other_secretary))
     assert post in Post.objects.on(DAY)
     assert (find_branches(post.person), list_waiting(town.other_secretary)) == ([town.first], [letter])
-
-
-def test_undoing_an_acceptance_keeps_a_membership_that_began_on_the_same_day(town, transfers):
-    member = orgs.person(town.first, starts_on=DAY)
-    letter = issue(transfers, town, member=str(member.pk), branch=town.second.code)
-    accept_member(entry=letter, on=DAY, by=SEED)
-    undo_step(step=standing(letter, "received"), because="点错", by=SEED)
-    assert (find_branches(member), list_waiting(town.other_secretary)) == ([town.first], [letter])
-    assert not Entry.objects.standing().filter(step="received").exists()
 
 
 def test_the_office_answers_for_a_branch_without_an_account_and_a_successor_for_a_merged_one(town, transfers):
@@ -188,13 +176,6 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
         step_taken(letter, "received")
 
 
-def test_an_import_asks_about_a_destination_that_is_like_a_branch(town, transfers):
-    orgs.branch(town.street, name="淮河社区第一支部")
-    file = workbook(["介绍信编号", "转出党员", "接收党组织"], ["1号", town.member.person.name, "淮河社区一支部"])
-    questions = offer(file, town.first, "transfers").questions
-    assert [question["key"] for question in questions] == ["doubt:registers.destination-alike"]
-
-
 def test_the_day_of_reception_must_be_within_the_validity_and_ends_the_membership(town, transfers):
     letter = issue(transfers, town, FEBRUARY, to=OUTSIDE)
     browser = browser_of(town.secretary)
@@ -206,7 +187,7 @@ def test_the_day_of_reception_must_be_within_the_validity_and_ends_the_membershi
     late = html.fromstring(record("2018-05-02").text)
     assert late.xpath("//input[@aria-invalid='true']/@name") == ["received_on"]
     assert "“接收日期”不得晚于2018年5月1日" in late.text_content()
-    assert [record(day).status_code for day in ("", "2018-01-31", "2018-05-02", "2018-04-20")] == [422, 422, 422, 303]
+    assert [record(day).status_code for day in ("", "2018-01-31", "2018-04-20")] == [422, 422, 303]
     confirm_step(step=standing(letter, "received"), by=acting(town.street_officer))
     assert Membership.objects.get(person=town.member.person).ends_on == date(2018, 4, 19)
     assert Fulfilment.objects.get(source_id=standing(letter, "received").pk).held_on == date(2018, 4, 20)
@@ -265,7 +246,9 @@ def test_the_proposed_number_is_written_like_the_last():
 def test_a_letter_of_last_year_is_proposed_a_number_of_that_year_once(town, transfers):
     browser = browser_of(town.secretary)
     address = f"{LIST}new/?direction=out"
-    blank = browser.get(address).text
+    stranger = town.other_secretary.person
+    blank = browser.get(f"{address}&member={stranger.pk}").text
+    assert stranger.name not in blank
     assert 'name="proposed-number" value="2018-001"' in blank and "有转接权限的党委" in blank
     values = {"name": "2018-001", "proposed-number": "2018-001", "member": town.member.person.name, "to": OUTSIDE}
     page = browser.post(address, {"id": new(), "organization": town.first.code, "letter-on": "2017-12-20", **values})

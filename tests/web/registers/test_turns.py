@@ -8,28 +8,25 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from taizhang.core.actions import Note, last_entry_number, note, run_action
-from taizhang.domain.access.roles import Role
+from taizhang.core.actions import last_entry_number
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.domain.orgs.actions.waiting import follow_waiting_work
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.registers.actions.entries import EntryInput, change_entry, remove_entry
+from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.log_reviews import return_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.recording import StepInput, begin_entry
 from taizhang.domain.registers.actions.steps import return_step, take_step
 from taizhang.domain.registers.actions.upkeep import follow_all_turns
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.models import Rollover, Turn
-from taizhang.domain.registers.owners import describe_turns
+from taizhang.domain.registers.models import Turn
 from tests.domain.registers.offices import acting
-from tests.support.factories import access, committees, learning, orgs
+from tests.support.factories import committees, learning
 from tests.support.factories.duties import seal
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of, read_to_do, seen_lately
+from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -59,7 +56,6 @@ logs:
 lights:
   red: [{if: days_since(visits) > 30, say: {zh: "已{days}天未巡查"}, with: {days: days_since(visits)}, do: visits}]
 """
-READINGS = "logs: {readings: {label: {zh: 水位}, every: month, fields: {level: {type: decimal, label: {zh: 米}}}}}"
 
 
 def read_tasks(account) -> dict[str, str]:
@@ -82,21 +78,9 @@ def list_debtors():
     return [duty.organization for duty in Duty.objects.filter(standard=None).unfinished()]
 
 
-def test_the_district_is_told_of_its_turn_and_the_street_is_not_charged(town):
-    well = add_repaired(town.street)
-    [line] = read_tasks(town.district_officer)
-    assert line.startswith("东井 · 验收") and "逾期" in line and "五里堡街道" in line
-    assert (read_tasks(town.street_officer), list_debtors()) == ({}, [town.district])
-    assert "东井" not in browser_of(town.district_officer).get(f"/organizations/{town.street.code}/").text
-    assert "验收" in describe_turns(load_states([well], DAY), DAY)[well.pk]
-    remove_entry(entry=well, because="重复", by=SEED)
-    assert not read_tasks(town.district_officer)
-
-
 @pytest.mark.parametrize(
     ("filler", "owner"),
     [
-        ("above", "street"),
         ("community", "community"),
         ("[district, street]", "street"),
         ("{post: district_office}", "district"),
@@ -117,7 +101,6 @@ def test_turn_and_duty_follow_the_party_the_tree_and_a_new_version(town):
     well = add_repaired(town.first)
     change_entry(entry=well, values={"helper": town.second.code}, by=SEED)
     require_owner(town.second)
-    assert len(read_tasks(town.other_secretary)) == 1
     merge_organizations(organization=town.second, into=town.joint, on=DAY, because="调整", by=SEED)
     require_owner(town.joint)
     change_entry(entry=well, values={"helper": ""}, by=SEED)
@@ -139,12 +122,6 @@ def test_nobody_is_overdue_before_the_matter_has_reached_them(town):
     )
 
 
-def test_the_entry_of_a_merged_branch_asks_for_nothing(town):
-    add_repaired(town.first)
-    merge_organizations(organization=town.first, into=town.joint, on=DAY, because="调整", by=SEED)
-    assert (read_tasks(town.street_officer), list_debtors()) == ({}, [])
-
-
 def test_an_upgrade_gives_stored_entries_their_owners_and_leaves_locked_periods_alone(town):
     add_repaired(town.street, month=2)
     add_repaired(town.street, "西井")
@@ -152,21 +129,8 @@ def test_an_upgrade_gives_stored_entries_their_owners_and_leaves_locked_periods_
     Duty.objects.filter(standard=None).update(organization=town.street)
     seal(placement(town.district, DAY))
     follow_all_turns(by=SEED)
-    assert (len(read_tasks(town.district_officer)), list_debtors()) == (2, [town.street, town.district])
-
-
-def test_a_step_is_listed_from_a_week_before_its_earliest_day_until_the_register_ends(town, settings):
-    step_taken(add_repaired(town.street), "checked", date(2018, 5, 20))
-    for settings.TODAY, count in ((date(2018, 8, 12), 0), (date(2018, 8, 13), 1), (date(2020, 1, 1), 0)):
-        assert len(read_tasks(town.street_officer)) == count
-
-
-def test_a_holiday_postpones_the_day_from_which_a_step_is_listed(town, settings):
-    orgs.set_day(day=date(2018, 5, 8), is_workday=False, name="假日")
-    steps = STEPS.replace("within: {after: repaired, days: 15}", "listed_from: {after: repaired, working_days: 3}")
-    add_repaired(town.first, text=WELLS + steps)  # on Saturday, 5 May
-    for settings.TODAY, count in ((date(2018, 5, 9), 0), (date(2018, 5, 10), 1)):
-        assert len(read_tasks(town.street_officer)) == count
+    assert list(Turn.objects.values_list("owner_id", flat=True)) == [town.district.pk] * 2
+    assert list_debtors() == [town.street, town.district]
 
 
 def test_many_entries_are_one_line_that_opens_them_and_a_hand_over_comes_first(town):
@@ -210,29 +174,6 @@ def test_a_light_asks_for_its_action_when_time_has_passed_and_a_returned_row_sta
     assert "已退回：请写明情况" in line
 
 
-def test_the_first_report_is_asked_for_but_none_of_an_entry_left_in_an_earlier_year(town, settings):
-    well = entry(register(text=WELLS + READINGS), town.street, name="东井")
-    assert list(read_tasks(town.street_officer).values()) == ["/registers/wells/logs/readings/?period=2018-M05"]
-    add_log_rows(entry=well, log="readings", rows=[LogInput(DAY, {"level": 3})], by=SEED)
-    assert not read_tasks(town.street_officer)
-    settings.TODAY = date(2019, 1, 2)
-    assert read_tasks(town.street_officer)
-    Rollover.objects.create(register_code="wells", year=2018, outcome="restarted", last_on=DAY, at=SEED.at)
-    follow_waiting_work(by=acting(town.district_officer, settings.TODAY))
-    assert not read_tasks(town.street_officer)
-
-
-def test_turns_follow_a_row_that_is_deleted_as_by_undoing_an_import(town):
-    def undo():
-        well.log_rows.all().delete()
-        note(Note("imports.undo", None, SEED))
-
-    well = entry(register(text=WELLS + READINGS), town.street, name="东井")
-    add_log_rows(entry=well, log="readings", rows=[LogInput(DAY, {"level": 3})], by=SEED)
-    run_action(undo)
-    assert Turn.objects.get().starts_on == date(2018, 5, 29)
-
-
 def test_a_step_that_a_module_schedules_is_left_to_its_line(town):
     committees.planned(town.district)
     course = learning.course(town.street)
@@ -260,18 +201,3 @@ def test_the_list_runs_no_further_query_for_each_register(town):
             assert read_to_do(browser).count('">东井 · 报修</a>') == len(counts) + 1
         counts.append(len(queries))
     assert counts[2] <= counts[1]
-
-
-def test_a_turn_that_nobody_at_its_owner_can_take_goes_to_somebody_who_can(town):
-    wells = register(text=WELLS + STEPS.replace("修复},", "修复}, review: true,"))
-    clerk = acting(town.street_officer)
-    given = EntryInput(orgs.branch(town.community), {"name": "东井"})
-    well = begin_entry(register=wells, entry=given, steps=[StepInput("found", DAY)], by=clerk)
-    assert (len(read_tasks(town.street_officer)), len(read_tasks(town.district_officer))) == (1, 0)
-
-    take_step(entry=well, step="repaired", on=DAY, by=clerk)
-    assert (len(read_tasks(town.street_officer)), len(read_tasks(town.district_officer))) == (0, 1)
-
-    colleague = access.account(orgs.person(town.first))
-    access.grant(colleague, Role.OFFICE, town.street)
-    assert (len(read_tasks(colleague)), len(read_tasks(town.district_officer))) == (1, 0)

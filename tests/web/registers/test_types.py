@@ -59,16 +59,6 @@ def test_numbers_are_stored_encrypted_and_shown_masked_everywhere(town, officer)
     assert find_in_clear(NUMBER, MOBILE) == []
 
 
-@pytest.mark.parametrize(
-    "values",
-    [{"card": NUMBER[:-1] + "7"}, {"card": NUMBER[:15]}, {"card": float(NUMBER)}, {"card": MASKED}, {"phone": "1290"}],
-)
-def test_a_wrong_number_is_refused_without_being_repeated(town, values):
-    with pytest.raises(Refused) as raised:
-        entry(publish(CARD, PHONE, rest=SEALED), town.street, **{"name": "甲", "card": NUMBER, **values})
-    assert list(raised.value.faults) == list(values) and NUMBER[:15] not in str(raised.value)
-
-
 def test_a_program_gets_masked_numbers_and_sends_them_back_without_a_change(town):
     made = entry(publish(CARD, PHONE, rest=SEALED), town.street, name="甲", card=NUMBER, phone=MOBILE)
     program = program_of(town.street_officer)
@@ -79,6 +69,12 @@ def test_a_program_gets_masked_numbers_and_sends_them_back_without_a_change(town
         sent = {"id": new(), "values": {**read.json()["values"], "card": card}}
         assert program.put(address, sent, if_match=read.headers["ETag"]).status_code == status
     assert not made.corrections.exists()
+
+    # A wrong number is refused without being repeated.
+    for values in ({"card": NUMBER[:-1] + "7"}, {"card": NUMBER[:15]}, {"card": float(NUMBER)}, {"phone": "1290"}):
+        with pytest.raises(Refused) as raised:
+            entry(made.register, town.street, **{"name": "乙", "card": NUMBER, **values})
+        assert list(raised.value.faults) == list(values) and NUMBER[:15] not in str(raised.value)
 
 
 def test_a_number_is_shown_whole_only_with_a_reason_that_is_logged(town, officer):

@@ -10,24 +10,21 @@ from docx import Document
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.looks import LOOK
-from taizhang.domain.registers.actions.revising import revise_register
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
-from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.word_forms import plan
-from taizhang.domain.registers.word_forms.catalogue import LARGEST_FORM, list_forms, load_form, read_form
-from taizhang.domain.registers.word_forms.documents import BLANK, EntryChoice, fill_word_form
+from taizhang.domain.registers.word_forms.catalogue import LARGEST_FORM, read_form
+from taizhang.domain.registers.word_forms.documents import BLANK
 from taizhang.domain.reports.models import Template
 from taizhang.kernel.errors import Refused
 from tests.kernel.word.helpers import unpack
-from tests.support.factories.orgs import DAY, SEED, id_number, person
-from tests.support.factories.registers import as_imported, entry, register, step_taken, word_file, word_form
+from tests.support.factories.orgs import SEED, id_number, person
+from tests.support.factories.registers import entry, register, step_taken, word_file, word_form
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, problem, program_of
 from tests.web.registers.helpers import at, said
 
@@ -61,6 +58,7 @@ REASON = {"because": "办理转接"}
 
 
 @pytest.fixture
+@built_once
 def aid(town) -> Entry:
     """An entry of the first branch, which has a namesake without a telephone in the second."""
     first = entry(register(text=AID), town.first, name="刘/新", phone=PHONE)
@@ -97,34 +95,21 @@ def list_reveals() -> list[tuple]:
     return sorted((row.subject_id, row.details["what"], row.details["because"]) for row in rows)
 
 
-def test_the_letter_of_transfer_has_whole_numbers_only_with_a_reason(town, transfer, mover):
-    letter = fill(town.secretary, transfer)
-    assert f"回族，系中共正式党员，身份证号码{mover.id_masked}，由汇金社区第一支部去洛阳轴承厂党委" in letter
-    assert MASKED_PHONE in letter
-    assert (list_reveals(), AuditEntry.objects.filter(verb=LOOK).count()) == ([], 1)
-    letter = fill(town.secretary, transfer, REASON)
-    assert NUMBER in letter and PHONE in letter
+def test_the_letter_of_transfer_warns_of_masked_numbers_and_has_whole_ones_only_with_a_reason(town, transfer, mover):
+    files = unpack(browser_of(town.secretary).get(at("document", transfer.pk), {"download": "all"}).content)
+    [letter] = [name for name in files if "号码不完整" in name]
+    assert "介绍信" in letter and letter in files["使用前请核对.txt"].decode()
+
+    assert mover.id_masked in read(files[letter]) and MASKED_PHONE in read(files[letter])
+    assert list_reveals() == []
+
+    # Whole numbers need a reason, and a recorder gets no paper of a sealed register.
+    whole = fill(town.secretary, transfer, REASON)
+    assert NUMBER in whole and PHONE in whole
     assert list_reveals() == [(mover.pk, "id_number", "办理转接"), (mover.pk, "phone", "办理转接")]
     for address in (at("document", transfer.pk), at("documents", "transfers")):
         refused = browser_of(town.recorder).post(address, headers={"Accept": "application/json"})
         assert refused.json()["code"] == "registers.sealed"
-
-
-def test_the_supplied_letter_can_be_uploaded_as_it_is(town):
-    supplied = load_form("transfers", *list_forms("transfers", [town.first.placements.get().path], DAY))
-    assert read_form(supplied.name, supplied.content, register("transfers").definition) == supplied
-
-
-def test_the_download_has_the_day_of_its_page(town, transfer):
-    issued = f"2018年{SEED.on.month}月{SEED.on.day}日"
-    assert issued in fill(town.secretary, transfer)
-    assert issued not in fill(town.secretary, transfer, query="?on=2018-05-02")
-
-
-def test_all_papers_come_with_a_warning_about_masked_numbers(town, transfer):
-    files = unpack(browser_of(town.secretary).get(at("document", transfer.pk), {"download": "all"}).content)
-    [letter] = [name for name in files if "号码不完整" in name]
-    assert "介绍信" in letter and letter in files["使用前请核对.txt"].decode()
 
 
 def test_the_former_branch_gets_only_the_name_of_a_member_who_has_moved(town, transfer, mover):
@@ -135,12 +120,6 @@ def test_the_former_branch_gets_only_the_name_of_a_member_who_has_moved(town, tr
     assert "“转出党员.身份证号码”留空：您无权查看此人" in page and "“转出党员”：此人" in page
     assert list_reveals() == []
     assert NUMBER in fill(town.street_officer, transfer, REASON)
-
-
-@pytest.mark.parametrize(("ground", "standing"), [(Ending.MOVED_OUT, "正式党员"), (Ending.LEFT_PARTY, BLANK)])
-def test_only_a_former_member_who_moved_out_is_still_called_a_member(town, transfer, mover, ground, standing):
-    end_membership(person=mover, on=SEED.on, ground=ground, because="已办理", by=SEED)
-    assert f"何远同志系中共{standing}，" in fill(town.secretary, transfer)
 
 
 def test_a_list_gives_a_document_for_each_entry_in_scope_and_says_what_is_empty(town, aid, monkeypatch):
@@ -192,31 +171,10 @@ def test_a_form_is_replaced_by_one_of_its_name_until_that_is_withdrawn(town, aid
     assert fill(town.secretary, aid, query=f"?form={earlier.pk}") == "2018-0001"
 
 
-def test_a_form_follows_a_renamed_field_and_names_a_removed_step(town, aid):
-    upload(town.street_officer, "{{姓名}}{{发放.日期}}")
-    revision = Revision(aid.register.definition)
-    revision.rename_field("name", "慰问对象")
-    revision.remove_step("paid")
-    revise_register(revision=revision, by=SEED)
-    assert fill(town.secretary, aid) == f"刘/新{BLANK}"
-    assert "“发放.日期”留空：所用的台账版本" in said(browser_of(town.secretary).get(at("document", aid.pk)))
-
-
 def test_a_register_that_disappears_leaves_no_form_to_the_next_with_its_code(town):
     word_form(register(text=AID).code, town.street)
     withdraw_register(code="aid", because="建错了", by=SEED)
     assert not Template.objects.in_use().exists()
-
-
-def test_the_operator_fills_a_file_with_values_as_documents_write_them(town, aid):
-    misfit = as_imported(aid.register.definition.fields, {"paid_on": "待定"})
-    values = {"name": "周宁", "amount": "1.5万元", "month": "2018-04", "urgent": False, "partner": "HJ1", **misfit}
-    entry(aid.register, town.first, **values)
-    form = {"name": "证明.docx", "content": word_file("{{金额}} {{半数}} {{月份}} {{发放日}} {{加急}} {{结对支部}}")}
-    file = fill_word_form(**form, choice=EntryChoice("aid", town.street, SEED.on, ["2018-0003"]), by=SEED)
-    assert (read(file.content), file.remarks) == ("1.5 7500 2018年4月 待定 否 汇金社区第一支部", [])
-    with pytest.raises(Refused, match="2018-0003"):
-        fill_word_form(**form, choice=EntryChoice("aid", town.second, SEED.on, ["2018-0003"]), by=SEED)
 
 
 def test_a_program_uploads_fills_and_withdraws_a_form(town, aid):

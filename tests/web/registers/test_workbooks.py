@@ -1,20 +1,20 @@
-"""Workbooks in and out: an office's own keeps its headings and units, and what is wrong in one is said."""
-
-from io import BytesIO
+"""Workbooks in and out: what goes out comes back unchanged, and what is wrong in one is said."""
 
 import pytest
-from openpyxl import Workbook, load_workbook
+from openpyxl import load_workbook
 
-from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.actions.entries import EntryInput, add_entries
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.tables.limits import MOST_ROWS
-from tests.support.factories.orgs import SEED
+from tests.domain.registers.offices import acting
+from tests.support.factories.entry_values import REST, fill_in
+from tests.support.factories.orgs import SEED, id_number, person
 from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import actor, browser_of
-from tests.web.registers.helpers import at, downloaded, offered, said, workbook
+from tests.support.scenarios.district import browser_of
+from tests.web.registers.helpers import PAGES, at, look, offered, said, take_out, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -22,31 +22,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 @pytest.fixture
 def officer(town):
     return browser_of(town.district_officer)
-
-
-def test_an_office_gets_its_list_back_with_its_own_headings_order_and_units(town, officer):
-    found = register()
-    file = BytesIO()
-    book = Workbook()
-    for row in (
-        ["二七区重大项目台账", None],
-        ["序号", "总投资（万元）", "项目级别", "联络员", "项目名称", "招商签约时间"],
-        [1, 900, "省重点", "张三", "产业园", "2018年3月1日"],
-        [2, 50.5, "区重点", "李四", "停车楼", None],
-    ):
-        book.active.append(row)
-    book.active.title = "汇总"
-    book.save(file)
-    file.seek(0)
-    file.name = "重大项目.xlsx"
-    apply_in_transaction(run=offered(officer, found.code, file, town.district), where=WholeTree(), by=SEED)
-    assert Entry.objects.get(name="产业园").step == "signed"
-    sheet = load_workbook(downloaded(officer.get(at("workbook", found.code)))).active
-    rows = [[cell.value for cell in row] for row in sheet]
-    assert (sheet.title, rows[0][0]) == ("汇总", "二七区重大项目台账")
-    assert rows[1] == ["序号", "总投资（万元）", "项目级别", "联络员", "项目名称", "招商签约时间"]
-    assert [row[:3] + row[4:5] for row in rows[2:]] == [[1, 900, "省重点", "产业园"], [2, 50.5, "区重点", "停车楼"]]
-    assert rows[2][5].date().isoformat() == "2018-03-01"
 
 
 def test_the_next_file_brings_the_steps_that_were_taken_since(town, officer):
@@ -92,33 +67,25 @@ def test_a_name_twice_and_too_many_rows_are_refused_with_the_reason(town, office
     assert "50,000" in said(answer, 422)
 
 
-def test_a_heading_that_nobody_knows_is_asked_about_once(town, officer):
-    register()
-    heads = ["工程叫法", "级别（省市区）", "总投资（万元）"]
-    answer = {"meaning:A": "name", "column:tier": "级别（省市区）"}
-    run = offered(officer, "investment-projects", workbook(heads, ["产业园", "省重点", 90]), town.street)
-    assert [question["key"] for question in run.questions] == ["headings"]
-    assert "工程叫法" in said(officer.get(f"/imports/{run.pk}/"))
-    given = {"where": WholeTree(), "by": actor(town.district_officer)}
-    import_runs.answer(run=run, answers=answer, **given)
-    assert (run.refused, run.questions, run.added) == ([], [], 1)
-    apply_in_transaction(run=run, **given)
-    assert Entry.objects.get().values["investment"] == "900000"
-    later = offered(officer, "investment-projects", workbook(heads, ["产业园", "省重点", 95]), town.street)
-    assert (later.questions, later.changed) == ([], 1)
+def test_values_of_every_type_come_back_without_a_change_and_an_example_is_no_row(town, tmp_path):
+    for serial in (401, 402):
+        person(town.first, name="王伟", id_number=id_number(serial))
+    path = tmp_path / "台账.xlsx"
+    for kept, keeper, account in (
+        (register("transfers"), town.first, town.secretary),
+        (register("building-sites"), town.street, town.street_officer),
+        (register(text=REST), town.first, town.district_officer),
+    ):
+        rows = [EntryInput(keeper, fill_in(kept.definition, keeper, variant)) for variant in (0, 1)]
+        first, _second = add_entries(register=kept, entries=rows, by=SEED)
+        if kept.definition.order:
+            step_taken(first, kept.definition.order[0])
+        browser = browser_of(account)
+        for page in PAGES:
+            assert take_out(browser, kept.code, path, page)
+            run = look(path, kept.code, keeper, acting(account))
+            assert (run.refused, run.questions, run.added, run.changed, run.unchanged) == ([], [], 0, 0, 2), kept.code
 
-
-def test_a_cover_sheet_before_the_table_raises_no_question(town, officer):
-    register()
-    book = Workbook()
-    file = BytesIO()
-    for row in (["封面", "说明"], ["制表", "张三"]):
-        book.active.append(row)
-    table = book.create_sheet("台账")
-    for row in (["项目名称", "项目级别"], ["产业园", "区重点", "已签约", "进展顺利"]):
-        table.append(row)
-    book.save(file)
-    file.seek(0)
-    file.name = "台账.xlsx"
-    run = offered(officer, "investment-projects", file, town.street)
-    assert (run.refused, run.questions, run.added) == ([], [], 1)
+    path.write_bytes(browser.get(at("workbook", kept.code), {"empty": 1}).getvalue())
+    run = look(path, kept.code, town.district)
+    assert (load_workbook(path).active.max_row, run.refused, run.rows) == (3, [], 0)

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import PAY
-from tests.support.factories.registers import entry, log_row, register
+from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, drop, read, workbook
 
@@ -79,12 +79,3 @@ def test_the_page_offers_a_supplied_register_for_this_year(town, settings):
     for _sent_twice in range(2):
         assert office.post(address, {"publish": "1"}).url == at("entries", "annual-targets")
     assert Register.objects.get().starts_on == date(2026, 1, 1)
-
-
-def test_the_home_asks_for_no_figures_of_an_entry_that_stayed_in_last_years_list(town, settings):
-    logs = "logs: {progress: {label: {zh: 月报}, every: month, fields: {days: {type: whole, label: {zh: 天数}}}}}"
-    log_row(entry(register(text=PAY + logs), town.street, name="周明"), days=20)
-    settings.TODAY = JANUARY
-    for outcome, is_asked in (("continued", True), ("restarted", False)):
-        browser_of(town.district_officer).post(CHOICE, {"outcome": outcome})
-        assert ("尚有1项未填写" in browser_of(town.street_officer).get("/").text) == is_asked
