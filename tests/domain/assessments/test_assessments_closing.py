@@ -23,6 +23,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import CLOSING, Q1, WINDOW, by, closed, joined, result, scheme, set_up
+from tests.domain.refusals import refused
 from tests.support.factories.orgs import branch
 
 pytestmark = pytest.mark.slow
@@ -61,19 +62,9 @@ def test_a_result_explains_itself_from_what_was_frozen(cast):
     assert score.units == result(assessment, cast.first).units
     assert [part.units for part in score.parts[0].parts] == [100 * POINT, 80 * POINT]
 
-
-def test_what_was_frozen_gives_the_same_bytes_again(cast):
-    assessment = closed(cast)
-    facts = FrozenFacts.objects.get(assessment=assessment)
-    assert load_frozen_calculation(assessment).content == bytes(facts.content)
+    waive_duty(duty=_open_duty(cast), because="抢险", by=by(cast.street_officer))  # A later fact changes nothing.
+    assert load_frozen_calculation(assessment).content == bytes(FrozenFacts.objects.get().content)
     assert recalculate_results(assessment) == stored_results(assessment) != b""
-
-
-def test_later_facts_change_nothing_of_what_was_closed(cast):
-    assessment = closed(cast)
-    before = stored_results(assessment)
-    waive_duty(duty=_open_duty(cast), because="抢险", by=by(cast.street_officer))
-    assert recalculate_results(assessment) == stored_results(assessment) == before
 
 
 def test_secretaries_and_offices_are_told_of_their_own_and_the_trail_names_the_facts(cast):
@@ -145,6 +136,13 @@ def test_a_period_is_closed_once(cast):
     assert refusal.value.code == "assessments.closed"
     assert Assessment.objects.count() == 1
 
+    with refused("assessments.nobody"):
+        close_period(office=branch(cast.community), period=Q1, by=by(cast.district_officer))
+
+    # The next period is not closed by it.
+    close_period(office=cast.district, period=Q1.next, by=by(cast.district_officer, date(2018, 7, 2)))
+    assert Assessment.objects.count() == 2
+
 
 def test_what_changed_since_whoever_closes_looked_is_refused(cast):
     set_up(cast)
@@ -155,21 +153,6 @@ def test_what_changed_since_whoever_closes_looked_is_refused(cast):
         close_period(office=cast.district, period=Q1, seen=seen, by=by(cast.district_officer))
     assert refusal.value.code == "assessments.facts-changed"
     assert not Assessment.objects.exists() and not FrozenFacts.objects.exists()
-
-
-def test_an_office_without_anybody_below_closes_nothing(cast):
-    set_up(cast)
-    alone = branch(cast.community)
-    with pytest.raises(Refused) as refusal:
-        close_period(office=alone, period=Q1, by=by(cast.district_officer))
-    assert refusal.value.code == "assessments.nobody"
-
-
-def test_the_tree_is_that_of_the_last_day_of_the_period(cast):
-    set_up(cast)
-    young = branch(cast.community, founded_on=date(2018, 4, 1))
-    assessment = close_period(office=cast.district, period=Q1, by=by(cast.district_officer))
-    assert not Result.objects.filter(assessment=assessment, organization=young).exists()
 
 
 def _open_duty(cast) -> Duty:

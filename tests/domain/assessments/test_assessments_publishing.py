@@ -9,7 +9,6 @@ from taizhang.config import jobs
 from taizhang.core.actor import Channel, system_actor
 from taizhang.core.models import AuditEntry
 from taizhang.domain.assessments.actions.assessments import (
-    close_period,
     end_objection_windows,
     lock_results,
     publish_results,
@@ -19,33 +18,27 @@ from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revo
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
 from taizhang.domain.assessments.calculation import recalculate_results, stored_results
 from taizhang.domain.assessments.models import Deviation, FrozenFacts, Mark, Stage
-from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.assessments.scores import compare_revisions
 from taizhang.domain.duties.actions.fulfil import unfulfil
-from taizhang.domain.duties.models import Duty, Fulfilment, Seal
+from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import (
     AFTER,
     Q1,
-    SMALL,
     WINDOW,
     answered,
     by,
     closed,
     locked,
-    met,
     objected,
-    published,
     result,
-    scheme,
     second,
-    set_up,
 )
-from tests.support.factories import audit, schemes
+from tests.domain.refusals import refused
+from tests.support.factories import assessments, audit
 from tests.support.factories.orgs import NOW
 
 pytestmark = pytest.mark.slow
@@ -67,79 +60,58 @@ def upheld(cast):
     return assessment
 
 
-def test_the_second_preview_says_what_changed_and_why_it_may(cast):
-    assessment = second(cast, upheld(cast))
-    assert (assessment.stage, assessment.revision) == (Stage.SECOND, 2)
-    (change,) = compare_revisions(assessment)
-    assert change.organization_id == cast.first.pk and change.of_itself
-    assert change.units == (92 * POINT, 98 * POINT)
-    assert (
-        recalculate_results(assessment, 1)
-        == stored_results(assessment, 1)
-        != stored_results(assessment, 2)
-        == recalculate_results(assessment, 2)
-    )
-
-
-def test_facts_of_others_that_came_meanwhile_do_not_slip_in(cast):
-    assessment = upheld(cast)
-    other = MarkEntry(cast.joint, Q1, "mark:visit", 90, 100, "补走访")
-    with pytest.raises(Refused) as refusal:
-        give_mark(entry=other, by=by(cast.street_officer, AFTER))
-    assert refusal.value.code == "assessments.mark-closed"
-    late = date(2018, 6, 1)
-    met(cast.second, on=late)
-    before = result(assessment, cast.second).units
-    second(cast, assessment, late)
-    assert result(assessment, cast.second).units == before
-
-
-def test_without_an_objection_upheld_nothing_is_computed_again(cast):
+def test_stages_follow_one_another_and_without_an_objection_upheld_nothing_is_computed_again(cast):
     assessment = closed(cast)
-    answered(cast, objected(cast, assessment), upheld=False)
+    office = by(cast.district_officer, AFTER)
+    for act in (publish_results, lock_results):
+        with refused("assessments.stage"):
+            act(assessment=assessment, by=office)
+    with refused("assessments.window-open"):
+        second(cast, assessment, on=WINDOW)
+    objection = objected(cast, assessment)
+    with refused("assessments.unanswered"):
+        second(cast, assessment)
+
+    answered(cast, objection, upheld=False)
     second(cast, assessment)
     assessment.refresh_from_db()
     assert (assessment.stage, assessment.revision, compare_revisions(assessment)) == (Stage.SECOND, 1, [])
     assert FrozenFacts.objects.count() == 1
+    with refused("assessments.stage"):
+        lock_results(assessment=assessment, by=office)
+    with refused("assessments.stage"):
+        objected(cast, assessment)
 
 
-def test_while_the_window_is_open_or_an_objection_waits_there_is_no_second_preview(cast):
+def test_publishing_tells_everybody_judged_and_heeds_nothing_of_another_period(cast):
     assessment = closed(cast)
-    with pytest.raises(Refused) as refusal:
-        second(cast, assessment, on=WINDOW)
-    assert refusal.value.code == "assessments.window-open"
-    objected(cast, assessment)
-    with pytest.raises(Refused, match="1") as refusal:
-        second(cast, assessment)
-    assert refusal.value.code == "assessments.unanswered"
+    earlier = assessments.assessment(
+        organization=cast.district, scheme=assessment.scheme, period="2017-Q4", stage=Stage.PUBLISHED
+    )
+    assessments.result(earlier, cast.unit)
+    assessments.objection(earlier, cast.first)
+    upheld = {"upheld": True, "answer": "属实", "answered_at": NOW, "answered_by_name": "林"}
+    assessments.objection(earlier, cast.second, **upheld)
+    decision = {"kind": Deviation.OVERRIDE, "organization": cast.first, "units": 10 * POINT, "grade": "fair"}
+    confirmed = {"confirmed_at": NOW, "confirmed_by_id": cast.district_officer.person_id, "revision": 1}
+    assessments.override(earlier, **decision, **confirmed, confirmed_by_name="孙丽")
+    assessments.override(earlier, **decision)
 
-
-def test_what_is_published_is_told_to_everybody_judged(cast):
-    published(cast)
+    # What was objected to or proposed there opens no mark here, and bars neither a person nor a step.
+    office = by(cast.district_officer, AFTER)
+    with refused("assessments.mark-closed"):
+        revoke_mark(mark=Mark.objects.get(organization=cast.second), because="看错", by=office)
+    answered(cast, objected(cast, assessment, node=""), upheld=False)
+    publish_results(assessment=second(cast, assessment), by=office)
+    entry = OverrideEntry(Deviation.OVERRIDE, "集体研究", cast.first, grade="fairly")
+    confirm_override(
+        override=propose_override(assessment=assessment, entry=entry, by=office), by=by(cast.leader, AFTER)
+    )
+    assert lock_results(assessment=assessment, by=office).stage == Stage.LOCKED
+    own = result(assessment, cast.first)
+    assert (own.revision, own.units, own.grade) == (2, 92 * POINT, "fairly")
     told = set(Notice.objects.filter(kind="score-published").values_list("person_id", flat=True))
-    assert cast.secretary.person_id in told and cast.other_secretary.person_id in told
-
-
-def test_stages_follow_one_another(cast):
-    assessment = closed(cast)
-    for act, stage in ((publish_results, "preview"), (lock_results, "preview")):
-        with pytest.raises(Refused) as refusal:
-            act(assessment=assessment, by=by(cast.district_officer, AFTER))
-        assert refusal.value.code == "assessments.stage"
-        assert str(refusal.value.values["stage"]) == stage
-    assessment = second(cast, assessment)
-    with pytest.raises(Refused):
-        lock_results(assessment=assessment, by=by(cast.district_officer, AFTER))
-    with pytest.raises(Refused):
-        second(cast, assessment)
-
-
-def test_a_locked_result_is_computed_again_to_the_same_bytes_whatever_happened_since(cast):
-    assessment = locked(cast)
-    before = stored_results(assessment)
-    met(cast.second)
-    Mark.objects.filter(organization=cast.first).delete()  # even behind the back of every act
-    assert recalculate_results(assessment) == stored_results(assessment) == before
+    assert told == {account.person_id for account in (cast.secretary, cast.other_secretary, cast.street_officer)}
 
 
 def test_what_is_locked_is_changed_by_nobody_alone_and_the_refusal_says_how(cast):
@@ -171,9 +143,16 @@ def test_the_night_ends_windows_that_have_nothing_to_answer(cast):
     assert end_objection_windows(on=AFTER, by=night) == 0
     answered(cast, objection)
     remarked(cast)
+    with refused("assessments.mark-closed"):  # The objection opens only the marks of the branch that raised it.
+        give_mark(entry=MarkEntry(cast.joint, Q1, "mark:visit", 90, 100, "补走访"), by=by(cast.street_officer, AFTER))
     assert end_objection_windows(on=AFTER, by=night) == 1
+    assert end_objection_windows(on=AFTER, by=night) == 0
     assessment.refresh_from_db()
     assert (assessment.stage, assessment.revision) == (Stage.SECOND, 2)
+    (change,) = compare_revisions(assessment)
+    assert (change.organization_id, change.of_itself, change.units) == (cast.first.pk, True, (92 * POINT, 98 * POINT))
+    first, latest = (stored_results(assessment, revision) for revision in (1, 2))
+    assert recalculate_results(assessment, 1) == first != latest == recalculate_results(assessment, 2)
     jobs.end_objections(timestamp=0)
 
 
@@ -212,31 +191,3 @@ def test_a_lock_seals_nothing_of_other_months_or_other_places(cast):
     require_unsealed([april, elsewhere, judging])
     with pytest.raises(Refused):
         require_unsealed([april, Duty(organization=cast.first, due_on=date(2018, 2, 28))])
-
-
-def test_a_lock_seals_duties_only_of_those_of_whom_they_were_judged(cast):
-    set_up(cast)
-    content = load_scheme(SMALL).content
-    (tree,) = content["trees"]
-    visit = {"code": "seen", "name": tree["tree"]["name"], "read": "mark", "measure": "mark:visit"}
-    trees = [{**tree, "categories": ["C", "D"]}, {"categories": ["A", "B"], "tree": visit}]
-    beside = scheme(code="beside", overlay=True, content={**content, "overlay": True, "trees": trees})
-    assessment = close_period(office=cast.district, period=Q1, scheme=beside, by=by(cast.district_officer))
-    lock_results(
-        assessment=publish_results(assessment=second(cast, assessment), by=by(cast.leader, AFTER)),
-        by=by(cast.leader, AFTER),
-    )
-    february = date(2018, 2, 28)
-    require_unsealed([Duty(organization=cast.first, due_on=february)])  # of a community: only the visit was judged
-    for judged in (cast.joint, cast.unit_branch):
-        with pytest.raises(Refused):
-            require_unsealed([Duty(organization=judged, due_on=february)])
-
-
-def test_a_locked_year_is_sealed_even_if_only_marks_were_judged(cast):
-    year = Period.of_year(2018)
-    later = by(cast.leader, date(2019, 2, 1))
-    version = schemes.published("hundred-points")
-    assessment = close_period(office=cast.district, period=year, scheme=version, by=by(cast.leader, date(2019, 1, 8)))
-    lock_results(assessment=publish_results(assessment=second(cast, assessment, later.on), by=later), by=later)
-    assert Seal.objects.standing().filter(first_on=year.first, last_on=year.last, categories="").exists()

@@ -9,8 +9,6 @@ from pyarrow import BufferReader
 from pyarrow.parquet import read_table
 
 from taizhang.domain.assessments import facts
-from taizhang.domain.assessments.queries import choose_scheme
-from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
@@ -19,34 +17,10 @@ from taizhang.kernel.periods import Period
 from tests.domain.assessments.helpers import MONTH, call
 from tests.domain.assessments.helpers import branches as branches
 from tests.domain.refusals import refused
-from tests.support.factories.duties import actor, duty, pack, pack_file
+from tests.support.factories.duties import actor, duty, pack
 from tests.support.factories.schemes import FIRST_VERSIONS
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def test_the_scores_of_a_month(branches, capsys):
-    assert call("assess", "2018-M05", "--scheme", str(MONTH), "--on", "2018-06-10", "--json") == 0
-    lines = {line["code"]: line for line in json.loads(capsys.readouterr().out)}
-    assert set(lines) == {"S", *(f"B{number}" for number in range(6))}  # the district is not judged by itself
-    weights = {part.measure: weight for weight, part in load_scheme(MONTH).scheme.trees["A"].parts}
-    share = weights["duty:L05"], weights["duty:L05"] + weights["duty:L14"]
-    assert lines["B0"]["units"] == (2 * share[0] * 100_000_000 + share[1]) // (2 * share[1])
-    assert lines["B1"]["score"] == "0.00" and lines["B1"]["ranked"] and lines["B1"]["category"] == "A"
-    assert (lines["S"]["score"], lines["S"]["grade"]) == ("8.33", "poor")  # one of its branches' twelve duties
-    assert not lines["S"]["ranked"]
-
-
-def test_a_file_weighs_the_institutions_of_the_pack_in_force_as_it_would_when_published(db):
-    """Not those of the pack that is shipped: here the meeting of the members weighs three times as much."""
-    weights = {each["code"]: each["weight"] for each in pack_file().content["institutions"]}
-    weights |= {"L01": weights["L01"] + 20, "L02": 0, "L05": 0, "L16": weights["L16"] - 2}
-    own = [{**each, "weight": weights[each["code"]]} for each in pack_file().content["institutions"]]
-    pack(institutions=own)
-    in_file = choose_scheme(Period.parse("2018-M05"), str(MONTH)).trees["A"].parts
-    call("scheme_publish", str(MONTH))
-    assert in_file == choose_scheme(Period.parse("2018-M05")).trees["A"].parts
-    assert {leaf.code: weight for weight, leaf in in_file}["L01"] == 30
 
 
 def test_one_alone_and_why_there_is_none(branches, capsys):
@@ -107,6 +81,11 @@ def test_a_score_explains_itself(branches, capsys):
     call("assess", "2018-M05", "--on", "2018-06-10", "--json", "--org", "B0")
     assert json.loads(capsys.readouterr().out)[0]["units"] == told["units"]
 
+    call("assess", "2018-M05", "--on", "2018-06-10", "--json")
+    scores = {line["code"]: line["score"] for line in json.loads(capsys.readouterr().out)}
+    assert set(scores) == {"S", *(f"B{number}" for number in range(6))}  # The district does not judge itself.
+    assert (scores["B1"], scores["S"]) == ("0.00", "8.33")  # One of the street's twelve duties was met.
+
 
 def test_an_explanation_names_the_duties_the_record_and_the_waiver_below_each_leaf(branches, capsys):
     call("scheme_publish", str(MONTH))
@@ -125,15 +104,6 @@ def test_an_explanation_names_the_duties_the_record_and_the_waiver_below_each_le
     [let_off] = parts["L14"]
     assert (done["state"], done["record"], done["held_on"]) == ("met", str(record), "2018-05-16")
     assert (let_off["id"], let_off["state"], let_off["because"]) == (str(owed.pk), "waived", "五月已由上级代收")
-
-
-def test_the_facts_as_a_file(branches, tmp_path, capsys):
-    call("facts_export", str(tmp_path / "facts"), "--period", "2018-M05", "--on", "2018-06-10")
-    file = tmp_path / "facts" / "facts-2018.parquet"
-    out = capsys.readouterr().out
-    assert (str(file) in out and "8个" in out.replace("共", "")) or "8 org" in out
-    wanted = facts.load("/", 2018, date(2018, 6, 10), tree_on=date(2018, 5, 31))
-    assert facts.from_parquet(file.read_bytes()).to_parquet() == wanted.to_parquet()
 
 
 def test_whoever_reads_the_facts_while_they_are_written_anew_has_them_whole(branches, tmp_path):

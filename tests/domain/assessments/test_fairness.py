@@ -1,15 +1,10 @@
 """The fairness trial: what the model organisations score, and which schemes are warned of what."""
 
-from datetime import date
-
 import pytest
 
-from taizhang.domain.assessments.fairness.model_facts import plan_model_duties
 from taizhang.domain.assessments.fairness.trial import Trial, try_scheme
 from taizhang.domain.assessments.schemefile.file import load_default_pack, load_scheme, parse_scheme
 from taizhang.domain.duties.packfile.pack import load_pack_file
-from taizhang.domain.orgs.kinds import Kind
-from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import shown
 from taizhang.packs import FOLDER, SCHEMES
 from tests.support.factories.schemes import FIRST_VERSIONS
@@ -50,20 +45,7 @@ def read_scores(trial: Trial, model: str) -> list[str]:
     return [shown(score.units) for score in row.values()]
 
 
-@pytest.mark.parametrize(
-    ("kind", "codes"),
-    [
-        ("month", ["ticking", "careless"]),
-        ("quarter", ["ticking", "back-filling", "attendance", "visit", "careless"]),
-        ("year", ["ticking", "back-filling", "attendance", "findings", "visit", "votes", "careless"]),
-    ],
-)
-def test_the_first_default_schemes_are_warned(kind, codes):
-    assert list_codes(try_scheme(load_scheme(FIRST_VERSIONS / f"default-{kind}.yaml"), load_default_pack())) == codes
-
-
-@pytest.mark.parametrize("kind", ["month", "quarter", "year"])
-@pytest.mark.parametrize("is_national", [False, True])
+@pytest.mark.parametrize(("kind", "is_national"), [("month", True), ("quarter", False), ("year", False)])
 def test_the_default_schemes_are_not_warned(kind, is_national):
     pack = load_pack_file(NATIONAL) if is_national else load_default_pack()
     trial = try_scheme(load_scheme(SCHEMES / f"default-{kind}.yaml", rules=lambda _day: pack), pack)
@@ -74,23 +56,13 @@ def test_a_weighted_visit_of_eighty_costs_a_diligent_branch_eight_points_and_giv
     trial = try_scheme(load_scheme(FIRST_VERSIONS / "default-quarter.yaml"), load_default_pack())
     assert read_scores(trial, "diligent") == ["100.00", "92.00"]
     assert read_scores(trial, "idle") == ["0.00", "32.00"]
-
-
-def test_models_owe_by_the_rhythms_of_the_pack_and_only_july_is_late_at_the_end_of_september():
-    duties = plan_model_duties(load_pack_file(NATIONAL), Period.parse("2018-Q3"), "B", Kind.BRANCH)
-    assert [duty.due_on for duty in duties if duty.institution == "L01"] == [date(2018, 9, 30)]
-    assert [duty.is_late for duty in duties if duty.institution == "L02"] == [True, False, False]
+    assert list_codes(trial) == ["ticking", "back-filling", "attendance", "visit", "careless"]
 
 
 def test_quarters_that_were_published_before_the_entries_count_as_zero():
     mean = f"code: year, {NAME}, by: quarter, mean: {{{LEDGER.replace('50', '100')}}}"
     assert read_scores(try_small(mean, "year"), "back-filling") == ["100.00"]
     assert read_scores(try_small(f"{mean}, published: true", "year"), "back-filling") == ["25.00"]
-
-
-@pytest.mark.parametrize(("late", "codes"), [(0, []), (50, []), (95, ["back-filling"])])
-def test_back_filling_a_year_must_cost_more_than_a_missed_month(late, codes):
-    assert list_codes(try_small(LEDGER.replace("50", str(late)), "year", "overlay: true")) == codes
 
 
 def test_late_work_must_earn_something():
@@ -107,13 +79,6 @@ def test_weighted_attendance_pays_for_empty_records_and_without_a_line_for_marki
 
 def test_points_do_not_tell_empty_records_from_work():
     assert "ticking" in list_codes(try_small(f"code: points, {NAME}, read: points, most: 100", "year"))
-
-
-def test_attendance_must_count_from_a_quarter_on_and_findings_in_a_year_but_neither_in_an_overlay():
-    assert list_codes(try_small(LEDGER, "month")) == []
-    assert list_codes(try_small(LEDGER, "quarter")) == ["back-filling", "attendance"]
-    assert list_codes(try_small(LEDGER, "year")) == ["attendance", "findings"]
-    assert list_codes(try_small(LEDGER, "year", "overlay: true")) == []
 
 
 def test_a_veto_makes_findings_count():

@@ -45,9 +45,9 @@ def test_marks_are_given_together_or_not_at_all(cast):
     assert len(give_marks(entries=many, by=by(cast.street_officer))) == 2
 
 
-@pytest.mark.parametrize(
-    ("more", "code"),
-    [
+def test_what_is_no_mark_is_refused_and_nothing_written(cast):
+    scheme()
+    for more, code in (
         ({"numerator": 101}, "assessments.number"),
         ({"numerator": -1}, "assessments.number"),
         ({"denominator": 0, "numerator": 0}, "assessments.number"),
@@ -57,13 +57,9 @@ def test_marks_are_given_together_or_not_at_all(cast):
         ({"measure": "duty:L01"}, "assessments.mark-unknown"),
         ({"period": Period.parse("2018-M01")}, "assessments.mark-unknown"),
         ({"period": Period.parse("2018-Q3")}, "assessments.mark-ahead"),
-    ],
-)
-def test_what_is_no_mark_is_refused_and_nothing_written(cast, more, code):
-    scheme()
-    with pytest.raises(Refused) as refusal:
-        give_mark(entry=entry(cast, **more), by=by(cast.street_officer))
-    assert refusal.value.code == code
+    ):
+        with refused(code):
+            give_mark(entry=entry(cast, **more), by=by(cast.street_officer))
     assert not Mark.objects.exists()
 
 
@@ -150,6 +146,10 @@ def test_a_mark_on_which_a_closed_period_stands_is_neither_given_nor_taken_back(
         with pytest.raises(Refused) as refusal:
             act()
         assert refusal.value.code == "assessments.mark-closed"
+
+    # The next quarter is open, and so is the same quarter of the next year.
+    for period, day in ((Q1.next, AFTER), (Period.parse("2019-Q1"), date(2019, 2, 1))):
+        assert give_mark(entry=entry(cast, period=period), by=by(cast.street_officer, day)).period == str(period)
 
 
 def test_the_database_too_keeps_one_mark_with_a_reason(db):

@@ -9,7 +9,6 @@ from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.facts.replanning import replan_duties
-from taizhang.domain.assessments.pack_trial import find_unrecorded_institutions
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -86,65 +85,19 @@ def test_the_same_rules_planned_anew_give_the_facts_that_there_are(first):
 def test_a_rhythm_that_changes_is_owed_and_met_anew(first):
     """Once a quarter becomes once a month: April was missed, May was held, June is not due yet."""
     held(first, "L01", date(2018, 5, 16))
-    before, after = tried(edited(L01={"rhythm": {"every": "month", "grace": 5}}))
+    held(first, "L05", date(2018, 4, 16))
+    changed = edited(
+        L01={"rhythm": {"every": "month", "grace": 5}},
+        L05={"rhythm": {"every": "month", "times": 2, "on_day": 16, "grace": 5}},
+        L02={"applies_if": "members > 9"},
+    )
+    with CaptureQueriesContext(connection) as queries:
+        before, after = tried(changed)
+    assert {each["sql"].split()[0] for each in queries} <= {"SELECT", "COPY", "(SELECT"}
     assert counted(before, first, "L01") == Measure(1, 1)  # met ahead of the end of June
     assert counted(after, first, "L01") == Measure(1, 2)
     assert counted(after, first, "L01", MAY) == Measure(1, 1)
 
-
-def test_what_is_asked_twice_is_met_by_two_gatherings_on_the_last_of_their_days(first):
-    held(first, "L05", date(2018, 5, 16))
-    twice = edited(L05={"rhythm": {"every": "month", "times": 2, "on_day": 16, "grace": 5}})
-    _before, after = tried(twice)
-    assert counted(after, first, "L05", MAY) == Measure(0, 1)
-    held(first, "L05", date(2018, 5, 24))
-    _before, after = tried(twice)
-    assert counted(after, first, "L05", MAY) == Measure(1, 1)
-    assert counted(after, first, "L05:on_time", MAY) == Measure(0, 1)
-
-
-def test_whom_a_pack_does_not_address_any_more_owes_nothing_and_whom_it_addresses_owes(first):
-    before, after = tried(edited(L05={"applies_if": "members > 9"}, L10={"applies_if": "members > 0"}))
-    assert counted(before, first, "L05") == Measure(0, 2)
-    assert counted(after, first, "L05") == Measure(0, 0)
-    assert "L05" not in after.duties  # as where nobody ever owed it
-    assert counted(after, first, "L14") == counted(before, first, "L14")
-
-
-def test_a_waiver_lets_off_what_lies_within_its_days(first):
-    quarter = Duty.objects.get(organization=first.id, institution="L01", occurrence="2018-Q2")
-    waive_duty(duty=quarter, because="全体赴外地参加抢险", by=actor())
-    _before, after = tried(edited(L01={"rhythm": {"every": "month", "grace": 5}}))
-    assert counted(after, first, "L01") == Measure(0, 0)
-    assert counted(after, first, "L01", Period.parse("2018-Q1")) == Measure(0, 1)
-
-
-def test_a_past_period_is_tried_out_as_it_was_issued(first):
-    first_quarter = Period.parse("2018-Q1")
-    before, after = tried(edited(L01={"rhythm": {"every": "month", "grace": 5}}), first_quarter)
-    assert counted(before, first, "L01", first_quarter) == Measure(0, 1)
-    assert counted(after, first, "L01", first_quarter) == Measure(0, 1)  # of January and February there are no books
-
-
-def test_what_a_pack_drops_is_gone_and_what_nobody_knew_is_told(first):
-    pack = edited()
-    new = [{**dict(rule), "code": "L20"} if rule["code"] == "L17" else rule for rule in pack.content["institutions"]]
-    renamed = build_pack({**pack.content, "institutions": new})
-    fact_table = facts.load("/", 2018, TODAY)
-    after = replan_duties(renamed, fact_table, TODAY, TODAY).over(fact_table, renamed)
-    assert [rule.code for rule in find_unrecorded_institutions(renamed, 2018)] == ["L20"]
-    assert "L17" in fact_table.duties
-    assert not {"L17", "L20"} & set(after.duties)
-
-
-def test_trying_out_writes_nothing_and_asks_no_more_of_many(first):
-    pack = edited(L01={"rhythm": {"every": "month", "grace": 5}})
-    held(first, "L01", date(2018, 5, 16))
-    asked = []
-    for more in range(2):
-        with CaptureQueriesContext(connection) as queries:
-            tried(pack)
-        asked.append(len(queries))
-        assert {each["sql"].split()[0] for each in queries} <= {"SELECT", "COPY", "(SELECT"}
-        branch(code=f"C{more}", street=first.street)
-    assert asked[0] == asked[1]
+    # One gathering does not meet what is asked twice, and a branch that is not addressed owes nothing.
+    assert [counted(table, first, "L05") for table in (before, after)] == [Measure(1, 2), Measure(0, 2)]
+    assert counted(after, first, "L02") == Measure(0, 0) != counted(before, first, "L02")

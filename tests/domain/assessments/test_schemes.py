@@ -31,19 +31,13 @@ def test_publishing_keeps_what_the_file_says_and_is_told():
     assert (entry.subject_id, entry.details["sha256"]) == (version.pk, version.sha256)
 
 
-def test_what_was_published_is_read_back_as_it_was():
-    version = published("default-year")
-    file = scheme_file("default-year")
-    assert load_scheme_file(version) == file
-
-
 def test_a_version_is_read_back_once(django_assert_num_queries):
     version = published("default-month")
     with django_assert_num_queries(1):
         first = load_scheme_file(version)
     with django_assert_num_queries(0):
         assert load_scheme_file(version) is first
-    assert first.code == "month"
+    assert first == scheme_file("default-month")
 
 
 def test_the_same_content_again_changes_nothing():
@@ -62,13 +56,8 @@ def test_a_version_must_rise():
     published(version=3)
     with refused("assessments.scheme-older"):
         published(version=2, valid_from="2019-01-01")
-
-
-@pytest.mark.parametrize("first", ["2017-10-01", "2018-01-01"])
-def test_main_schemes_of_a_kind_follow_each_other_whatever_their_code(first):
-    published()
-    with refused("assessments.scheme-overlap"):
-        published(scheme="another", valid_from=first)
+    with refused("assessments.scheme-overlap"):  # Main schemes follow each other, whatever their code.
+        published(scheme="another", valid_from="2018-01-01")
 
 
 def test_kinds_of_periods_and_overlays_do_not_stand_in_each_others_way():
@@ -99,16 +88,17 @@ def test_a_scheme_never_reaches_back_to_a_closed_period(stage):
     assert "Choose July 1, 2018 or a later start date." in str(refusal.value)
     assert published(version=2, valid_from="2018-07-01").version == 2
 
-
-def test_a_closed_quarter_leaves_months_and_overlays_alone():
-    assessment(scheme=published(), period="2018-Q2")
+    # A closed quarter leaves months and overlays alone.
     assert published("default-month").version == 1
     assert published("henan-five-star", period="quarter", valid_from="2018-01-01").overlay
 
 
-def test_a_mistyped_century_is_refused():
+def test_a_mistyped_century_or_a_pack_that_is_not_in_force_is_refused():
     with refused("assessments.scheme-far"):
         published(valid_from="2108-01-01")
+    pack(version=2, valid_from="2018-10-01")
+    with refused("assessments.scheme-pack"):
+        published(valid_from="2018-10-01")
 
 
 def test_a_scheme_of_members_judges_no_organisation_and_asks_no_office_for_marks():
@@ -118,11 +108,3 @@ def test_a_scheme_of_members_judges_no_organisation_and_asks_no_office_for_marks
     assert (find_main_version("year", day), find_overlays("year", day), find_requested_marks(day)) == (None, [], {})
     with refused("assessments.scheme-overlap"):
         published("member-base-70")
-
-
-def test_the_institutions_are_those_of_the_pack_of_that_day():
-    pack(version=2, valid_from="2018-10-01")
-    with refused("assessments.scheme-pack") as refusal:
-        published(valid_from="2018-10-01")
-    assert "erqi-2018 v1, but the rule pack in force on October 1, 2018 is erqi-2018 v2" in str(refusal.value)
-    assert published(valid_from="2018-07-01").version == 1

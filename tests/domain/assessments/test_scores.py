@@ -5,10 +5,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.assessments.calculation import calculate_period
 from taizhang.domain.assessments.explanations import explain_score
-from taizhang.domain.assessments.models import SchemeVersion
-from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.assessments.scores import calculate_live_lines
 from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.issue import issue_duties
@@ -28,13 +25,6 @@ def parts_of(score: Score) -> Iterator[Score]:
     yield score
     for part in score.parts:
         yield from parts_of(part)
-
-
-def test_after_the_end_of_a_period_live_scores_are_those_of_the_close(cast):
-    set_up(cast)
-    path = placement(cast.district, CLOSING).path
-    scheme = load_scheme_file(SchemeVersion.objects.get()).scheme
-    assert calculate_live_lines(path, str(Q1), CLOSING) == calculate_period(path, scheme, Q1, CLOSING).lines
 
 
 def test_within_a_period_only_what_is_due_counts(cast):

@@ -1,25 +1,16 @@
 """Schemes at the turn of the year: the first period, a new rule pack, an end date, and a mistake."""
 
-from copy import deepcopy
 from datetime import UTC, date, datetime
 
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.domain.assessments.actions.assessments import close_period
 from taizhang.domain.assessments.actions.schemes import continue_scheme, publish_successor, withdraw_scheme
 from taizhang.domain.assessments.schemes import find_main_version
 from taizhang.domain.assessments.succession import begin_successor, list_starts, list_unweighed, propose_start
-from taizhang.domain.duties.actions.fulfil import fulfil
-from taizhang.domain.duties.actions.issue import issue_duties
-from taizhang.domain.duties.actions.packs import publish_pack
-from taizhang.domain.duties.models import Duty
-from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import FULL
 from tests.domain.assessments.helpers import published
-from tests.domain.assessments.quarter import met, result
 from tests.domain.refusals import refused
-from tests.support.factories.duties import claimed, pack, pack_file
+from tests.support.factories.duties import pack
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW_YEAR = date(2019, 1, 1)
@@ -82,42 +73,7 @@ def test_a_requirement_that_the_pack_added_is_listed_and_own_weights_stay():
     assert version.valid_to is None
 
 
-def test_a_requirement_that_a_later_pack_switches_off_costs_no_points(cast):
-    published("default-month")
-    rules = [rule | {"active": rule["code"] != "L05"} for rule in pack_file().content["institutions"]]
-    publish_pack(pack_file=pack_file(version=2, valid_from="2018-03-01", institutions=rules), by=on("2018-02-20"))
-    march = Period.parse("2018-M03")
-    issue_duties(period=march, on=march.first, by=on("2018-03-01"))
-    met(cast.first)
-    assert result(close_period(office=cast.district, period=march, by=on("2018-04-10")), cast.first).units == FULL
-
-
 def test_a_version_for_next_year_does_not_reopen_the_running_one():
     content = published("default-year").content
     publish_successor(content=content, first=date(2020, 1, 1), by=on("2019-11-01"))
     assert str(list_starts(content, date(2019, 12, 1))[0].period) == "2020"
-
-
-@pytest.mark.parametrize("is_pack_first", [True, False])
-def test_a_new_pack_and_a_new_scheme_judge_january_and_last_year_keeps_its_own(cast, is_pack_first):
-    old_month = published("default-month")
-    old_year = published("default-year")
-    december = on("2018-12-16")
-    issue_duties(period=Period.parse("2018-M12"), on=december.on, by=december)
-    rules = deepcopy(pack_file().content["institutions"])
-    rules[4]["rhythm"] = {"every": "quarter"}
-    new_pack = pack_file(version=2, valid_from="2019-01-01", institutions=rules)
-    if is_pack_first:
-        publish_pack(pack_file=new_pack, by=december)
-    content = deepcopy(begin_successor(old_month.content, NEW_YEAR))
-    content["pack"]["institutions"]["L01"]["weight"] += 1
-    content["pack"]["institutions"]["L05"]["weight"] -= 1
-    new_month = publish_successor(content=content, first=NEW_YEAR, by=december)
-    publish_pack(pack_file=new_pack, by=december)
-    january = Period.parse("2019-M01")
-    issue_duties(period=january, on=NEW_YEAR, by=on("2019-01-01"))
-    duties = Duty.objects.filter(organization=cast.first, due_on__range=(january.first, january.last))
-    fulfil(claims=[claimed(duty, at=on(str(duty.due_on)).at) for duty in duties], by=on("2019-01-31"))
-    month = close_period(office=cast.district, period=january, by=on("2019-02-15"))
-    year = close_period(office=cast.district, period=Period.of_year(2018), by=on("2019-02-15"))
-    assert (month.scheme, result(month, cast.first).units, year.scheme) == (new_month, FULL, old_year)

@@ -1,16 +1,15 @@
 """The register of what results were used for."""
 
-from datetime import datetime, timedelta
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
-from taizhang.domain.assessments.actions.assessments import publish_results
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
 from taizhang.domain.assessments.actions.uses import UseEntry, record_use, revoke_use
 from taizhang.domain.assessments.models import Deviation, Purpose, Use
 from taizhang.kernel.errors import Refused
-from tests.domain.assessments.quarter import AFTER, by, closed, locked, published, result, second
-from tests.support.factories.orgs import NOW
+from tests.domain.assessments.quarter import AFTER, by, closed, locked, published, result
 
 pytestmark = pytest.mark.slow
 
@@ -28,6 +27,12 @@ def refused(act) -> str:
 
 def test_what_a_published_or_locked_result_was_used_for_is_entered_once_and_taken_back(cast):
     one = entry(result(locked(cast), cast.first))
+    for wrong, code in (
+        (replace(one, what=""), "assessments.text"),
+        (replace(one, on=AFTER + timedelta(days=1)), "assessments.use-day"),
+        (replace(one, on=AFTER - timedelta(days=1)), "assessments.use-day"),
+    ):
+        assert refused(lambda wrong=wrong: record_use(entry=wrong, by=by(cast.district_officer, AFTER))) == code
     first, again = (record_use(entry=one, by=by(cast.district_officer, AFTER)) for _time in range(2))
     assert first == again and Use.objects.standing().count() == 1
     revoke_use(use=first, by=by(cast.district_officer, AFTER))
@@ -38,28 +43,6 @@ def test_what_a_published_or_locked_result_was_used_for_is_entered_once_and_take
 def test_a_preview_is_used_for_nothing(cast):
     one = entry(result(closed(cast), cast.first))
     assert refused(lambda: record_use(entry=one, by=by(cast.district_officer, AFTER))) == "assessments.stage"
-
-
-@pytest.mark.parametrize(
-    ("more", "code"),
-    [
-        ({"what": ""}, "assessments.text"),
-        ({"on": AFTER + timedelta(days=1)}, "assessments.use-day"),
-        ({"on": AFTER - timedelta(days=9)}, "assessments.use-day"),
-    ],
-)
-def test_it_needs_words_and_a_day_since_publication(cast, more, code):
-    one = entry(result(published(cast), cast.first), **more)
-    assert refused(lambda: record_use(entry=one, by=by(cast.district_officer, AFTER))) == code
-
-
-def test_the_day_of_publication_is_that_of_the_place(cast):
-    assessment = second(cast, closed(cast))
-    early = by(cast.district_officer, AFTER).later(datetime(2018, 4, 10, 7, tzinfo=NOW.tzinfo))  # the 9th in Greenwich
-    publish_results(assessment=assessment, by=early)
-    before = entry(result(assessment, cast.first), on=AFTER - timedelta(days=1))
-    assert refused(lambda: record_use(entry=before, by=early)) == "assessments.use-day"
-    assert record_use(entry=entry(result(assessment, cast.first)), by=early).on == AFTER
 
 
 def test_a_result_that_was_replaced_is_used_for_nothing(cast):

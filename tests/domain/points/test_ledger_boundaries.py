@@ -7,6 +7,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from taizhang.core.actor import Actor
+from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.actions.entries import (
@@ -26,7 +27,7 @@ from taizhang.domain.points.balances import (
     with_pending,
 )
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.points.rules import Award, PointSource, calculate_awards
+from taizhang.domain.points.rules import MANUAL_SOURCE, Award, PointSource, calculate_awards
 from taizhang.kernel.points import Book, Entry, Kind, Rule, calculate_balance
 from tests.domain.refusals import refused
 from tests.support.factories import duties
@@ -76,7 +77,8 @@ def test_a_balance_counts_only_its_own_holder_and_year(branches):
 
 def test_the_rows_behind_a_balance_are_only_those_of_its_holder_and_rule(branches):
     first, second = branches
-    post(awards=[*first.calculate_awards("L05", "L04"), *second.calculate_awards()], by=OFFICER)
+    next_year = first.calculate_awards(on=date(2019, 1, 1))
+    post(awards=[*first.calculate_awards("L05", "L04"), *second.calculate_awards(), *next_year], by=OFFICER)
     of_branch = find_entries(organization_id=first.id, year=2018).filter(rule="L05")
     of_member = find_entries(person_id=first.member_id, year=2018).filter(rule="L05")
     assert [(entry.organization_id, entry.person_id) for entry in of_branch] == [(first.id, None)]
@@ -107,6 +109,7 @@ def test_reversing_a_source_leaves_the_points_of_other_sources(branches):
     branch = branches[0]
     wrong = branch.calculate_awards()
     post(awards=[*wrong, *branch.calculate_awards("L01")], by=OFFICER)
+    assert reverse_sources(source_ids=[wrong[0].source.id], because="重复登记", kind=MANUAL_SOURCE, by=OFFICER) == 0
     assert reverse_sources(source_ids=[wrong[0].source.id], because="重复登记", by=OFFICER) == 2
     assert (organization_balance(branch.id, 2018).total, person_balance(branch.member_id, 2018).total) == (1, 3)
 
@@ -181,6 +184,11 @@ def test_a_duty_costs_a_point_only_if_it_was_issued_by_its_last_day_of_grace(mee
     for days_late, duty in enumerate(meetings):
         issued = at_midnight(duty.grace_until + timedelta(days=days_late))
         Duty.objects.filter(pk=duty.pk).update(issued_at=issued.at)
+    assert deduct(meetings) == [-1, 0]
+
+
+def test_a_duty_whose_waiver_awaits_the_district_costs_nothing(meetings):
+    duties.judgement(meetings[1], JudgementKind.WAIVER_PENDING)
     assert deduct(meetings) == [-1, 0]
 
 

@@ -19,13 +19,8 @@ from tests.domain.assessments.engine import sql
 from tests.domain.assessments.engine.tables import Tables
 
 
-def score(scheme: Scheme, file: Path, period: Period, threads: int | None = None) -> Scores:
-    """The scores of the organisations of a file in a period."""
-    return scores([(scheme, period)], file, threads)[0]
-
-
 def scores(cases: Sequence[tuple[Scheme, Period]], file: Path, threads: int | None = None) -> list[Scores]:
-    """The same by many schemes, each in its period: hardly more work than by one."""
+    """The scores of the organisations of a file by many schemes, each in its period."""
     tables = Tables(json.loads(pq.read_schema(file).metadata[METADATA_KEY])["year"])
     for scheme, period in cases:
         tables.add(scheme, period)

@@ -23,9 +23,9 @@ WEIGHTS = (10, 8, 4, 6, 10, 6, 6, 4, 3, 3, 2, 8, 6, 5, 4, 5, 4, 3, 3)
 KINDS = ("branch", "branch", "branch", "branch", "branch", "general", "joint_branch", "community")
 
 
-def write_facts(path: Path, organizations: int, chunk: int = CHUNK) -> None:
+def write_facts(path: Path, organizations: int) -> None:
     """Write the facts, with one row group for each chunk."""
-    tables = [to_arrow(facts) for facts in _chunks(organizations, chunk)]
+    tables = [to_arrow(facts) for facts in _chunks(organizations, CHUNK)]
     with pq.ParquetWriter(path, tables[0].schema, compression="zstd") as writer:
         for table in tables:
             writer.write_table(table)

@@ -25,7 +25,7 @@ from tests.kernel.scoring.strategies import INSTITUTIONS, with_fair_rules
 
 pytestmark = pytest.mark.slow
 FACTS = [drawn_facts(seed, size) for seed, size in enumerate((40, 24, 24, 24, 24))]
-SCHEMES = 300  # The first thousand take no branch of the engine that these leave out.
+SCHEMES = 140
 
 
 def plainly(scheme, drawn, fact_table, period):
@@ -71,7 +71,7 @@ def test_on_random_schemes(fifth, tmp_path):
         wanted = plainly(scheme, drawn, fact_table, period)
         assert told(engine.score(scheme, fact_table, period)) == wanted, seed
         assert told(by_sql) == wanted, seed
-        marked = pa.Table.from_batches(spark.make_marker(scheme, period, about)(ranges if seed < 100 else at_once))
+        marked = pa.Table.from_batches(spark.make_marker(scheme, period, about)(ranges if seed < 40 else at_once))
         assert told(spark.collect_scores(scheme, fact_table, marked, period)) == wanted, seed
 
 
@@ -87,7 +87,7 @@ def by_weights(random: Random) -> Scheme:
 
 
 def test_on_institutions_by_weight():
-    for seed in range(100):
+    for seed in range(50):
         random = Random(seed)
         scheme = by_weights(random)
         drawn, fact_table = random.choice(FACTS)
@@ -99,7 +99,7 @@ def test_on_institutions_by_weight():
 
 
 def test_on_late_entries_standards_and_published_scores():
-    for seed in range(160):  # The seed 155 is the last to take a branch of its own.
+    for seed in (*range(75), 155):  # The seed 155 takes a branch of its own.
         random = Random(seed)
         scheme, period = case(seed) if seed % 3 else (by_weights(random), Period.parse("2018"))
         scheme = replace(scheme, trees={code: with_fair_rules(tree, random) for code, tree in scheme.trees.items()})

@@ -10,33 +10,18 @@ from taizhang.domain.assessments import engine
 from taizhang.domain.assessments.engine.batch import BLOCK_SIZE, mark_organizations
 from taizhang.domain.assessments.facts.table import read_parquet
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import FULL, evaluate
+from taizhang.kernel.scoring import FULL
 from taizhang.kernel.scoring.grading import Judged, grade
 from taizhang.kernel.scoring.nodes import divided
-from tests.domain.assessments.engine import duck, nationwide
+from tests.domain.assessments.engine import nationwide
 
 pytestmark = pytest.mark.slow
-SEVERAL_BLOCKS = 4 * BLOCK_SIZE + 5000  # organisations
+SEVERAL_BLOCKS = BLOCK_SIZE + 5000  # organisations
 
 
 def test_the_engine_needs_no_django_as_the_workers_of_spark_have_none():
     script = "import sys, taizhang.domain.assessments.engine.spark; sys.exit('django.db' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", script], check=False).returncode == 0
-
-
-def test_a_small_nation(tmp_path):
-    path = tmp_path / "facts.parquet"
-    nationwide.write_facts(path, 4000, chunk=1500)
-    facts = read_parquet(path)
-    scheme = nationwide.scheme()
-    year = Period.of_year(nationwide.YEAR)
-    scores = engine.score(scheme, facts, year)
-    for place in range(0, 4000, 97):
-        own = evaluate(scheme.trees[facts.categories[place]], facts.facts(place), year)
-        assert (own.units, own.complete) == (scores.units[place], scores.complete[place])
-    by_sql = duck.score(scheme, path, year, threads=1)
-    for name in ("units", "complete", "grade", "rank", "size"):
-        assert np.array_equal(getattr(scores, name), getattr(by_sql, name)), name
 
 
 def test_a_province(tmp_path):

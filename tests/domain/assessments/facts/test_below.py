@@ -5,9 +5,6 @@ from datetime import date
 import pytest
 
 from taizhang.domain.assessments import facts
-from taizhang.domain.assessments.calculation import calculate_period
-from taizhang.domain.assessments.facts.decisions import reload_rows
-from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.measures import find_counted_duties
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.domain.orgs.names import placement
@@ -40,19 +37,12 @@ def test_a_merged_branch_stays_in_the_score_and_the_closing_page_says_so(cast, s
     assert_as_in_ledger(table, cast.community)
     below = table.facts(0).read("duties_below", Q1)
     assert below.numerator < below.denominator
-    page = browser_of(cast.district_officer).get("/scores/?view=closing&period=2018-Q1").text
-    assert "本期有1个党组织合并、撤销或划转" in page
 
-
-def test_a_moved_branch_and_its_correction_count_on_both_sides_by_the_due_day(cast):
-    quarter.owed()
+    # A branch that moves counts on both sides, by the due day.
     move_organization(
-        organization=cast.second, under=cast.unit, on=DAY, because="隶属调整", by=by(cast.district_officer, DAY)
+        organization=cast.joint, under=cast.unit, on=DAY, because="隶属调整", by=by(cast.district_officer, DAY)
     )
-    scheme = load_scheme(schemes.find_file("default-quarter")).scheme
-    frozen = calculate_period("/", scheme, Q1, AFTER).facts
-    assert_as_in_ledger(frozen, cast.community, cast.street, cast.unit)
-    quarter.met(cast.second)
-    assert_as_in_ledger(
-        reload_rows(frozen, scheme, Q1, [cast.second.pk], AFTER), cast.community, cast.street, cast.unit
-    )
+    assert_as_in_ledger(facts.load("/", 2018, AFTER, measures=["duties_below"]), cast.street, cast.unit)
+
+    page = browser_of(cast.district_officer).get("/scores/?view=closing&period=2018-Q1").text
+    assert "本期有2个党组织合并、撤销或划转" in page

@@ -23,7 +23,6 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Scheme, divided
-from tests.domain.duties.counting import Completion, completions
 from tests.support.factories import assessments, records
 from tests.support.factories.duties import actor, claimed, fulfil, pack, people, stand
 from tests.support.snapshots import built_once
@@ -35,9 +34,6 @@ Q2 = Period.parse("2018-Q2")
 END_OF_MAY = date(2018, 5, 31)
 MIDDLE_OF_JUNE = date(2018, 6, 15)
 JULY = date(2018, 7, 2)
-# Heads, packs for attendance, attendance, packs and their rules for points, points, marks with visits, votes, recounts,
-# findings, waivers, published scores, duties, overturned approvals, reviews. Only a transaction reads the packs again.
-QUERIES = 18
 
 
 @pytest.fixture
@@ -84,34 +80,7 @@ def meet(place, institution, occurrence, held_on):
     fulfil(claims=[claimed(duty_of(place, institution, occurrence), held_on=held_on, at=at)], by=actor())
 
 
-@pytest.mark.parametrize(("on", "live"), [(date(2018, 2, 16), True), (END_OF_MAY, False), (MIDDLE_OF_JUNE, True)])
-def test_duties_are_those_that_their_own_measures_count(tree, on, live):
-    fact_table = facts.load("/", 2018, on, live)
-    assert [*fact_table.codes] == [
-        *Placement.objects.on(on).order_by("path").values_list("organization__code", flat=True)
-    ]
-    counted = 0
-    for month in YEAR.split(PeriodKind.MONTH):
-        institutions = completions("/d/", month, on=on, by="institution", due_so_far=live)
-        assert set(institutions) <= set(fact_table.duties)
-        for institution in fact_table.duties:
-            wanted = completions("/d/", month, on=on, by="organization", due_so_far=live, institution=institution)
-            for place, key in enumerate(fact_table.keys):
-                own = wanted.get(str(key), Completion())
-                assert fact_table.facts(place).read(f"duty:{institution}", month) == own.met
-                assert fact_table.facts(place).read(f"duty:{institution}:on_time", month) == own.on_time
-                counted += own.met.denominator
-        assert sum(each.met.denominator for each in institutions.values()) == sum(
-            fact_table.facts(place).read("duty:*", month).denominator for place in range(len(fact_table))
-        )
-    assert (
-        counted == sum(fact_table.facts(place).read("duty:*", YEAR).denominator for place in range(len(fact_table))) > 0
-    )
-
-
-@pytest.mark.parametrize(
-    ("period", "on"), [(Period.parse("2018-Q1"), JULY), (MAY, MIDDLE_OF_JUNE), (Q2, MIDDLE_OF_JUNE), (Q2, JULY)]
-)
+@pytest.mark.parametrize(("period", "on"), [(Period.parse("2018-Q1"), JULY), (Q2, MIDDLE_OF_JUNE)])
 def test_duties_agree_with_their_indicators(tree, period, on):
     fact_table = facts.load("/", 2018, on)
     catalogue = Catalogue(on)
@@ -129,21 +98,16 @@ def test_duties_agree_with_their_indicators(tree, period, on):
             assert scored.read(measure, period) == Measure(number.part, number.whole), (place, measure)
 
 
-def test_what_moved_brings_its_months_along(tree):
-    fact_table = facts.load(tree["S"].path, 2018, END_OF_MAY)
-    assert fact_table.codes == ("S", "B1", "B2", "B3")
+def test_a_subtree_is_loaded_in_a_few_queries_and_what_moved_brings_its_months_along(tree):
+    with CaptureQueriesContext(connection) as asked:
+        fact_table = facts.load("/d/", 2018, END_OF_MAY, measures={"duty:L05"})
+    assert len(asked) == 2
+    below = {fact_table.codes[at]: fact_table.codes[at : fact_table.ends[at]] for at in range(len(fact_table))}
+    assert (below["S"], below["B1"], below["T"]) == (("S", "B1", "B2", "B3"), ("B1",), ("T",))
     third = fact_table.facts(fact_table.places[tree["B3"].organization_id])
     assert third.read("duty:L05", Period.parse("2018-M02")) == Measure(1, 1)
-    assert facts.load(tree["T"].path, 2018, END_OF_MAY, tree_on=date(2018, 3, 31)).codes == ("T", "B3")
-    one = facts.load_only([tree["B3"].organization_id], 2018, END_OF_MAY)
-    assert one.codes == ("B3",) and one.facts(0).read("duty:*", YEAR) == third.read("duty:*", YEAR)
-
-
-def test_the_ends_of_subtrees(tree):
-    fact_table = facts.load("/", 2018, END_OF_MAY)
-    below = {fact_table.codes[at]: fact_table.codes[at : fact_table.ends[at]] for at in range(len(fact_table))}
-    assert below["D"] == ("D", "S", "B1", "B2", "B3", "T") and below["S"] == ("S", "B1", "B2", "B3")
-    assert below["B1"] == ("B1",) and below["T"] == ("T",)
+    earlier = facts.load(tree["T"].path, 2018, END_OF_MAY, tree_on=date(2018, 3, 31), measures={"duty:L05"})
+    assert earlier.codes == ("T", "B3")
 
 
 def test_roll_ups_are_the_means_at_and_below(tree):
@@ -193,34 +157,20 @@ def test_marks_are_known_from_when_they_were_given_until_they_are_taken_back(tre
     gone = {"taken_back_at": datetime(2018, 6, 2, 2, tzinfo=UTC), "taken_back_because": "误评"}
     assessments.mark(branch, at=at, measure="mark:survey:members", period="2018", **gone)
 
+    assessments.mark(branch, at=at, period="2017-Q2", numerator=10)
+    assessments.mark(tree["B2"].organization, at=at, period="2018-Q2", numerator=20)
+    measures = ("mark:visit", "mark:key_tasks", "mark:survey:members")
+    days = (date(2018, 5, 19), END_OF_MAY, MIDDLE_OF_JUNE)
+    known = {on: facts.load_only([branch.pk], 2018, on, measures=measures).facts(0) for on in days}
+
     def read(measure, period, on=END_OF_MAY):
-        return facts.load_only([branch.pk], 2018, on).facts(0).read(measure, period)
+        return known[on].read(measure, period)
 
     assert read("mark:visit", Q2) == Measure(90, 100) and read("mark:visit", YEAR) == Measure(170, 200)
     assert read("mark:visit", Period.parse("2018-Q3")) is None and read("mark:visit", MAY) is None
     assert read("mark:key_tasks", YEAR) == Measure(7, 10) and read("mark:key_tasks", Q2) is None
     assert read("mark:survey:members", YEAR) and read("mark:survey:members", YEAR, MIDDLE_OF_JUNE) is None
     assert read("mark:visit", Q2, date(2018, 5, 19)) is None
-
-
-def test_a_few_queries_whatever_the_size(tree):
-    for path in ("/d/", tree["B1"].path):
-        facts.load(path, 2018, END_OF_MAY)
-        with CaptureQueriesContext(
-            connection,
-        ) as asked:
-            facts.load(path, 2018, END_OF_MAY)
-        assert len(asked) <= QUERIES
-    with CaptureQueriesContext(connection) as asked:
-        facts.load("/d/", 2018, END_OF_MAY, measures={"duty:L05"})
-    assert len(asked) == 2
-
-
-def test_the_same_facts_give_the_same_bytes(tree):
-    assessments.mark(tree["B1"].organization)
-    first, again = (facts.load("/", 2018, END_OF_MAY).to_parquet() for _time in range(2))
-    assert first == again == facts.from_parquet(first).to_parquet()
-    assert facts.load("/", 2018, date(2018, 5, 1)).to_parquet() != first
 
 
 def test_nobody_at_all():

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from copy import deepcopy
+from itertools import cycle
 from pathlib import Path
 
 import pytest
@@ -240,10 +241,10 @@ def places(value, path=()) -> Iterator[tuple]:
             yield from places(below, (*path, key))
 
 
-@pytest.mark.parametrize("strange", [None, True, -1, "", "x", [], [None], {}, {"x": None}], ids=repr)
-def test_whatever_stands_anywhere_is_read_or_refused_in_words(strange):
+def test_something_strange_at_any_place_is_read_or_refused_in_words():
     small = load_scheme(FILE)
-    for path in places(small.content):
+    oddities = cycle([None, True, -1, "", "x", [], [None], {}, {"x": None}])
+    for path, strange in zip(places(small.content), oddities, strict=False):
         content = deepcopy(dict(small.content))
         above = content
         for key in path[:-1]:

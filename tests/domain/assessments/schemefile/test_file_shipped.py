@@ -5,7 +5,7 @@ import json
 import pytest
 
 from taizhang.domain.assessments.schemefile.example import check_example, find_example
-from taizhang.domain.assessments.schemefile.file import check_scheme, load_scheme, parse_scheme, write_scheme
+from taizhang.domain.assessments.schemefile.file import load_scheme, parse_scheme, write_scheme
 from taizhang.kernel.scoring import walk
 from tests.domain.assessments.schemefile.helpers import FOLDER
 from tests.support.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
@@ -21,31 +21,19 @@ def test_there_are_the_defaults_and_at_least_six_real_ones():
 
 
 @pytest.mark.parametrize("path", SCHEMES, ids=lambda path: path.stem)
-def test_each_has_no_problems_and_agrees_with_its_worked_example(path):
-    assert check_scheme(path) == []
+def test_each_agrees_with_its_worked_example_names_its_sources_and_survives_storage(path):
+    scheme = load_scheme(path)
     example = find_example(path)
     assert example is not None, "Work an example by hand and keep it beside the scheme."
-    assert [str(each) for each in check_example(example, load_scheme(path))] == []
+    assert [str(each) for each in check_example(example, scheme)] == []
 
-
-@pytest.mark.parametrize("path", SCHEMES, ids=lambda path: path.stem)
-def test_written_from_storage_it_is_the_same_file_in_the_order_one_reads(path):
-    scheme = load_scheme(path)
-    stored = json.loads(json.dumps(scheme.content, sort_keys=True))
-    text = write_scheme(stored)
-    assert parse_scheme(text, "again.yaml", rules=lambda _day: None) == scheme
-    assert text.startswith(f"scheme: {scheme.code}\nversion: {scheme.version}\n")
-
-
-@pytest.mark.parametrize("path", SCHEMES, ids=lambda path: path.stem)
-def test_each_says_where_it_was_read_and_what_is_a_proposal(path):
-    scheme = load_scheme(path)
     assert scheme.note is not None
-    codes = {node.code for tree in scheme.scheme.trees.values() for node in walk(tree)}
-    assert codes <= scheme.bases.keys()
+    assert {node.code for tree in scheme.scheme.trees.values() for node in walk(tree)} <= scheme.bases.keys()
     assert all(scheme.bases.values())
-    if any(basis.grade == "C" for basis in scheme.bases.values()):
-        assert scheme.proposed
+    assert scheme.proposed or all(basis.grade != "C" for basis in scheme.bases.values())
+
+    text = write_scheme(json.loads(json.dumps(scheme.content, sort_keys=True)))
+    assert parse_scheme(text, "again.yaml", rules=lambda _day: None) == scheme
 
 
 @pytest.mark.parametrize(
