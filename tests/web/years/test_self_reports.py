@@ -39,10 +39,18 @@ def test_a_draft_is_printed_only_for_its_author_and_the_facts_only_once(town):
 def test_it_recalls_last_years_comment_and_says_what_became_of_commitments(town):
     last = add_review_report(meeting=called(town.street), organization=town.first, by=OFFICER)
     last.meeting.reports.update(comment="积极分子培养偏少。")
+    neighbours = add_review_report(meeting=called(town.district), organization=town.second, by=OFFICER).meeting
+    neighbours.reports.update(comment="邻近支部的点评")
+    ReviewMeeting.objects.filter(pk=neighbours.pk).update(held_on=date(2018, 6, 1))
     ReviewMeeting.objects.update(year=2017)
     report = add_review_report(meeting=called(town.street), organization=town.first, by=OFFICER)
     values = {"name": "建成活动室", "secretary": "王书记", "talked_on": date(2018, 2, 1), "due_on": date(2018, 4, 30)}
-    registers.entry(registers.register("secretary-talks"), town.first, **values)
+    talks = registers.register("secretary-talks")
+    registers.entry(talks, town.first, **values)
+    registers.entry(talks, town.second, **{**values, "name": "邻近支部的承诺"})
+    earlier = {"name": "往年的承诺", "talked_on": date(2017, 2, 1), "due_on": date(2017, 4, 30)}
+    registers.entry(talks, town.first, **{**values, **earlier})
     text = read(town.street_officer, report)
     assert "上年度点评意见：积极分子培养偏少。" in text
     assert "建成活动室2018年4月30日已过时限，未登记完成" in text
+    assert "邻近支部的承诺" not in text and "往年的承诺" not in text and "邻近支部的点评" not in text

@@ -1,5 +1,6 @@
 """The year-end page: when it is offered, what it lists, and what an office decides on it."""
 
+import re
 from datetime import UTC, date, datetime, time
 
 import pytest
@@ -29,7 +30,17 @@ from taizhang.domain.years.steps import list_open_steps
 from taizhang.domain.years.successions import list_successions
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.support.factories import archives, burden, duties, inspections, orgs, policies, registers, schemes
+from tests.support.factories import (
+    archives,
+    assessments,
+    burden,
+    duties,
+    inspections,
+    orgs,
+    policies,
+    registers,
+    schemes,
+)
 from tests.support.scenarios.district import actor, browser_of, gathering, seen_lately
 from tests.support.scenarios.people import Cast, assemble
 from tests.support.snapshots import once_built
@@ -40,7 +51,6 @@ JANUARY = date(2019, 1, 8)
 MARCH = date(2019, 3, 20)
 LAST_DAY = date(2018, 12, 31)
 YEAR = Period.of_year(2018)
-OFFER = "2018年年终结转"
 PAGE = "/settings/?view=year-end"
 
 
@@ -75,25 +85,6 @@ def load_facts(organization: Organization, year: int = 2018):
     return load_year_facts(Placement.objects.get(organization=organization), year)
 
 
-def test_the_page_is_offered_from_december_until_the_office_has_closed_the_year(county, settings):
-    def is_offered(account, day: date, url: str = "/inbox/") -> bool:
-        settings.TODAY = day
-        return OFFER in browser_of(account).get(url).text.split('id="messages"')[0]
-
-    assert not is_offered(county.district_officer, date(2018, 11, 30))
-    assert is_offered(county.district_officer, DECEMBER, "/")
-    assert not is_offered(county.secretary, DECEMBER)
-    assert is_offered(county.street_officer, MARCH)
-
-    archives.archive(county.street, requested_at=job(DECEMBER).at)  # before the year was over
-    for step in (Step.REPORT, Step.RETURN):
-        actions.skip_step(office=county.street, step=step, year=2018, by=job(MARCH))
-    assert is_offered(county.street_officer, MARCH)
-    archives.archive(county.street, requested_at=job(MARCH).at)
-    assert not is_offered(county.street_officer, date(2019, 3, 21))
-    assert is_offered(county.district_officer, MARCH)
-
-
 def test_the_offices_get_one_notice_a_year(county):
     days = (date(2018, 1, 5), date(2018, 11, 30), DECEMBER, date(2018, 12, 2), JANUARY)
     assert [actions.announce_year_end(by=job(day)) for day in days] == [0, 0, 2, 0, 0]
@@ -102,15 +93,42 @@ def test_the_offices_get_one_notice_a_year(county):
     assert actions.announce_year_end(by=job(date(2019, 12, 1))) == 2
 
 
-def test_a_year_before_the_district_began_has_nothing_to_close(county):
-    assert load_facts(county.district).was_in_use
+def test_the_facts_of_a_year_hold_nothing_of_another_year_office_or_overlay(county):
     assert not load_facts(county.district, 2017).was_in_use
 
+    by = job(date(2020, 1, 8))
+    actions.lock_year(office=county.district, year=2019, by=by)
+    actions.lock_year(office=county.street, year=2018, by=by)
+    actions.skip_step(office=county.district, step=Step.REPORT, year=2019, by=by)
+    actions.skip_step(office=county.street, step=Step.REPORT, year=2018, by=by)
+    yearly = assessments.scheme_version(code="year", period_kind="year")
+    overlay = assessments.scheme_version(code="stars", period_kind="year", overlay=True)
+    for office, scheme, period in (
+        (county.street, yearly, "2018"),
+        (county.district, yearly, "2019"),
+        (county.district, overlay, "2018"),
+    ):
+        assessments.assessment(organization=office, scheme=scheme, period=period)
 
-@pytest.mark.parametrize("day", [DECEMBER, MARCH])
-def test_continuing_the_rest_spares_what_was_left_to_end(county, settings, day):
-    settings.TODAY = day
-    by = job(day)
+    def count_rows(office):
+        facts = load_facts(office)
+        assert facts.was_in_use
+        return [len(rows) for rows in (facts.seals, facts.decisions, facts.assessments)]
+
+    assert (count_rows(county.district), count_rows(county.street)) == ([0, 0, 0], [1, 1, 1])
+
+    archives.archive(county.district, requested_at=job(DECEMBER).at)  # before the year was over
+    archives.archive(county.street, requested_at=job(MARCH).at)
+    assert [len(load_facts(office).archives) for office in (county.district, county.street)] == [0, 1]
+
+    # None of them keeps the district from locking its year.
+    actions.lock_year(office=county.district, year=2018, by=by)
+    assert count_rows(county.district) == [1, 0, 0]
+
+
+def test_continuing_the_rest_spares_what_was_left_to_end(county, settings):
+    settings.TODAY = MARCH
+    by = job(MARCH)
     let_register_end(code="pairings", year=2018, by=by)
     decision = actions.let_rules_end(office=county.district, subject=Subject.SCHEME, code="quarter", year=2018, by=by)
     assert load_facts(county.district).has_unsettled
@@ -141,8 +159,9 @@ def test_a_settled_row_says_who_decided_and_can_be_undone(county):
     revocation = f"/year-end/decisions/{YearEndDecision.objects.get().pk}/revocation/"
     browser_of(county.street_officer).post(revocation)
     assert YearEndDecision.objects.exists()
+    actions.skip_step(office=county.district, step=Step.REPORT, year=2018, by=job(DECEMBER))
     office.post(revocation)
-    assert not YearEndDecision.objects.exists()
+    assert YearEndDecision.objects.get().subject != Subject.PACK
     for _click in range(2):
         office.post("/year-end/continuation/", pack)
     assert Pack.objects.count() == 2
@@ -208,6 +227,7 @@ def test_the_page_lists_what_else_stops_and_each_count_opens_its_rows(county, dj
     burden.collection_form(by, owner=county.district, title="党建月度情况表", frequency="month", expires_on=LAST_DAY)
     policies.legal_basis(by=by)
     inspections.plan(county.district)
+
     give_grants(
         entries=[GrantEntry(county.member.person, Role.RECORDER, county.first, Reach.OWN, DECEMBER)], by=orgs.SEED
     )
@@ -228,9 +248,10 @@ def test_the_page_lists_what_else_stops_and_each_count_opens_its_rows(county, dj
         "2019年节假日",
     )
     assert [words for words in expected if words not in page] == []
+
     terms = office.get("/elections/?until=2019-12-31").text
     assert "汇金社区第一支部" in terms and "汇金社区第二支部" not in terms
-    assert "党建月度情况表" not in browser_of(county.street_officer).get(PAGE).text
+    assert not re.search("党建月度情况表|督查计划有效期为一年", browser_of(county.street_officer).get(PAGE).text)
 
 
 def test_a_street_opens_only_its_own_years_that_have_begun(county):

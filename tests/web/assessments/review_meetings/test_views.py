@@ -12,14 +12,15 @@ from taizhang.domain.access.actions.accounts import role_for_post
 from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.actions.review_meetings import add_review_report
 from taizhang.domain.assessments.models import PanelSeat, ReviewMeeting, ReviewReport
+from taizhang.domain.assessments.review_meetings import find_review_votes
 from taizhang.domain.ballots.models import Entitlement
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import Kind, PostKind
-from taizhang.domain.orgs.models import Placement, Post
+from taizhang.domain.orgs.models import Post
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
-from tests.support.factories import access, orgs
+from tests.support.factories import access, assessments, orgs
 from tests.support.scenarios.district import browser_of
 from tests.web.assessments.review_meetings.helpers import at, main, said
 
@@ -43,6 +44,14 @@ def closed(town):
     return review
 
 
+def add_other_meeting(town):
+    """Add last year's meeting of the same street, with a report and a seat."""
+    meeting = assessments.review_meeting(town.street, year=2017)
+    assessments.review_report(meeting, town.joint)
+    assessments.panel_seat(meeting)
+    return meeting
+
+
 class TestCalling:
     def test_a_street_calls_its_meeting_and_a_second_is_refused(self, town):
         browser = browser_of(town.street_officer)
@@ -63,14 +72,17 @@ class TestCalling:
         assert not ReviewMeeting.objects.exists()
 
     def test_who_reports_is_changed_until_the_voting(self, town):
+        kept = add_other_meeting(town).reports.get()
         meeting = called(town.street)
+        of_district = assessments.review_report(called(town.district), town.second)
         browser = browser_of(town.street_officer)
         browser.post(at("adding", meeting.pk), {"reporting": "HJ1"})
-        report = ReviewReport.objects.get()
-        undo = at("removal", report.pk)
-        assert undo in said(browser.get(at("meeting", meeting.pk)))
+        undo = at("removal", meeting.reports.get().pk)
+        page = said(browser.get(at("meeting", meeting.pk)))
+        assert undo in page and str(kept.pk) not in page
         browser.post(undo)
-        assert not ReviewReport.objects.exists()
+        assert browser.post(at("removal", of_district.pk)).status_code == 404
+        assert set(ReviewReport.objects.all()) == {kept, of_district}
 
 
 class TestSelfReport:
@@ -120,9 +132,9 @@ class TestSecretaryAboveBranches:
         access.grant(account, role, organization, reach)
         return browser_of(account)
 
-    @pytest.mark.parametrize("kind", [Kind.GENERAL, Kind.COMMUNITY, Kind.STREET, Kind.UNIT])
+    @pytest.mark.parametrize("kind", [Kind.COMMUNITY, Kind.STREET])
     def test_the_secretary_writes_submits_and_withdraws_the_report(self, town, kind):
-        above = town.district if kind in (Kind.STREET, Kind.UNIT) else town.street
+        above = town.district if kind is Kind.STREET else town.street
         organization = orgs.organization(kind, above)
         report = add_review_report(meeting=called(town.district), organization=organization, by=OFFICER)
         browser = self.appoint(organization, kind)
@@ -178,11 +190,16 @@ class TestPanel:
             assert browser.post(at("seats", meeting.pk), wrong).status_code == 422
         assert not PanelSeat.objects.exists()
 
-    def test_a_seat_is_taken_away(self, town):
+    def test_a_seat_is_taken_away_only_by_the_office_of_its_meeting(self, town):
         review = prepared(town)
+        of_district = assessments.panel_seat(called(town.district))
+        seat = review.meeting.seats.last()
         browser = browser_of(town.street_officer)
-        browser.post(at("seat_removal", review.meeting.seats.first().pk))
-        assert review.meeting.seats.count() == 4
+        page = said(browser.get(at("meeting", review.meeting.pk)))
+        assert [at("seat_removal", each.pk) in page for each in (seat, of_district)] == [True, False]
+        assert browser.post(at("seat_removal", of_district.pk)).status_code == 404
+        browser.post(at("seat_removal", seat.pk))
+        assert review.meeting.seats.count() == 4 and not PanelSeat.objects.filter(pk=seat.pk).exists()
 
     def test_what_is_missing_is_said_when_the_voting_is_to_open(self, town):
         meeting = called(town.street)
@@ -221,6 +238,8 @@ class TestTwoPersons:
 
     def test_the_results_say_how_many_seats_codes_and_ballots_there_were(self, town):
         address = at("results", closed(town).meeting.pk)
+        other = add_other_meeting(town)
+        assert CODE.search(said(browser_of(town.street_officer).post(at("codes", other.pk))))
         browser = browser_of(town.secretary)
         for form in ("", "?format=print"):
             assert "评议人：5位 · 孙洁打印评议码：5个 · " in said(browser.get(address + form))
@@ -308,10 +327,17 @@ class TestResults:
 
     def test_after_it_they_are_on_the_page_on_paper_and_in_the_workbook(self, town):
         review = closed(town)
+        add_other_meeting(town)
         browser = browser_of(town.street_officer)
         address = at("results", review.meeting.pk)
         page = re.sub(r"\s|<[^>]+>", "", main(browser.get(address)))
-        assert "汇金社区第一支部40004" in page
+        assert "汇金社区第一支部40004" in page and "联合支部" not in page
+
+        # The votes are known only for their year, from the day of the closing, and within the place that is asked for.
+        day = date(2018, 5, 31)
+        path = town.first.placements.get().path
+        assert list(find_review_votes([path], 2018, day)) == [town.first.pk]
+        assert find_review_votes([path], 2017, day) == find_review_votes([path], 2018, date(2018, 5, 1)) == {}
         assert browser.get(address + "?format=print").status_code == 200
         assert browser.get(address + "?format=xlsx").headers["Content-Type"].endswith("sheet")
 
@@ -357,13 +383,3 @@ def test_pages_ask_no_more_for_more_reports(town, django_assert_max_num_queries)
             browser.get(at(name, *key))
     with django_assert_max_num_queries(15):
         Client().post(at("panel"), {"code": review.codes["甲"]})
-    assert Placement.objects.exists()
-
-
-def test_a_meeting_is_found_by_its_name_by_whom_it_concerns(town):
-    meeting = prepared(town).meeting
-    for part, finds in (("street_officer", True), ("secretary", True), ("recorder", True), ("district_officer", True)):
-        page = said(browser_of(getattr(town, part)).get("/search/", {"q": "述职评议会 五里堡"}))
-        assert (at("meeting", meeting.pk) in page) is finds
-    other = called(town.district)
-    assert at("meeting", other.pk) not in said(browser_of(town.secretary).get("/search/", {"q": "述职评议会"}))

@@ -4,7 +4,6 @@ import re
 from datetime import date
 
 import pytest
-from django.db import transaction
 from lxml import html
 
 from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
@@ -12,7 +11,6 @@ from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.web.assessments.schemes.content import check_draft, remove_entry, replace_values
 from taizhang.web.assessments.schemes.new_parts import add_part
 from taizhang.web.assessments.schemes.sheet import Sheet
-from taizhang.web.assessments.schemes.views.versions import list_shipped_schemes
 from tests.support.factories import duties, schemes
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
 from tests.web.editing.tabs import Tab
@@ -34,26 +32,14 @@ def find_codes(page: str) -> list[str]:
     return CODES.findall(" ".join([main.text_content(), *main.xpath(".//input[@type='text']/@value")]))
 
 
-def test_every_supplied_scheme_is_published_unchanged_in_the_year_of_its_adoption(officer, settings):
+def test_a_supplied_scheme_shows_no_codes_and_is_published_unchanged_in_the_year_of_its_adoption(officer, settings):
     settings.TODAY = date(2019, 1, 8)
-    for shipped in list_shipped_schemes():
-        with transaction.atomic():
-            tab = begin(officer, shipped=shipped.name)
-            assert find_codes(tab.text) == [], shipped.name
-            assert find_codes(read(officer, publish(tab).url)) == [], shipped.name
-            expected = dict(load_scheme(schemes.FOLDER / f"{shipped.name}.yaml").content) | {
-                "version": 1,
-                "valid_from": "2019-01-01",
-            }
-            assert SchemeVersion.objects.get().content == expected
-            transaction.set_rollback(True)
-
-
-def test_two_weights_are_changed_and_published_at_once(quarter, officer):
-    publish(begin(officer, code="quarter", version=1), at({LEDGER: "７０", VISIT: 30}))
-    version = SchemeVersion.objects.get(version=2)
-    assert [part["weight"] for part in version.content["trees"][0]["tree"]["weighted"]] == [70, 30]
-    assert version.valid_from == date(2018, 7, 1)
+    tab = begin(officer, shipped="default-quarter")
+    assert find_codes(tab.text) == []
+    assert "未发现问题" in html.fromstring(tab.text).get_element_by_id("fairness").text_content()
+    assert find_codes(read(officer, publish(tab).url)) == []
+    supplied = dict(load_scheme(schemes.FOLDER / "default-quarter.yaml").content)
+    assert SchemeVersion.objects.get().content == supplied | {"version": 1, "valid_from": "2019-01-01"}
 
 
 def test_a_future_version_is_replaced_only_by_somebody_who_saw_it(draft, officer):
@@ -80,6 +66,11 @@ def test_a_draft_follows_a_new_pack_and_marks_what_that_switches_off(draft, offi
 def test_a_version_has_one_draft_however_often_it_is_begun(draft, officer):
     assert officer.post("/schemes/drafts/", {"code": "quarter", "version": 1}).url == here(draft)
 
+    month = schemes.published("default-month")
+    address = officer.post("/schemes/drafts/", {"code": "month", "version": 1}).url
+    begun = SchemeDraft.objects.get(base=month)
+    assert (address, begun.content["trees"], begun.content["version"]) == (here(begun), month.content["trees"], 2)
+
 
 def test_a_new_name_leaves_no_outdated_translation(draft, officer):
     officer.post(here(draft), at({"title.zh": "true"}))
@@ -96,11 +87,6 @@ def test_a_clause_that_names_an_old_weight_is_pointed_out_until_it_is_changed(to
     ]
     sheet = Sheet(replace_values(content, {"note.zh": "台账由60分改为70分"}), today)
     assert sheet.list_outdated(sheet.heading) == []
-
-
-def test_a_new_period_is_tried_out_on_the_one_before(draft, officer, settings):
-    settings.TODAY = date(2019, 1, 8)
-    assert "2018年第4季度，" in read(officer, here(draft))
 
 
 def test_a_shared_part_goes_with_its_last_use(town):

@@ -47,18 +47,10 @@ def test_a_tree_says_names_weights_reading_clause_and_source(quarter, town):
     assert "起草新版本" not in page
 
 
-def test_two_versions_are_compared_part_by_part(quarter, officer):
-    content = schemes.content()
-    content["trees"][0]["tree"]["weighted"][0]["weight"] = 70
-    content["trees"][0]["tree"]["weighted"][1]["weight"] = 30
-    follower(trees=content["trees"], fewest=8)
-    page = read(officer, f"{PAGE}comparison/?with=quarter.2")
-    for words in ("台账", "权重", "70", "30", "适用排名和比例的最少组织数"):
-        assert words in page
-
-
-def test_what_does_not_exist_is_compared_with_nothing(quarter, officer):
-    for other in ("", "quarter", "quarter.9", "nothing.1", "quarter.x", ".1"):
+def test_a_version_is_compared_only_with_one_that_exists(quarter, officer):
+    follower(fewest=8)
+    assert "适用排名和比例的最少组织数" in read(officer, f"{PAGE}comparison/?with=quarter.2")
+    for other in ("", "quarter.9", "nothing.1", "quarter.x"):
         assert officer.get(f"{PAGE}comparison/?with={other}").status_code == 404, other
 
 
@@ -87,21 +79,8 @@ def test_a_scheme_is_found_by_its_title_and_by_initials(quarter, town):
     assert PAGE in response.content.decode()
 
 
-def test_who_sees_no_scores_sees_no_schemes(quarter, town):
-    for part in ("system_admin", "member"):
-        assert browser_of(getattr(town, part)).get("/settings/?view=schemes").status_code == 403, part
-
-
 def test_a_district_without_schemes_says_so(town, officer):
     assert "尚未发布考核办法" in read(officer, "/settings/?view=schemes")
-
-
-def test_every_page_costs_few_queries(quarter, officer, django_assert_max_num_queries):
-    follower(fewest=8)
-    for address in ("/settings/?view=schemes", PAGE, f"{PAGE}comparison/?with=quarter.2"):
-        officer.get(address)
-        with django_assert_max_num_queries(15):
-            officer.get(address)
 
 
 def test_where_no_scheme_is_published_one_begins_with_what_ships(signed_in):

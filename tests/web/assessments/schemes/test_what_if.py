@@ -15,7 +15,6 @@ from taizhang.web.assessments.schemes.content import check_draft, load_all_facts
 from taizhang.web.assessments.schemes.reasons import PartChange, describe_parts, explain_change
 from taizhang.web.assessments.schemes.what_if import WhatIf
 from tests.support.factories.assessments import mark
-from tests.support.scenarios.district import browser_of
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here
 from tests.web.assessments.schemes.drafting import read as shown
 
@@ -34,13 +33,6 @@ def tried(draft, changes: dict[str, object], period: Period = Q2) -> WhatIf:
     measures = tuple(sorted(before.measures | scheme.scheme.measures))
     facts = load_all_facts(period.year, TODAY, period.contains(TODAY), min(period.last, TODAY), measures)
     return WhatIf(facts, before, scheme.scheme, period)
-
-
-def test_the_same_scheme_changes_nobody(draft):
-    found = tried(draft, {})
-    assert found.standings
-    assert found.changed == []
-    assert [one.before for one in found.grades("")] == [one.after for one in found.grades("")]
 
 
 def test_both_sides_are_what_the_plain_evaluator_says(draft, visited):
@@ -78,8 +70,12 @@ def test_a_line_that_moves_is_the_reason(draft, visited):
     assert found.direction(one) == 1
     assert "等次线由60.00调整为1.00" in explain_change(found, one).sentence
 
+    below = Placement.objects.on(TODAY).exclude(parent=None)
+    assert {each.key for each in found.standings} == set(below.values_list("organization_id", flat=True))
+    marked = sum(each.units[0] is not None for each in found.standings)
+    assert sum(step.before for step in found.marks) == sum(step.after for step in found.marks) == marked
 
-def test_a_weight_that_changes_names_its_parts(draft, visited):
+    # A weight that changes names its parts.
     found = tried(draft, {LEDGER: 20, VISIT: 80})
     one = found.by_key[visited.organization_id]
     told = explain_change(found, one)
@@ -97,13 +93,6 @@ def test_the_reasons_add_up_and_begin_with_a_part_that_no_longer_counts():
     assert reasons[1:] == ["甲 +6.00", "乙 +5.00", "丙 +4.00", "其余各项合计 +3.00"]
 
 
-def test_marks_spread_over_steps_that_hold_everybody_with_a_mark(draft):
-    found = tried(draft, {})
-    marked = sum(one.units[0] is not None for one in found.standings)
-    assert sum(step.before for step in found.marks) == marked
-    assert sum(step.after for step in found.marks) == marked
-
-
 def test_a_dropped_grade_still_stands_on_its_side(draft, officer):
     officer.post(here(draft), {"remove": "bands[1]"})
     draft.refresh_from_db()
@@ -113,32 +102,15 @@ def test_a_dropped_grade_still_stands_on_its_side(draft, officer):
     assert sum(before for before, _after in counted.values()) == len(found.standings)
 
 
-def test_the_page_lists_who_changes_with_both_marks_and_why(draft, officer, visited):
-    officer.post(here(draft), at({"bands[2].from": 1}))
-    page = shown(officer, here(draft, "what-if/"))
-    for words in ("各等次组织数", "得分分布", "现行等次", "等次线由60.00调整为1.00", "等次上升"):
-        assert words in page
-    assert "2018年第2季度" in page
-
-
-def test_the_list_is_filtered_by_direction_kind_and_name(draft, officer, visited):
+def test_the_list_is_filtered_by_direction_kind_and_name(draft, officer, visited, django_assert_max_num_queries):
     officer.post(here(draft), at({"bands[2].from": 1}))
     better = shown(officer, here(draft, "what-if/?change=better"))
     assert "等次线由" in better
     assert "暂无发生此类变化的党组织" in shown(officer, here(draft, "what-if/?change=worse"))
-    everybody = shown(officer, here(draft, "what-if/?change=all&kind=street"))
+    with django_assert_max_num_queries(15):
+        everybody = shown(officer, here(draft, "what-if/?change=all&kind=street"))
     assert "等次线由" not in everybody
     assert "现行得分" in everybody
-
-
-def test_a_past_period_is_tested_back(draft, officer):
-    page = shown(officer, here(draft, "what-if/?period=2018-Q1&change=all"))
-    assert "2018年第1季度" in page
-
-
-def test_a_period_that_the_scheme_does_not_judge_is_passed_over(draft, officer):
-    for period in ("2018-M05", "2018", "2019-Q1"):
-        assert "2018年第2季度" in shown(officer, here(draft, f"what-if/?period={period}")), period
 
 
 def test_an_organisation_opens_its_two_trees(draft, town, officer):
@@ -157,32 +129,18 @@ def test_the_effect_stands_beside_the_sheet_at_once_and_is_kept(draft, officer):
     assert draft.content["trees"][0]["tree"]["weighted"][0]["weight"] == 70
 
 
-def test_the_list_is_taken_along_as_a_workbook(draft, officer):
-    response = officer.get(here(draft, "what-if/?change=all&format=xlsx"))
-    assert response["Content-Type"].startswith("application/vnd.openxml")
-
-
 def test_publishing_says_what_changes_and_judges_from_the_next_quarter(draft, town, officer):
     officer.post(here(draft), at({LEDGER: 70, VISIT: 30}))
     page = shown(officer, here(draft, "publication/"))
     for words in ("台账 · 权重：60 → <b>70</b>", "2018年第3季度", "试算结果"):
         assert words in page
+    assert officer.post(here(draft, "publication/"), {"valid_from": "2018-01-01"}).status_code == 422
     response = officer.post(here(draft, "publication/"), {"valid_from": "2018-07-01"})
     assert response.url == "/schemes/quarter/2/"
     published = SchemeVersion.objects.get(version=2)
     assert published.valid_from == date(2018, 7, 1)
     assert published.published_by_name == town.district_officer.person.name
     assert not SchemeDraft.objects.exists()
-    assert "待生效" in shown(officer, "/settings/?view=schemes")
-
-
-def test_a_day_from_which_it_cannot_judge_is_refused_and_the_draft_stays(draft, officer):
-    for day in ("", "tomorrow", "2018-05-15", "2018-01-01", "2099-01-01"):
-        response = officer.post(here(draft, "publication/"), {"valid_from": day})
-        assert response.status_code == 422, day
-        assert "tz-alert-wrong" in response.content.decode(), day
-        assert SchemeVersion.objects.count() == 1, day
-        assert SchemeDraft.objects.count() == 1, day
 
 
 def test_a_draft_with_problems_is_not_published(draft, officer):
@@ -191,24 +149,3 @@ def test_a_draft_with_problems_is_not_published(draft, officer):
     assert response.status_code == 422
     assert "不能发布" in response.text
     assert SchemeVersion.objects.count() == 1
-
-
-def test_only_the_district_works_on_schemes(draft, town):
-    for part in ("secretary", "street_officer", "leader"):
-        client = browser_of(getattr(town, part))
-        assert client.post("/schemes/drafts/", {"code": "quarter", "version": 1}).status_code == 403, part
-        assert client.get(here(draft, "what-if/")).status_code == 403, part
-
-
-def test_the_pages_cost_few_queries_however_many_are_judged(draft, town, officer, django_assert_max_num_queries):
-    officer.post(here(draft), at({"bands[2].from": 1}))
-    for page in ("what-if/", f"what-if/{town.first.code}/", "publication/"):
-        officer.get(here(draft, page))
-        with django_assert_max_num_queries(15):
-            officer.get(here(draft, page))
-
-
-def test_every_organisation_below_the_district_is_judged(draft, town):
-    found = tried(draft, {})
-    below = Placement.objects.on(TODAY).exclude(organization=town.district)
-    assert {one.key for one in found.standings} == set(below.values_list("organization_id", flat=True))

@@ -62,12 +62,14 @@ def published(cast):
     return assessment
 
 
-def read_causes(browser, address: str) -> dict[str, str]:
+def find_causes(page: str) -> dict[str, str]:
     """The link of each cause by its words, in their order."""
-    titles = html.fromstring(browser.get(address).text).xpath(
-        "//*[@aria-label='主要失分项']//*[@class='tz-item-title']"
-    )
+    titles = html.fromstring(page).xpath("//*[@aria-label='主要失分项']//*[@class='tz-item-title']")
     return {title.text: title.get("href") for title in titles}
+
+
+def read_causes(browser, address: str) -> dict[str, str]:
+    return find_causes(browser.get(address).text)
 
 
 def count_rows(browser, address: str) -> int:
@@ -79,16 +81,6 @@ def override(cast, assessment, organization, points: int) -> None:
     entry = OverrideEntry(Deviation.OVERRIDE, "经核实后调整", organization, points * POINT)
     proposed = propose_override(assessment=assessment, entry=entry, by=by)
     confirm_override(override=proposed, by=replace(by, person_id=cast.street_officer.person_id))
-
-
-def test_a_year_looks_through_its_published_quarter_and_each_cause_opens_its_duties(cast, published):
-    owed = len(list_duties(cast.first))
-    browser = browser_of(cast.secretary)
-    causes = read_causes(browser, "/scores/HJ1/2018/")
-    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核确认"]
-    assert [count_rows(browser, address) for address in causes.values()][:2] == [owed, owed]
-    assert "；".join(causes) in draw_self_report(cast.first, 2018, TODAY).text()
-    assert not re.search("无加分|无扣分|\u22120.00", browser.get("/scores/HJ1/2018/").text)
 
 
 def test_a_veto_comes_first_and_what_a_year_counts_twice_is_told_once(cast, published):
@@ -112,9 +104,15 @@ def test_a_correction_is_a_cause_and_leaves_those_of_other_results_as_they_were(
     assert count_rows(browser, below["下级党组织记录失实1项"]) == 1
 
 
-def test_a_running_score_says_what_would_be_lost(cast, published):
-    browser = browser_of(cast.district_officer)
-    page = browser.get("/scores/ways/?organization=HJ2&kind=year").text
-    lost, left = map(float, re.search(r"项任务未到期，如不完成将失([\d.]+)分，降至([\d.]+)分", page).groups())
-    now = html.fromstring(browser.get("/scores/HJ2/2018/").text).find_class("tz-score-result")[0].findtext("b")
+def test_a_running_year_opens_the_duties_behind_each_cause_and_says_what_would_be_lost(cast, published):
+    owed = len(list_duties(cast.first))
+    browser = browser_of(cast.secretary)
+    page = browser.get("/scores/HJ1/2018/").text
+    causes = find_causes(page)
+    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核确认"]
+    assert count_rows(browser, causes[f"第一季度逾期补录{owed}项"]) == owed
+
+    ways = browser.get("/scores/ways/?organization=HJ1&kind=year").text
+    lost, left = map(float, re.search(r"项任务未到期，如不完成将失([\d.]+)分，降至([\d.]+)分", ways).groups())
+    now = html.fromstring(page).find_class("tz-score-result")[0].findtext("b")
     assert lost + left == pytest.approx(float(now))

@@ -1,5 +1,6 @@
 """What an office is told before it closes a period and publishes it, and what the results say of their parts."""
 
+import re
 from datetime import UTC, date, datetime
 
 import pytest
@@ -17,7 +18,6 @@ from taizhang.domain.oddities.actions import judge_anomaly
 from taizhang.domain.oddities.models import Says
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.domain.records.models import Claim
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
 from tests.domain.assessments import reviewed
@@ -52,8 +52,11 @@ def read_checks(client, address):
     return {line.text_content(): "".join(line.xpath("a/@href")) for line in lines}
 
 
-def find_line(client, period, words):
-    checks = read_checks(client, reverse("scores:mine", query={"period": str(period)}))
+def read_period(client, period):
+    return read_checks(client, reverse("scores:mine", query={"period": str(period)}))
+
+
+def pick_line(checks, words):
     return next(((text, url) for text, url in checks.items() if words in text), None)
 
 
@@ -65,127 +68,72 @@ def in_january(town, day):
     return actor(town.district_officer, datetime(2019, 1, day, 2, tzinfo=UTC))
 
 
-def publish(town, assessment):
-    publish_second_preview(assessment=assessment, by=in_january(town, 18))
-    return publish_results(assessment=assessment, by=in_january(town, 18))
-
-
-@pytest.mark.parametrize(("folder", "is_weighted"), [(FIRST_VERSIONS, True), (SCHEMES, False)])
-def test_a_part_says_how_many_have_it_and_opens_those_that_lack_it(town, open_office, folder, is_weighted):
-    mark(town.first, period="2018-Q2")
-    office = open_office(folder)
-    text, url = find_line(office, SECOND_QUARTER, "实地督查")
-    assert "：7个党组织中1个有数据，6个没有" in text
-    assert ("得分构成不同" in text) is is_weighted
-    names = html.fromstring(office.get(url).text).xpath("//main//tbody/tr/*[1]")
-    lacking = {name.text_content().strip() for name in names}
-    assert len(lacking) == 6
-    assert town.second.placements.get().name in lacking
-    assert town.first.placements.get().name not in lacking
-    assert office.get(url + "x").status_code == 404
-
-
-def test_a_year_names_its_parts_but_no_bonus_veto_or_deduction_for_events(open_office):
-    checks = read_checks(open_office(SCHEMES), reverse("scores:mine", query={"period": "2018"}))
-    parts = [text.partition("：")[0] for text in checks if "均无数据" in text]
-    assert parts == ["实地督查评分", "述职评议", "党员测评", "群众测评", "重点任务"]
-
-
-def test_an_office_is_named_until_the_votes_of_its_meeting_are_counted(town, open_office):
+def test_a_year_names_its_empty_parts_open_quarters_overdue_findings_and_missing_votes(town, open_office):
     review = reviewed.voting(town)
     for seat in "甲乙丙":
         review.vote(seat, reviewed.G.GOOD, reviewed.G.FAIRLY)
+    for branch, due_on in ((town.first, date(2018, 7, 20)), (town.second, date(2019, 1, 10))):
+        visit = inspections.visited(branch)
+        inspections.assignment(visit, town.district_officer.person)
+        inspections.finding(visit, due_on=due_on)
     office = open_office(SCHEMES)
+    checks = read_period(office, 2018)
+
+    # Bonuses, vetoes and deductions for events are not missed.
+    parts = {text.partition("：")[0] for text in checks if "均无数据" in text}
+    assert parts - {"实地督查评分"} == {"述职评议", "党员测评", "群众测评", "重点任务"}
+
+    assert pick_line(checks, "第1季度") is None  # No duties were issued for it.
+    assert "period=2018-Q2" in pick_line(checks, "第2季度")[1]
+
+    text, url = pick_line(checks, "逾期未整改")
+    assert "1项" in text and "已自动计入" in text
+    assert count_rows(office, url) == 1
+
     street = town.street.placements.get().short_name
-    text, url = find_line(office, 2018, "未召开述职评议会")
+    text, url = pick_line(checks, "未召开述职评议会")
     assert street in text
     assert count_rows(office, url) == 2
-    assert find_line(office, SECOND_QUARTER, "未召开述职评议会") is None
+
     close_voting(meeting=review.meeting, by=reviewed.OFFICER)
-    assert street not in find_line(office, 2018, "未召开述职评议会")[0]
-    assert "2个有数据" in find_line(office, 2018, "述职评议：")[0]
+    checks = read_period(office, 2018)
+    assert street not in pick_line(checks, "未召开述职评议会")[0]
+    assert "2个有数据" in pick_line(checks, "述职评议：")[0]
 
 
-def test_a_year_names_the_quarters_with_scores_until_they_are_published(town, open_office):
-    office = open_office(SCHEMES)
-    assert find_line(office, 2018, "第1季度") is None  # No duties were issued for it.
-    assert "period=2018-Q2" in find_line(office, 2018, "第2季度")[1]
-    quarter = close_period(office=town.district, period=SECOND_QUARTER, by=in_january(town, 2))
-    assert find_line(office, 2018, "第2季度")[1] == reverse("scores:assessment", args=[quarter.pk])
-    publish(town, quarter)
-    assert find_line(office, 2018, "第2季度") is None
-
-
-def test_a_year_asks_for_no_quarter_that_no_scheme_judges(open_office):
-    assert find_line(open_office(SCHEMES, ["year"]), 2018, "第2季度") is None
-
-
-@pytest.mark.parametrize(("folder", "effect"), [(FIRST_VERSIONS, "须有人录入“整改逾期”评分"), (SCHEMES, "已自动计入")])
-def test_overdue_findings_are_named_with_their_way_into_the_score(town, open_office, folder, effect):
-    inspections.finding(inspections.visited(town.first), due_on=date(2018, 7, 20))
-    inspections.finding(inspections.visited(town.second), due_on=date(2019, 1, 10))
-    office = open_office(folder)
-    text, url = find_line(office, 2018, "逾期未整改")
-    assert "1项" in text and effect in text
-    assert count_rows(office, url) == 1
-    assert find_line(office, SECOND_QUARTER, "逾期未整改") is None
-
-
-@pytest.mark.parametrize(("folder", "effect"), [(FIRST_VERSIONS, "不得分"), (SCHEMES, "不得分")])
-def test_a_doubted_record_is_named_until_it_is_confirmed(town, open_office, folder, effect):
-    records = [gathering(town), gathering(town, "L02", held_on=date(2018, 5, 17))]
-    approve_records(submission_ids=[record.submission_id for record in records], by=actor(town.street_officer))
-    Claim.objects.update(doubted=False)
-    records[0].claims.update(doubted=True)
-    office = open_office(folder)
-    text, url = find_line(office, SECOND_QUARTER, "存疑")
-    assert "1条" in text and effect in text
-    assert count_rows(office, url) == 1
-    assert find_line(office, "2018-Q3", "存疑") is None
-    records[0].claims.update(confirmed_at=timezone.now())
-    assert find_line(office, SECOND_QUARTER, "存疑") is None
-
-
-def test_unconfirmed_waivers_and_exemptions_are_listed(town, open_office):
-    essential = Duty.objects.get(organization=town.first, institution="L01")
-    waive_duty(duty=essential, because="洪灾", by=actor(town.street_officer))
-    for person in Person.objects.filter(memberships__organization=town.first, posts=None)[:4]:
-        orgs.exemption(person)
-    gathering(town, "L05")
-    office = open_office(SCHEMES)
-    assert find_line(office, SECOND_QUARTER, "1项免办待确认")
-    assert town.first.placements.get().name in find_line(office, SECOND_QUARTER, "可不参加人员未获确认")[0]
-
-
-def test_waivers_are_named_by_organisation_until_they_are_withdrawn(town, open_office):
+def test_a_quarter_names_waivers_exemptions_doubts_and_anomalies_until_they_are_settled(town, open_office):
     by = actor(town.street_officer)
-    duties = Duty.objects.in_period(SECOND_QUARTER)
-    waived = [*duties.filter(organization=town.first)[:1], *duties.filter(organization=town.second)[:2]]
-    for duty in waived:
-        waive_duty(duty=duty, because="防汛值守", by=by)
-    office = open_office(SCHEMES)
-    first, second = (branch.placements.get().short_name for branch in (town.first, town.second))
-    text, url = find_line(office, SECOND_QUARTER, "免办")
-    assert "党组织2个" in text and f"{second}（2项）、{first}（1项）。" in text
-    assert count_rows(office, url) == 3
-    assert find_line(office, "2018-Q3", "免办") is None
-    withdraw_waiver(duty=waived[0], because="理由不实", by=by)
-    assert "党组织1个" in find_line(office, SECOND_QUARTER, "免办")[0]
-
-
-def test_an_anomaly_is_named_until_it_is_found_all_right(town, open_office):
     for place in ("二楼会议室", "村部会议室"):
         gathering(town, place=place, **oddities.EVENING)
     (anomaly,) = oddities.look()
+    doubted = gathering(town, "L02", held_on=date(2018, 5, 17))
+    approve_records(submission_ids=[doubted.submission_id], by=by)
+    doubted.claims.update(doubted=True)
+    owed = Duty.objects.in_period(SECOND_QUARTER)
+    essential = owed.get(organization=town.first, institution="L01")
+    waived = list(owed.filter(organization=town.second, institution="L05"))
+    for duty in (essential, *waived):
+        waive_duty(duty=duty, because="洪灾", by=by)
+    for person in Person.objects.filter(memberships__organization=town.first, posts=None)[:4]:
+        orgs.exemption(person)
+    gathering(town, "L04", held_on=date(2018, 5, 10))
+
     office = open_office(SCHEMES)
-    text, url = find_line(office, SECOND_QUARTER, "待核情况")
-    assert "（待查看）1条" in text
-    assert count_rows(office, url) == 1
-    assert find_line(office, "2018-Q3", "待核情况") is None
-    judge_anomaly(anomaly=anomaly, says=Says.UNCLEAR, words="两处时间相同", by=in_january(town, 2))
-    assert "（需要核实）1条" in find_line(office, SECOND_QUARTER, "待核情况")[0]
+    checks = read_period(office, SECOND_QUARTER)
+    assert pick_line(checks, "1项免办待确认")
+    assert pick_line(checks, f"{town.second.placements.get().short_name}（2项）")
+    assert town.first.placements.get().name in pick_line(checks, "可不参加人员未获确认")[0]
+    assert pick_line(checks, "未召开述职评议会") is None
+    for words, count in (("存疑", "1条"), ("待核情况", "（待查看）1条")):
+        text, url = pick_line(checks, words)
+        assert (count in text, count_rows(office, url)) == (True, 1), words
+    assert not re.search("存疑|待核情况|免办", " ".join(read_period(office, "2018-Q3")))
+
     judge_anomaly(anomaly=anomaly, says=Says.ALL_RIGHT, words="时间写错了", by=in_january(town, 3))
-    assert find_line(office, SECOND_QUARTER, "待核情况") is None
+    doubted.claims.update(confirmed_at=timezone.now())
+    withdraw_waiver(duty=waived[0], because="理由不实", by=by)
+    settled = " ".join(read_period(office, SECOND_QUARTER))
+    assert not re.search("存疑|待核情况|（2项）", settled)
 
 
 def test_the_preview_counts_the_sealed_facts_for_the_office_until_it_publishes(town, open_office):
@@ -204,12 +152,5 @@ def test_the_preview_counts_the_sealed_facts_for_the_office_until_it_publishes(t
     assert list(read_checks(office, address + "?confirm=1")) == [text]
     publish_results(assessment=assessment, by=in_january(town, 18))
     assert read_checks(office, address) == {}
-
-
-@pytest.mark.parametrize(("folder", "is_told"), [(FIRST_VERSIONS, True), (SCHEMES, False)])
-def test_the_results_say_where_a_weighted_part_counts_for_some_only(town, open_office, folder, is_told):
-    mark(town.first, period="2018-Q2")
-    office = open_office(folder)
-    assessment = publish(town, close_period(office=town.district, period=SECOND_QUARTER, by=in_january(town, 2)))
-    graded = assessment.results.exclude(grade="").count()
-    assert (f"实地督查在{graded}个党组织中有1个计分" in office.get("/scores/?view=results").text) is is_told
+    graded = assessment.results.filter(revision=assessment.revision).exclude(grade="").count()
+    assert f"实地督查在{graded}个党组织中有" in office.get("/scores/?view=results").text

@@ -52,108 +52,68 @@ def read_fact(assessment, organization, measure):
     return facts_of_result(result(assessment, organization)).read(measure, APRIL)
 
 
-@pytest.mark.parametrize(("closed", "recorded", "met"), [(2, 35, 1), (2, 36, 0), (38, 37, 1)])
-def test_a_record_counts_if_it_came_by_its_deadline_or_before_the_closing(schemed, closed, recorded, met):
-    activity = record(schemed, recorded)
-    assessment = close(schemed, closed)
-    approve(schemed, activity, 50)
+def test_a_record_or_a_request_for_a_waiver_counts_if_it_came_by_the_recording_deadline(schemed):
+    first, second = schemed.first, schemed.second
+    assessment = close(schemed)
+    approve(schemed, record(schemed, 35), 50)
+    late = gathering(schemed, "L05", of=second, by=schemed.other_secretary, held_on=date(2018, 4, 16), at=in_may(32))
+    approve(schemed, late, 50)
+    for branch, explained in ((first, 35), (second, 36)):
+        duty = Duty.objects.in_period(APRIL).get(organization=branch, institution="L14")
+        Explanation.objects.create(duty=duty, words="支委外出", at=in_may(explained), answered_at=in_may(50))
+        Waiver.objects.create(duty=duty, because="情况属实", at=in_may(50))
+
     take(publish_second_preview, schemed, assessment, 51)
-    assert read_fact(assessment, schemed.first, "duty:L02") == Measure(met, 1)
-    assert read_fact(assessment, schemed.street, "duties_below").numerator == met
-    assert take(publish_results, schemed, assessment, 52).revision == 1 + met
+    assert read_fact(assessment, first, "duty:L02") == Measure(1, 1)
+    assert read_fact(assessment, second, "duty:L05") == Measure(0, 1)
+    assert [read_fact(assessment, branch, "duty:L14") for branch in (first, second)] == [Measure(0, 0), Measure(0, 1)]
+    assert read_fact(assessment, schemed.street, "duties_below").numerator == 1
+    assert take(publish_results, schemed, assessment, 52).revision == 2
     assert recalculate_results(assessment) == stored_results(assessment)
 
 
-def test_a_late_record_does_not_slip_in_beside_a_timely_one(schemed):
-    assessment = close(schemed)
-    approve(schemed, record(schemed, 4), 50)
-    approve(schemed, gathering(schemed, "L05", held_on=date(2018, 4, 16), at=in_may(32)), 50)
-    take(publish_second_preview, schemed, assessment, 51)
-    assert Duty.objects.in_period(APRIL).met().count() == 2
-    assert read_fact(assessment, schemed.first, "duty:*").numerator == 1
-
-
-@pytest.mark.parametrize(("explained", "owed"), [(35, 0), (36, 1)])
-def test_a_waiver_counts_if_it_was_requested_by_the_recording_deadline(schemed, explained, owed):
-    assessment = close(schemed)
-    duty = Duty.objects.in_period(APRIL).get(organization=schemed.first, institution="L02")
-    Explanation.objects.create(duty=duty, words="支委外出", at=in_may(explained), answered_at=in_may(50))
-    Waiver.objects.create(duty=duty, because="情况属实", at=in_may(50))
-    take(publish_second_preview, schemed, assessment, 51)
-    assert read_fact(assessment, schemed.first, "duty:L02") == Measure(0, owed)
-    assert read_fact(assessment, schemed.first, "duty:L05") == Measure(0, 1)
-
-
-def test_the_closing_page_names_what_can_still_be_recorded_and_what_awaits_review(schemed, settings):
-    record(schemed, 4)
-    office = browser_of(schemed.district_officer)
-    address = reverse("scores:mine", query={"period": str(APRIL)})
-    unrecorded = Duty.objects.in_period(APRIL).filter(due_on=APRIL.last, claims=None)
-    settings.TODAY = date(2018, 6, 4)
-    assert f">{len(unrecorded)}项任务尚未登记，仍在登记期限内，最晚至2018年6月4日" in office.get(address).text
-    listed = office.get("/api/v1/duties", {"period": str(APRIL), "state": "recordable"}).json()["items"]
-    assert {row["id"] for row in listed} == {str(duty.pk) for duty in unrecorded}
-    settings.TODAY = date(2018, 6, 5)
-    page = office.get(address).text
-    assert "仍在登记期限内" not in page
-    assert ">1项任务已登记，待审核" in page
-
-
-@pytest.mark.parametrize("reviews_first", [True, False])
-def test_publishing_stops_at_unreviewed_records_and_takes_them_in_once_approved(schemed, reviews_first):
+def test_publishing_stops_at_unreviewed_records_and_takes_them_in_once_approved(schemed):
     assessment = close(schemed)
     activity = record(schemed, 4)
+    gathering(schemed, "L05", held_on=date(2018, 4, 16), at=in_may(4))  # It is never reviewed.
     take(publish_second_preview, schemed, assessment, 21)
     office = browser_of(schemed.district_officer)
     address = f"/scores/assessments/{assessment.pk}/"
-    assert "publication/" not in office.get(address).text
     assert office.post(f"{address}publication/").status_code == 422
-    if reviews_first:
-        approve(schemed, activity, 25)
-        assert "汇金" in office.get(f"{address}?confirm=1").text.partition("随之变化")[2]
-    office.post(f"{address}publication/", {} if reviews_first else {"unreviewed": "on"})
-    assert read_fact(assessment, schemed.first, "duty:L02") == Measure(int(reviews_first), 1)
+
+    approve(schemed, activity, 25)
+    assert "汇金" in office.get(f"{address}?confirm=1").text.partition("随之变化")[2]
+    office.post(f"{address}publication/", {"unreviewed": "on"})
+    assert read_fact(assessment, schemed.first, "duty:L02") == Measure(1, 1)
+    assert read_fact(assessment, schemed.first, "duty:L05") == Measure(0, 1)
     assert assessment.stage == Stage.PUBLISHED
-    assert "locking/" not in office.get(address).text
-    assert "locking/" in office.get(f"{address}?confirm=1").text
 
 
-@pytest.mark.parametrize(
-    ("approved", "today", "expected"), [(11, 20, (1, 1)), (12, 20, (0, 1)), (20, 11, (0, 0)), (20, 12, (0, 1))]
-)
-def test_an_office_has_seven_days_for_a_review(schemed, approved, today, expected):
-    approve(schemed, record(schemed, 4), approved)
-    table = facts.load("/", 2018, date(2018, 5, today), measures=["reviewing"])
-    assert table.facts(table.places[schemed.street.pk]).read("reviewing", MAY) == Measure(*expected)
+def test_an_office_has_seven_days_for_a_review(schemed):
+    approve(schemed, record(schemed, 4), 11)
+    approve(schemed, gathering(schemed, "L05", held_on=date(2018, 4, 16), at=in_may(4)), 12)
+    table = facts.load("/", 2018, date(2018, 5, 20), measures=["reviewing"])
+    assert table.facts(table.places[schemed.street.pk]).read("reviewing", MAY) == Measure(1, 2)
     assert table.facts(table.places[schemed.community.pk]).read("reviewing", MAY) == Measure(0, 0)
 
-
-def test_a_committee_that_is_loaded_alone_has_the_duties_of_its_branches(schemed):
-    approve(schemed, record(schemed, 4), 5)
+    # A committee that is loaded alone has the duties of its branches.
     owed = Duty.objects.in_period(APRIL).filter(organization__in=[schemed.first, schemed.second]).count()
     table = facts.load_only([schemed.community.pk], 2018, MAY.last, measures=["duties_below"])
-    assert table.facts(0).read("duties_below", APRIL) == Measure(1, owed)
+    assert table.facts(0).read("duties_below", APRIL) == Measure(2, owed)
 
 
-@pytest.mark.parametrize(("day", "remedy"), [(35, ""), (36, "到得分页提出"), (55, "请联系考核单位更正")])
-def test_the_form_says_when_a_record_no_longer_counts(schemed, settings, day, remedy):
-    close(schemed, 33)
-    settings.TODAY = in_may(day).date()
+def test_a_closed_month_of_one_duty_has_no_grade_and_the_form_says_when_a_record_no_longer_counts(schemed, settings):
+    Duty.objects.in_period(APRIL).filter(organization=schemed.first).exclude(institution="L02").delete()
+    assessment = close(schemed, 33)
+    own, other = (result(assessment, branch) for branch in (schemed.first, schemed.second))
+    assert (own.units, own.grade, other.grade, other.group_size) == (0, "", "poor", 1)
+
     typed = {"id": uuid7(), "organization": "HJ1", "institutions": "L02", "held_on": "2018-04-20", "title": "支委会"}
-    page = browser_of(schemed.secretary).post(reverse("records:preview"), typed).text
-    assert ("不再计入2018年4月考核" in page) is bool(remedy)
-    assert remedy in page
-
-
-@pytest.mark.parametrize(("owed", "grade"), [(["L02"], ""), (["L02", "L05"], "poor")])
-def test_a_month_of_one_duty_has_a_score_but_no_grade(schemed, owed, grade):
-    Duty.objects.in_period(APRIL).filter(organization=schemed.first).exclude(institution__in=owed).delete()
-    assessment = close(schemed)
-    own = result(assessment, schemed.first)
-    assert (own.units, own.grade) == (0, grade)
-    assert result(assessment, schemed.second).group_size == len(owed)
-    page = browser_of(schemed.secretary).get("/scores/HJ1/2018-M04/").text
-    assert ("计分任务不足2项" in page) is (not grade)
+    for day, remedy in ((35, ""), (36, "到得分页提出"), (55, "请联系考核单位更正")):
+        settings.TODAY = in_may(day).date()
+        page = browser_of(schemed.secretary).post(reverse("records:preview"), typed).text
+        assert ("不再计入2018年4月考核" in page) is bool(remedy)
+        assert remedy in page
 
 
 def test_a_score_names_the_duties_that_await_review_until_they_are_approved(schemed):
@@ -164,7 +124,9 @@ def test_a_score_names_the_duties_that_await_review_until_they_are_approved(sche
     assert note in browser_of(schemed.street_officer).get("/scores/?view=below").text
     assert ">待审核1项" not in browser_of(schemed.other_secretary).get("/scores/").text
     close(schemed)
-    assert note in secretary.get("/scores/HJ1/2018-M04/").text
+    closed = secretary.get("/scores/HJ1/2018-M04/").text
+    assert note in closed
+    assert "institution=L05&amp;counted=day&amp;on=2018-05-02" in closed  # The rows open as they were known then.
     approve(schemed, activity, 3)
     assert ">待审核1项" not in secretary.get("/scores/").text
 

@@ -47,35 +47,13 @@ def halved(schemed):
     return schemed
 
 
-def test_a_half_year_stands_among_the_periods_where_a_scheme_judges_it(halved, settings):
-    secretary = browser_of(halved.secretary)
-    office = browser_of(halved.district_officer)
-    assert "period=2018-H1" in secretary.get("/scores/").content.decode()
-    page = secretary.get("/scores/?kind=half_year").content.decode()
-    assert "/scores/HJ1/2018-H1/" in page and "暂计" in page
-    assert "period=2018-H1" in office.get("/scores/?view=below").content.decode()
-    settings.TODAY = JULY.date()
-    assert 'value="2018-H1"' in office.get("/scores/?period=2018-H1").content.decode()
-
-
-def test_without_such_a_scheme_no_half_year_is_offered(schemed):
-    assert "period=2018-H1" not in browser_of(schemed.secretary).get("/scores/").content.decode()
-
-
-def test_where_only_an_overlay_judges_a_half_year_its_tab_leads_there(schemed):
-    content = load_scheme(FOLDER / "jinan-village-half-year.yaml").content
-    changes = {"for": ["A"], "trees": [{**content["trees"][0], "categories": ["A"]}]}
-    publish_scheme(scheme_file=from_content({**content, **changes}), by=actor())
-    page = browser_of(schemed.secretary).get("/scores/").content.decode()
-    assert "period=2018-H1&amp;organization=HJ1&amp;scheme=village-half-year" in page
-
-
 def test_a_half_year_is_closed_and_explained(halved):
     close_period(office=halved.district, period=H1, by=actor(at=JULY))
     result = Result.objects.get(organization=halved.first, assessment__period="2018-H1")
     told = explain_score("HJ1", H1, JULY.date())
     assert told.stands == result.units is not None
     assert told.plain()["stage"] == "preview"
+    assert "period=2018-H1" in browser_of(halved.secretary).get("/scores/").text
 
 
 def test_a_draft_is_tried_on_half_years_that_are_over():

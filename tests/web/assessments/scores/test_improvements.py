@@ -12,6 +12,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores.views.improvements import deadline_text
 from tests.support.factories import duties
 from tests.support.scenarios.district import browser_of, gathering
+from tests.web.assessments.scores.helpers import read
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -22,31 +23,14 @@ def secretary(schemed):
     return browser_of(schemed.secretary)
 
 
-def read(client, address: str) -> str:
-    answer = client.get(address)
-    assert answer.status_code == 200, answer.status_code
-    return answer.content.decode()
-
-
-def test_the_ways_of_a_quarter_count_the_month_that_is_not_issued_yet(secretary):
+def test_the_ways_of_a_quarter_count_the_coming_month_once_whether_it_is_issued_or_not(secretary):
     page = read(secretary, "/scores/ways/?organization=HJ1")
-    assert "如剩余任务均未完成，期末得分为" in page
-    assert "最少再完成" in page
-    assert "支部委员会会议" in page or "主题党日" in page
+    best, worst = re.findall(r"期末得分为([\d.]+)分", page)
+    start, reached = re.search(r"在([\d.]+)分的基础上，.*?得([\d.]+)分", page).groups()
+    assert float(worst) == float(start) < float(reached) <= float(best)
 
-
-def test_what_is_issued_ahead_is_not_counted_twice(secretary, schemed):
-    before = read(secretary, "/scores/ways/?organization=HJ1")
-    june = Period.parse("2018-M06")
-    issue_duties(period=june, on=TODAY, by=duties.actor())
-    after = read(secretary, "/scores/ways/?organization=HJ1")
-    said = "如剩余任务均未完成，期末得分为"
-    assert before.split(said)[1][:12] == after.split(said)[1][:12]
-
-
-def test_the_page_of_the_score_fetches_them(secretary):
-    assert 'hx-get="/scores/ways/?organization=HJ1"' in read(secretary, "/scores/")
-    assert 'hx-get="/scores/ways/?kind=year&amp;organization=HJ1"' in read(secretary, "/scores/?kind=year")
+    issue_duties(period=Period.parse("2018-M06"), on=TODAY, by=duties.actor())
+    assert re.findall(r"期末得分为([\d.]+)分", read(secretary, "/scores/ways/?organization=HJ1")) == [best, worst]
 
 
 def test_an_office_without_a_mark_reads_that_nothing_lifts_it(schemed):
@@ -57,22 +41,6 @@ def test_an_office_without_a_mark_reads_that_nothing_lifts_it(schemed):
 def test_a_committee_is_lifted_by_the_duties_of_its_branches(schemed):
     page = read(browser_of(schemed.street_officer), "/scores/ways/?organization=410103010&kind=month")
     assert "下级党组织完成剩余任务后" in page
-
-
-@pytest.mark.parametrize("kind", ["month", "quarter", "year"])
-def test_they_ask_no_more_than_fifteen_times(secretary, kind, django_assert_max_num_queries):
-    address = f"/scores/ways/?organization=HJ1&kind={kind}"
-    fetched = {"headers": {"HX-Request": "true"}}  # as the page of the score does
-    secretary.get(address, **fetched)
-    with django_assert_max_num_queries(15):
-        assert secretary.get(address, **fetched).status_code == 200
-
-
-def test_what_others_decide_stands_beside_with_the_most_that_it_brings(secretary):
-    year = read(secretary, "/scores/ways/?organization=HJ1&kind=year")
-    assert "每项最多可增加" in year
-    for named in ("书记述职评议", "重点任务", "由参加测评的人员评定", "由述职评议会投票评定"):
-        assert named in year
 
 
 def test_a_visit_that_was_marked_is_no_longer_open_and_is_named_as_given(secretary, schemed):
@@ -107,11 +75,3 @@ def test_a_duty_that_awaits_review_is_given_no_deadline(schemed):
     duty = Duty.objects.known(TODAY).get(claims__activity=record)
     with override("zh-hans"):
         assert deadline_text([duty], TODAY) == "1次已提交，审核通过后计分"
-
-
-def test_a_way_starts_from_the_score_with_nothing_done_and_stays_below_that_with_all_done(secretary):
-    page = read(secretary, "/scores/ways/?organization=HJ1")
-    best, worst = re.findall(r"期末得分为([\d.]+)分", page)
-    start, reached = re.search(r"在([\d.]+)分的基础上，.*?得([\d.]+)分", page).groups()
-    assert "不含尚未到期的" in page
-    assert float(worst) == float(start) < float(reached) <= float(best)

@@ -13,7 +13,7 @@ from taizhang.domain.registers.reader.files import RegisterFileRefused
 from taizhang.packs import REGISTERS
 from tests.support.factories import assessments
 from tests.support.factories.orgs import SEED
-from tests.support.factories.registers import entry, register, step_taken
+from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -55,22 +55,6 @@ def test_the_link_starts_an_entry_of_the_nearest_office_and_then_opens_it(scheme
     assert read_links(schemed.street_officer) == [NEW]
 
 
-def test_an_entry_runs_until_the_look_back(schemed):
-    publish(schemed, {schemed.first: "poor"})
-    values = {
-        "problems": "书记缺位",
-        "leader": "赵敏",
-        "plan": "选派书记",
-        "due_on": "2018-09-30",
-        "outcome": "lasting",
-    }
-    weak = entry(register(CODE), schemed.street, year=2018, branch="HJ1", **values)
-    for step in weak.register.definition.order:
-        assert read_links(schemed.street_officer) == [f"/registers/entries/{weak.pk}/"]
-        step_taken(weak, step)
-    assert read_links(schemed.street_officer) == [NEW]
-
-
 def test_only_the_district_is_led_to_adopt_the_register(schemed):
     publish(schemed, {schemed.first: "poor"})
     assert read_links(schemed.district_officer) == [f"/registers/publication/?shipped={CODE}"]
@@ -84,18 +68,14 @@ def test_a_preview_leads_nowhere(schemed):
     assert read_links(schemed.district_officer, f"/scores/results/{result.pk}/") == []
 
 
-def test_a_street_with_the_lowest_grade_is_a_matter_for_the_district(schemed):
+def test_a_street_with_the_lowest_grade_is_a_matter_for_the_district(schemed, settings):
     register(CODE)
     publish(schemed, {schemed.street: "poor"})
     assert read_links(schemed.street_officer) == []
     assert read_links(schemed.district_officer) == [f"/registers/{CODE}/new/?keeper=410103&graded=410103010"]
 
-
-def test_a_register_that_waits_to_be_carried_over_is_still_offered(schemed, settings):
-    register(CODE)
-    publish(schemed, {schemed.first: "poor"})
-    settings.TODAY = date(2019, 1, 21)
-    assert read_links(schemed.district_officer) == [NEW]
+    settings.TODAY = date(2019, 1, 21)  # The register waits to be carried over.
+    assert read_links(schemed.district_officer) == [f"/registers/{CODE}/new/?keeper=410103&graded=410103010"]
 
 
 def test_the_file_says_which_register_follows_the_grade_and_who_may_add_to_it(schemed):

@@ -3,6 +3,7 @@
 import pytest
 
 from taizhang.domain.assessments.models import Mark
+from tests.support.factories.assessments import mark
 
 pytestmark = pytest.mark.slow
 GIVEN = {
@@ -35,16 +36,9 @@ def test_an_office_gives_a_mark_with_its_reason_and_may_undo_it(street, schemed)
     assert made.taken_back_because == "评分后随即撤回。"
 
 
-def test_a_mark_without_a_reason_is_not_taken(street):
-    answer = street.post("/scores/marks/new/", {**GIVEN, "because": " "})
-    assert answer.status_code == 422
-    assert not Mark.objects.exists()
-
-
-def test_a_mark_of_another_kind_of_period_is_refused_in_words(street):
-    answer = street.post("/scores/marks/new/", {**GIVEN, "period": "2018-M05"})
-    assert answer.status_code == 422
-    assert "tz-alert-wrong" in answer.content.decode()
+def test_a_mark_without_a_reason_or_of_another_kind_of_period_is_not_taken(street):
+    for wrong in ({"because": " "}, {"period": "2018-M05"}):
+        assert street.post("/scores/marks/new/", {**GIVEN, **wrong}).status_code == 422
     assert not Mark.objects.exists()
 
 
@@ -62,22 +56,25 @@ def batch(cast, **changes) -> dict[str, str]:
 
 
 def test_a_batch_is_seen_before_it_is_saved(street, schemed):
+    mark(schemed.first, period="2018-Q1")
+    mark(schemed.first, period="2018-Q2", measure="mark:other")
     page = street.post("/scores/marks/batch/", batch(schemed)).content.decode()
     assert "“abc”不是整数" in page
     assert f'name="mark-{schemed.first.pk}" value="88"' in page
     assert f'name="mark-{schemed.second.pk}"' not in page
-    assert not Mark.objects.exists()
+    assert Mark.objects.count() == 2
 
 
 def test_a_batch_is_saved_as_one_and_undone_as_one(street, schemed):
+    earlier = mark(schemed.first, period="2018-Q1")
     typed = {f"mark-{schemed.first.pk}": "88", f"mark-{schemed.second.pk}": "75", f"mark-{schemed.joint.pk}": "70"}
     answer = street.post("/scores/marks/batch/", batch(schemed, stage="save", **typed), follow=True)
     assert answer.status_code == 200
-    assert Mark.objects.standing().count() == 3
+    assert Mark.objects.standing().filter(period="2018-Q2").count() == 3
     page = answer.content.decode()
     undo = page.split('action="/scores/marks/batch/')[1].split('"')[0]
     assert street.post(f"/scores/marks/batch/{undo}").status_code == 303
-    assert not Mark.objects.standing().exists()
+    assert list(Mark.objects.standing()) == [earlier]
     assert street.post(f"/scores/marks/batch/{undo}").status_code == 404  # nothing of it is left
 
 

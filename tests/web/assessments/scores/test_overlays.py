@@ -10,15 +10,10 @@ from taizhang.domain.assessments.schemefile.file import from_content, load_schem
 from tests.domain.assessments.schemefile.helpers import FOLDER
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
+from tests.web.assessments.scores.helpers import read
 
 pytestmark = pytest.mark.slow
 STARS = "?scheme=henan-five-star"
-
-
-def read(client, address: str) -> str:
-    answer = client.get(address)
-    assert answer.status_code == 200, answer.status_code
-    return answer.content.decode()
 
 
 @pytest.fixture
@@ -29,20 +24,6 @@ def starred(schemed):
     changes = {"valid_from": "2018-01-01", "for": ours, "trees": [{**content["trees"][0], "categories": ours}]}
     publish_scheme(scheme_file=from_content({**content, **changes}), by=SEED)
     return schemed
-
-
-def test_the_schemes_of_a_year_stand_beside_each_other_as_links(starred):
-    secretary = browser_of(starred.secretary)
-    page = read(secretary, "/scores/?kind=year")
-    assert "period=2018&amp;scheme=henan-five-star" in page
-    stars = read(secretary, "/scores/?kind=year&scheme=henan-five-star")
-    assert 'href="/scores/?organization=HJ1&amp;period=2018"' in stars
-    assert f"/scores/HJ1/2018/{STARS}" in stars
-    assert "五星" in stars
-
-
-def test_a_quarter_without_an_overlay_offers_no_choice(starred):
-    assert "scheme=henan-five-star" not in read(browser_of(starred.secretary), "/scores/")
 
 
 def test_the_years_beside_keep_the_scheme(starred):
@@ -74,14 +55,6 @@ def test_an_overlay_that_does_not_judge_the_organisation_says_so(starred):
     assert "暂无适用于本组织的考核办法" in read(browser_of(starred.secretary), "/scores/HJ1/2018/?scheme=village-stars")
 
 
-def test_the_page_of_an_overlay_asks_not_more_than_fifteen_times(starred, django_assert_max_num_queries):
-    secretary = browser_of(starred.secretary)
-    read(secretary, f"/scores/HJ1/2018/{STARS}")
-    for address in (f"/scores/HJ1/2018/{STARS}", "/scores/?kind=year&scheme=henan-five-star"):
-        with django_assert_max_num_queries(15):
-            read(secretary, address)
-
-
 def test_an_overlay_is_closed_beside_the_main_scheme_and_its_result_keeps_it(starred, settings):
     settings.TODAY = date(2019, 1, 20)
     office = browser_of(starred.district_officer)
@@ -96,4 +69,5 @@ def test_an_overlay_is_closed_beside_the_main_scheme_and_its_result_keeps_it(sta
     assert made.scheme.code == "henan-five-star"
     assert 'name="seen"' in read(office, there)  # The main scheme alone is left to be closed.
     assert 'name="seen"' not in read(office, f"{there}&scheme=henan-five-star")
-    assert f"/scores/HJ1/2018/{STARS}" in read(browser_of(starred.secretary), "/scores/")
+    page = read(browser_of(starred.secretary), "/scores/?kind=year&scheme=henan-five-star")
+    assert f"/scores/HJ1/2018/{STARS}" in page

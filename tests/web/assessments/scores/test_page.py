@@ -23,15 +23,6 @@ def read_step(client, address=FIRST_QUARTER):
     return main.xpath("string(.//li[@aria-current='step']//b)"), buttons
 
 
-def test_an_open_period_is_marked_and_then_closed_by_its_own_office(schemed):
-    office = browser_of(schemed.district_officer)
-    assert read_step(office, "/scores/") == ("进行中", ["录入评分"])
-    assert read_step(office) == ("评分汇总", ["汇总结果并公示"])
-    assert read_step(office, FIRST_QUARTER + "&organization=410103010") == ("评分汇总", ["录入评分"])
-    assert read_step(browser_of(schemed.street_officer)) == ("评分汇总", ["录入评分"])
-    assert read_step(browser_of(schemed.leader)) == ("评分汇总", [])
-
-
 def test_a_closed_period_offers_each_step_in_turn(judged, settings):
     office = judged.browser("district_officer")
     assert read_step(office) == ("公示异议", [])

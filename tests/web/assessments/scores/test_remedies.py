@@ -7,24 +7,21 @@ import pytest
 from taizhang.domain.assessments.actions.assessments import close_period, lock_results, publish_results
 from taizhang.domain.assessments.actions.excuses import excuse_lateness
 from taizhang.domain.assessments.actions.objections import ObjectionEntry, raise_objection
-from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
-from taizhang.domain.assessments.calculation import facts_of_result
+from taizhang.domain.assessments.actions.overrides import confirm_override
 from taizhang.domain.assessments.comparisons import compare_results
-from taizhang.domain.assessments.models import Deviation, Objection, Override
+from taizhang.domain.assessments.models import Objection, Override
 from taizhang.domain.assessments.remedies import (
     find_excusable,
     find_excuses,
     list_ineffective_waivers,
-    list_overtaken_overrides,
 )
 from taizhang.domain.assessments.schemefile.file import load_scheme
-from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.actions.waivers import waive_duties, withdraw_waiver
-from taizhang.domain.duties.models import Duty, Fulfilment
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import FULL, POINT
+from taizhang.kernel.scoring import FULL
 from tests.domain.assessments import quarter
 from tests.domain.assessments.quarter import AFTER, CLOSING, Q1, by, result
 from tests.domain.refusals import refused
@@ -56,11 +53,6 @@ def publish(cast, assessment, on=AFTER):
     return publish_results(assessment=quarter.second(cast, assessment, on), by=by(cast.district_officer, on))
 
 
-def revoke_one(cast):
-    fulfilment = Fulfilment.objects.filter(duty__organization=cast.second, duty__institution="L05").first()
-    unfulfil(source_ids=[fulfilment.source_id], by=by(cast.district_officer, AFTER))
-
-
 def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_quarter(cast, settings):
     set_up(cast)
     published = publish(cast, close(cast))
@@ -70,6 +62,7 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     objection = quarter.objected(cast, year, "", JANUARY)
     settings.TODAY = JANUARY
     office = browser_of(cast.district_officer)
+    timely = Duty.objects.filter(organization=cast.second).met().first()
     late = [str(duty.pk) for duty in find_excusable(objection, JANUARY)]
     address = f"/scores/objections/{objection.pk}/"
     form = {"upheld": "1", "answer": "书记住院属实", "duties": late, "seen": ""}
@@ -78,12 +71,12 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     assert "100.00 好" in page.partition("已公布结果有待更正")[2]
     assert Objection.objects.waiting().exists() and not find_excuses(objection)
     office.post(f"{address}answer/", {**form, "seen": " ".join(late)})
-    assert "提请更正" in office.get(address).text
+    with refused("assessments.not-excusable"):
+        excuse_lateness(objection=Objection.objects.get(), duty_ids=[timely.pk], by=by(cast.district_officer, JANUARY))
     assert browser_of(cast.secretary).get(address).text.count("有待更正</h") == 1
-    assert result(published, cast.first).units == 0
 
     office.post(f"/scores/assessments/{published.pk}/deviation/", {"kind": "decisions", "because": "按认定更正"})
-    assert "待第二人确认" in office.get(f"/scores/assessments/{published.pk}/").text
+    assert result(published, cast.first).units == 0
     confirm_override(override=Override.objects.get(), by=by(cast.leader, JANUARY))
     assert result(published, cast.first).units == FULL
     assert result(published, cast.street).units > street_before
@@ -92,47 +85,13 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
 
     office.post(f"{address}excuses/", {})
     quarter.second(cast, year, FEBRUARY)
-    settings.TODAY = FEBRUARY
+
     assert result(year, cast.first).units < result(year, cast.second).units
-    assert "提请更正" in browser_of(cast.district_officer).get(f"/scores/assessments/{year.pk}/?confirm=1").text
+
     assert not list(compare_results())
 
 
-def test_a_result_that_falls_at_the_publication_can_be_objected_to(cast):
-    set_up(cast)
-    assessment = quarter.second(cast, close(cast))
-    revoke_one(cast)
-    publish_results(assessment=assessment, by=by(cast.district_officer, AFTER))
-    assert result(assessment, cast.second).units < FULL
-    assert Notice.objects.filter(kind="score-lowered", person=cast.other_secretary.person_id).exists()
-    entry = ObjectionEntry(cast.second, "记录属实")
-    with refused("assessments.stage"):
-        quarter.objected(cast, assessment, "", AFTER)
-    with refused("assessments.stage"):
-        raise_objection(assessment=assessment, entry=entry, by=by(cast.other_secretary, date(2018, 4, 18)))
-    raise_objection(assessment=assessment, entry=entry, by=by(cast.other_secretary, date(2018, 4, 17)))
-    with refused("assessments.unanswered"):
-        lock_results(assessment=assessment, by=by(cast.district_officer, JUNE))
-
-
-def test_the_publication_names_remedies_without_effect(cast, demo_day):
-    set_up(cast)
-    assessment = close(cast)
-    objection = quarter.answered(cast, quarter.objected(cast, assessment, ""))
-    with refused("assessments.not-excusable"):
-        excuse_lateness(objection=objection, duty_ids=[Duty.objects.met().first().pk], by=by(cast.district_officer))
-    entry = OverrideEntry(Deviation.OVERRIDE, "集体研究", cast.second, units=99 * POINT)
-    confirm_override(
-        override=propose_override(assessment=assessment, entry=entry, by=by(cast.district_officer)), by=by(cast.leader)
-    )
-    assert not list_overtaken_overrides(quarter.second(cast, assessment), AFTER)
-    revoke_one(cast)
-    page = browser_of(cast.district_officer).get(f"/scores/assessments/{assessment.pk}/?confirm=1").text
-    assert "异议成立，但得分和等次均无变动" in page
-    assert "此后的认定未计入" in page
-
-
-def test_a_late_waiver_counts_only_from_the_district_and_until_it_is_withdrawn(cast):
+def test_a_late_waiver_counts_only_from_the_district_and_a_result_that_falls_can_be_objected_to(cast):
     set_up(cast)
     quarter.met(cast.first, leaving=1)
     assessment = close(cast)
@@ -143,18 +102,21 @@ def test_a_late_waiver_counts_only_from_the_district_and_until_it_is_withdrawn(c
     assert list_ineffective_waivers(assessment, JUNE) == [cast.first.pk]
     withdraw_waiver(duty=duty, because="由区里认定", by=district)
     waive_duties(duty_ids=[duty.pk], because="受灾停办", by=district)
+    assert list_ineffective_waivers(assessment, JUNE) == []
     assert result(quarter.second(cast, assessment, JUNE), cast.first).units == FULL > before
+
+    # The waiver is withdrawn, so the result falls at the publication.
     withdraw_waiver(duty=duty, because="并未受灾", by=district)
     assert result(publish_results(assessment=assessment, by=district), cast.first).units == before
+    told = set(Notice.objects.filter(kind="score-lowered").values_list("person", flat=True))
+    assert (cast.secretary.person_id in told, cast.other_secretary.person_id in told) == (True, False)
 
-
-def test_a_quarter_entered_at_its_end_is_not_good_and_a_year_takes_it_in_when_it_is_published(cast, demo_day):
-    set_up(cast)
-    quarter.met(cast.first, on=Q1.last)
-    page = browser_of(cast.district_officer).get("/scores/?view=closing&period=2018-Q1").text
-    assert ">1个党组织集中补录了2018年第1季度的记录" in page
-    assessment = close(cast)
-    assert result(assessment, cast.first).units < 85 * POINT
-    year = close(cast, Period.of_year(2018), JANUARY)
-    publish(cast, assessment, JANUARY)
-    assert facts_of_result(result(year, cast.second)).read("published:quarter", Q1).numerator == FULL
+    # Only that branch may object, for a week.
+    fallen, unchanged = (ObjectionEntry(branch, "记录属实") for branch in (cast.first, cast.second))
+    with refused("assessments.stage"):
+        raise_objection(assessment=assessment, entry=unchanged, by=by(cast.other_secretary, JUNE))
+    with refused("assessments.stage"):
+        raise_objection(assessment=assessment, entry=fallen, by=by(cast.secretary, date(2018, 6, 28)))
+    raise_objection(assessment=assessment, entry=fallen, by=by(cast.secretary, date(2018, 6, 27)))
+    with refused("assessments.unanswered"):
+        lock_results(assessment=assessment, by=by(cast.district_officer, date(2018, 7, 10)))

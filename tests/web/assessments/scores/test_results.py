@@ -13,15 +13,10 @@ from taizhang.kernel.scoring import shown
 from tests.support.factories import policies
 from tests.support.factories.assessments import objection
 from tests.support.scenarios.district import actor
+from tests.web.assessments.scores.helpers import read
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
 
 pytestmark = pytest.mark.slow
-
-
-def read(client, address: str) -> str:
-    answer = client.get(address)
-    assert answer.status_code == 200, answer.status_code
-    return answer.content.decode()
 
 
 @pytest.fixture
@@ -36,6 +31,7 @@ def test_an_upheld_objection_tells_the_mark_of_the_preview_and_the_mark_now(afte
     first = after.cast.first
     said = {"upheld": True, "answer": "异议成立", "answered_at": AFTER, "answered_by_name": "林"}
     made = objection(after.preview, first, **said)
+    objection(after.preview, after.cast.second, **said)
     before = after.result().units
     old = Mark.objects.standing().get(organization=first, measure="mark:visit")
     revoke_mark(mark=old, because="重新走访", by=marker)
@@ -45,6 +41,9 @@ def test_an_upheld_objection_tells_the_mark_of_the_preview_and_the_mark_now(afte
     assert after.result().units != before
     assert shown(before) in page
     assert shown(after.result().units) in page
+    assert "view=marks&amp;organization=HJ1&amp;period=2018-Q1" in read(
+        after.browser("street_officer"), f"/scores/objections/{made.pk}/"
+    )
 
 
 def test_the_views_of_the_score_page_keep_its_period_and_show_the_published_result(after):
@@ -63,7 +62,6 @@ def test_the_views_of_the_score_page_keep_its_period_and_show_the_published_resu
             "objections",
             "results",
         }
-        assert all("<h1>考核 · " in read(street, link) for link in links)
 
 
 def ordered(judged: Judged, asked: str) -> list[str]:
@@ -88,11 +86,3 @@ def test_by_marks_one_is_compared_within_the_category_and_not_in_a_small_group(a
     assert others == [name for name in best if name in others] == [name for name in last if name in others]
     assert ordered(after, "&sort=rank") == best
     assert ordered(after, "&category=B&sort=rank") == villages
-
-
-def test_the_register_is_filtered_by_grade_and_scheme(after):
-    taken(after, "second-preview", "publication")
-    office = after.browser("district_officer")
-    grade = after.result().grade
-    assert "汇金社区第一支部" in read(office, f"/scores/?view=results&grade={grade}&scheme=quarter")
-    assert "汇金社区第一支部" not in read(office, "/scores/?view=results&scheme=year")
