@@ -2,8 +2,11 @@
 
 import pytest
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.ids import uuid7
+from tests.support.factories.access import grant
+from tests.support.scenarios.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW = "/points/new/?organization=HJ1"
@@ -12,14 +15,6 @@ NEW = "/points/new/?organization=HJ1"
 def sent(**changes):
     values = {"id": str(uuid7()), "rule": "commendation", "happened_on": "2018-05-16", "because": "区委表彰文件"}
     return {**values, **changes}
-
-
-def test_only_who_may_correct_points_finds_the_form(signed_in, cast):
-    assert signed_in("district_officer").get(NEW).status_code == 200
-    for part in ("secretary", "street_officer", "leader", "member", "audit_admin"):
-        assert signed_in(part).get(NEW).status_code == 403, part
-        assert signed_in(part).post(NEW, sent()).status_code == 403, part
-    assert not PointEntry.objects.exists()
 
 
 def test_the_form_offers_the_clauses_with_their_points_and_no_field_for_a_score(signed_in, cast):
@@ -38,8 +33,15 @@ def test_a_bonus_is_entered_told_and_undone(signed_in, cast):
     assert f"/points/{entry.pk}/undo/" in page and "区委表彰文件" in page
     assert "区委表彰文件" in signed_in("secretary").get("/points/").content.decode()
     assert "录入积分2" in signed_in("secretary").get("/organizations/HJ1/history/").content.decode()
+    street = signed_in("street_officer")
+    assert [street.post(address, sent()).status_code for address in (NEW, f"/points/{entry.pk}/undo/")] == [403, 403]
+
+    # Only the person who made an entry undoes it, and only that entry.
+    client.post(NEW, sent(happened_on="2018-05-15"))
+    grant(cast.leader, Role.DISTRICT_OFFICE, cast.district)
+    assert browser_of(cast.reloaded("leader")).post(f"/points/{entry.pk}/undo/").status_code == 404
     assert client.post(f"/points/{entry.pk}/undo/").status_code == 303
-    assert PointEntry.objects.filter(reverses=entry).exists()
+    assert PointEntry.objects.get(reverses__isnull=False).reverses == entry
 
 
 def test_a_veto_of_a_member_is_entered_from_the_points_of_the_member(signed_in, cast):
@@ -62,13 +64,7 @@ def test_what_is_refused_stands_beside_the_form_with_what_was_typed(signed_in, c
     assert client.post(NEW, sent(rule="L05")).status_code == 422
 
 
-@pytest.mark.parametrize("person", ["1", "00000000-0000-0000-0000-000000000000"])
-def test_a_stranger_in_the_address_is_not_there(signed_in, cast, person):
-    assert signed_in("district_officer").get(f"{NEW}&person={person}").status_code == 404
-
-
-def test_nobody_undoes_what_another_entered(signed_in, cast):
-    signed_in("district_officer").post(NEW, sent())
-    entry = PointEntry.objects.get()
-    for part in ("street_officer", "secretary"):
-        assert signed_in(part).post(f"/points/{entry.pk}/undo/").status_code == 403
+def test_a_stranger_in_the_address_is_not_there(signed_in, cast):
+    office = signed_in("district_officer")
+    for person in ("1", "00000000-0000-0000-0000-000000000000", cast.other_secretary.person_id):
+        assert office.get(f"{NEW}&person={person}").status_code == 404

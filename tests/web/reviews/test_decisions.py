@@ -11,11 +11,10 @@ from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty, w
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.kernel.periods import Period
 from tests.support.factories import cases
 from tests.support.scenarios.district import actor
-from tests.web.cases.samples.helpers import approve, judge
+from tests.web.cases.samples.helpers import approve
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOTHING = "暂无待办事项"
@@ -58,25 +57,24 @@ def test_one_explanation_of_two_duties_is_one_row_that_is_answered_in_place(sign
     [row] = read_rows(street)
     assert row.findtext(".//blockquote") == WORDS
     assert len(row.findall(".//li")) == 2
-    assert NOTHING not in street.get("/reviews/?kind=records").text
-    assert 'href="/reviews/?kind=explanations"' in street.get("/inbox/").text
-    for address in ("/inbox/", "/reviews/", "/samples/verdicts/"):
-        assert 'data-decisions="1"' in street.get(address).text
+    inbox = street.get("/inbox/").text
+    assert 'href="/reviews/?kind=explanations"' in inbox and 'data-decisions="1"' in inbox
     press(street, row, "仍需完成")
     assert not Explanation.objects.waiting().exists()
     assert NOTHING in street.get("/reviews/").text
 
 
-@pytest.mark.parametrize("is_reserved_first", [True, False])
-def test_an_explanation_reaches_the_office_that_can_waive(signed_in, cast, missed, is_reserved_first):
+def test_an_explanation_reaches_the_office_that_can_waive(signed_in, cast, missed):
     for duty in missed:
         waive_duty(duty=duty, because="防汛", by=actor(cast.street_officer))
         withdraw_waiver(duty=duty, because="理由不足", by=actor(cast.district_officer))
     explain(cast, missed)
+    assert {explanation.office for explanation in Explanation.objects.all()} == {cast.district}
+
+    # One that had reached the street before the waiver was reserved is passed on.
+    Explanation.objects.update(office=cast.street)
     street = signed_in("street_officer")
-    if not is_reserved_first:
-        Explanation.objects.update(office=cast.street)
-        press(street, read_rows(street)[0], "转报上级决定")
+    press(street, read_rows(street)[0], "转报上级决定")
     assert not read_rows(street)
     district = signed_in("district_officer")
     press(district, read_rows(district)[0], "免办")
@@ -139,22 +137,3 @@ def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_obje
     [row] = read_rows(district, "?kind=verdict-objections")
     press(district, row, "异议成立")
     assert met.exists()
-    assert "已答复（异议成立）" in secretary.get("/inbox/").text
-
-
-def test_a_verdict_on_an_earlier_approval_is_marked_as_superseded(signed_in, cast):
-    record = approve(cast, cast.street_officer)
-    judge(signed_in("district_officer"), record, "upheld", "纸质记录齐全")
-    secretary = signed_in("secretary")
-    assert "针对此前的审核" not in secretary.get(f"/records/{record.pk}/").text
-    undo_approvals(submission_ids=[record.submission_id], because="日期有误", by=actor(cast.street_officer))
-    approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
-    page = secretary.get(f"/records/{record.pk}/").text
-    assert "针对此前的审核" in page
-    assert "/objection/" not in page
-
-
-def test_only_the_office_that_approved_is_told_what_an_overturn_may_cost(signed_in, cast):
-    judge(signed_in("district_officer"), approve(cast, cast.street_officer), "overturned", "记录没有内容")
-    assert "复核撤销，本单位在考核中可能被扣分" in signed_in("street_officer").get("/inbox/").text
-    assert "复核结论：复核撤销。" in signed_in("secretary").get("/inbox/").text

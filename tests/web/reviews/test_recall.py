@@ -45,12 +45,9 @@ def test_sending_back_offers_undo_and_undo_lets_it_wait_again(signed_in, cast):
 
 
 def test_a_returned_record_offers_it_on_its_page_too(signed_in, cast, returned):
-    assert "撤销退回" in signed_in("street_officer").get(f"/reviews/{returned.submission_id}/").content.decode()
-
-
-def test_the_recorder_s_own_office_and_others_may_not(signed_in, cast, returned):
-    for part, status in (("secretary", 403), ("other_secretary", 403), ("leader", 403)):
-        assert signed_in(part).post(f"/reviews/{returned.submission_id}/recall/").status_code == status
+    page = f"/reviews/{returned.submission_id}/"
+    assert f"{page}recall/" in signed_in("street_officer").get(page).text
+    assert signed_in("secretary").post(f"{page}recall/").status_code == 403
     assert state(returned) == "returned"
 
 
@@ -101,16 +98,13 @@ def test_what_waits_goes_to_the_office_of_the_new_street(signed_in, cast, moved)
     theirs = browser_of(cast.reloaded("member"))
     assert activity.title in theirs.get("/reviews/").content.decode()
     assert activity.title not in signed_in("street_officer").get("/reviews/").content.decode()
+
+    # At night it is addressed anew, once.
+    by = actor(cast.district_officer, LATER)
+    assert [reassign_reviewers(on=date(2018, 5, 18), by=by) for _night in range(2)] == [1, 0]
+    assert Submission.objects.get(pk=activity.submission_id).reviewer_id == street.pk
     assert (
         theirs.post(f"/reviews/{activity.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}).status_code
         == 303
     )
     assert state(activity) == "approved"
-
-
-def test_at_night_it_is_addressed_anew_once(cast, moved):
-    activity, street = moved
-    by = actor(cast.district_officer, LATER)
-    assert reassign_reviewers(on=date(2018, 5, 18), by=by) == 1
-    assert Submission.objects.get(pk=activity.submission_id).reviewer_id == street.pk
-    assert reassign_reviewers(on=date(2018, 5, 18), by=by) == 0

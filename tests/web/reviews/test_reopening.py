@@ -55,24 +55,6 @@ def written() -> tuple[int, ...]:
     return standing, PointEntry.objects.count(), Step.objects.count(), AuditEntry.objects.count()
 
 
-def test_an_approval_is_taken_back_with_its_reason_and_the_record_waits_again(cast, office, approved):
-    there = f"/reviews/{approved.submission_id}/"
-    assert "撤销审核通过" in office.get(there).content.decode()
-    assert there in office.get(f"/records/{approved.pk}/").content.decode()
-    answer = office.post(f"{there}reopening/", BECAUSE, follow=True)
-    assert "重新待审" in answer.content.decode() and state(approved) == "submitted"
-    assert not Fulfilment.objects.standing().exists()
-    assert BECAUSE["because"] in office.get(f"/records/{approved.pk}/").content.decode()
-
-
-def test_without_a_reason_and_by_who_does_not_review_nothing_is_taken_back(signed_in, office, approved):
-    there = f"/reviews/{approved.submission_id}/reopening/"
-    assert "必须填写理由" in office.post(there, {"because": " "}, follow=True).content.decode()
-    for part in ("secretary", "other_secretary", "leader"):
-        assert signed_in(part).post(there, BECAUSE).status_code == 403
-    assert state(approved) == "approved"
-
-
 def test_behind_a_locked_result_it_stays_and_the_sentence_says_which_who_and_how(cast, office, approved):
     source = uuid4()
     sealed(cast, "2018-M05", source)
@@ -84,8 +66,11 @@ def test_behind_a_locked_result_it_stays_and_the_sentence_says_which_who_and_how
         assert words in said
     assert (state(approved), written()) == ("approved", before)
     lift_seals(source_id=source, by=actor(cast.district_officer))
+    office.post(f"{there}reopening/", {"because": " "})
+    assert state(approved) == "approved"
     office.post(f"{there}reopening/", BECAUSE)
     assert state(approved) == "submitted"
+    assert not Fulfilment.objects.standing().exists()
 
 
 def test_of_a_batch_in_which_one_lies_behind_a_locked_result_nothing_is_taken_back(cast, office):

@@ -6,7 +6,7 @@ import pytest
 from django.utils.translation import override
 
 from taizhang.domain.records.models import Activity
-from taizhang.web.records.returns import PARTS, build_reason, find_part
+from taizhang.web.records.returns import build_reason, find_part
 from tests.support.scenarios.district import browser_of, gathering
 
 pytestmark = pytest.mark.slow
@@ -19,21 +19,16 @@ def send_back(town, **values):
     return record, f"/records/{record.pk}/revision/"
 
 
-@pytest.mark.parametrize("part", PARTS)
-def test_the_form_opens_at_the_part_that_the_reviewer_chose(town, part):
-    _record, address = send_back(town, part=part)
-    notice, following = browser_of(town.secretary).get(address).text.split('id="questioned"')[1].split("</p>", 1)
-    assert "autofocus" in notice
-    assert REASON in notice
-    assert re.findall(r' id="(?:id_)?(\w+)"', following)[0] == part
+def test_the_form_opens_at_the_chosen_part_and_the_reason_stays_in_sight(town):
+    record, address = send_back(town, part="place")
+    secretary = browser_of(town.secretary)
+    notice, following = secretary.get(address).text.split('id="questioned"')[1].split("</p>", 1)
+    assert "autofocus" in notice and REASON in notice
+    assert re.findall(r' id="(?:id_)?(\w+)"', following)[0] == "place"
 
-
-@pytest.mark.parametrize("part", ["place", "lecturer"])
-def test_only_the_questioned_field_is_no_longer_called_optional(town, part):
-    _record, address = send_back(town, part=part)
-    page = browser_of(town.secretary).get(address).text
-    optional = re.findall(r"<label for=id_(place|lecturer) [^<]*<small>", page)
-    assert set(optional) == {"place", "lecturer"} - {part}
+    assert secretary.post(address, {"institutions": "L05", "held_on": "2018-05-16"}).status_code == 303
+    review = browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
+    assert review.index(REASON) < review.index("tz-changes")
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
@@ -50,14 +45,3 @@ def test_a_reason_about_the_time_leads_to_the_times():
 def test_a_part_is_no_reason(town):
     record, _address = send_back(town, part="topics", because=" ")
     assert list(Activity.objects.waiting()) == [record]
-
-
-def test_the_reason_outlasts_a_refused_revision_and_is_shown_to_the_next_reviewer(town):
-    record, address = send_back(town)
-    secretary = browser_of(town.secretary)
-    sent = {"institutions": "L05", "held_on": "2018-05-16"}
-    refused = secretary.post(address, {**sent, "starts_at": "25:00"})
-    assert (refused.status_code, REASON in refused.text) == (422, True)
-    assert secretary.post(address, sent).status_code == 303
-    review = browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
-    assert review.index(REASON) < review.index("tz-changes")

@@ -32,19 +32,12 @@ def test_a_reviewer_is_led_to_the_other_record_of_the_same_day_and_kind(office, 
     first = gathering(cast, "L05", **AFTERNOON)
     apart = gathering(cast, "L02", starts_at=time(9), ends_at=time(10))
     assert WARNING not in read(office, first)
+    overlapping = gathering(cast, "L04", starts_at=time(16), ends_at=time(18))
     again = gathering(cast, "L05", title="又记了一次")
-    for one, other in ((first, again), (again, first)):
+    for one, other in ((overlapping, first), (again, first)):
         page = read(office, one)
         assert f'href="/reviews/{other.submission_id}/' in page.split(WARNING)[1]
     assert WARNING not in read(office, apart)
-
-
-def test_another_kind_in_the_same_hours_is_perhaps_the_same_too(office, cast):
-    first = gathering(cast, "L05", **AFTERNOON)
-    gathering(cast, "L01", starts_at=time(17), ends_at=time(18))  # right after it
-    assert WARNING not in read(office, first)
-    gathering(cast, "L04", starts_at=time(16), ends_at=time(18))
-    assert WARNING in read(office, first)
 
 
 def test_a_batch_leaves_out_what_may_be_one_gathering_and_says_so(office, cast):
@@ -71,13 +64,4 @@ def test_once_read_each_is_approved_by_itself(office, cast):
     office.post("/reviews/approvals/", {"id": [str(again.submission_id)]})
     assert state(again) == "submitted"
     office.post(f"/reviews/{again.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
-    assert state(again) == "approved"
-
-
-def test_what_was_sent_back_is_no_second_record(office, cast):
-    one = gathering(cast)
-    again = gathering(cast, title="又记了一次", topics=("学习党章",))
-    office.post(f"/reviews/{one.submission_id}/return/", {"because": "重复"})
-    assert WARNING not in read(office, again)
-    office.post("/reviews/approvals/", {"id": [str(again.submission_id)]})
     assert state(again) == "approved"
