@@ -70,3 +70,6 @@ def test_a_part_of_a_year_is_refused_unless_it_is_all_that_has_passed(branches):
     for period in ("2018-Q1", "2018-M05"):
         with refused("indicators.days"):
             read("appraisal.graded", branches.town.first, period)
+
+    Appraisal.objects.update(year=2017)  # Grades for another year are not those of this one.
+    assert count(branches.town.first) == [*[NO_DATA] * 4, "0"]

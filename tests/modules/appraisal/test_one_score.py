@@ -9,7 +9,9 @@ from lxml import html
 from taizhang.domain.filling.actions import answer_form
 from taizhang.domain.filling.context import Clerk
 from taizhang.modules.appraisal import own
-from taizhang.modules.appraisal.actions import scores, voting
+from taizhang.modules.appraisal.actions import scores, sheets, voting
+from taizhang.modules.appraisal.models import ScoreRound
+from taizhang.modules.appraisal.queries import find_ungraded_gatherings
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import local_time, request_of
 from tests.support.factories.appraisal import DECEMBER, YEAR
@@ -27,23 +29,17 @@ def shown(db, demo_day, settings) -> Branches:
     return built
 
 
-@pytest.mark.parametrize("day", [date(2018, 12, 16), date(2018, 12, 26)], ids=["so far", "as shown"])
-def test_a_member_has_one_number_on_every_page(shown, settings, day):
-    settings.TODAY = day
+def test_a_member_has_one_number_on_every_page(shown, settings):
     member = browser_of(shown.town.member)
-    number = "62.00" if day < DECEMBER.date() else "105.00"  # the mark is given on 17 December
+    number = "105.00"
     assert re.findall(r">积分 </span><b>([^<]+)", member.get("/me/").text) == [number]
     for address in ("/me/points/", "/me/score/", "/me/points/?view=entries"):
         assert FIGURE.findall(member.get(address).text) == [number], address
     assert FIGURE.findall(member.get("/me/ledger/").text)[-1] == number
     assert number in member.get("/me/data/sheets/").text
 
-
-def test_the_points_are_said_once_until_their_explanation_is_opened(shown):
-    main = html.fromstring(browser_of(shown.town.member).get("/me/points/").text).find(".//main")
-    unfolded = "".join(main.xpath(".//text()[not(ancestor::details)]"))
-    assert unfolded.count("105.00") == 1
-    assert "积分最多的一项是“参加组织生活”" in unfolded
+    settings.TODAY = date(2018, 12, 16)  # The mark is given on the next day.
+    assert FIGURE.findall(browser_of(shown.town.member).get("/me/points/").text) == ["62.00"]
 
 
 def test_the_points_open_their_gatherings_and_name_no_other_sum(shown):
@@ -52,6 +48,8 @@ def test_the_points_open_their_gatherings_and_name_no_other_sum(shown):
     assert "共1次，到会1次" in page
     assert not re.search("活动积?分", page)
     assert "上限和下限" not in browser_of(shown.town.member).get("/me/points/?view=entries").text
+    unfolded = html.fromstring(page).xpath("//main//text()[not(ancestor::details)]")
+    assert "".join(unfolded).count("105.00") == 1
 
 
 @pytest.mark.parametrize("has_scheme", [True, False])
@@ -86,8 +84,13 @@ def test_a_form_gets_that_number_only_from_the_branch_and_after_the_close(shown,
         return [cell.value for cell in filling.columns[1][1].cells]
 
     settings.MEDIA_ROOT = tmp_path
+    earlier = shown.score_round(shown.town.second)
+    earlier.scores.filter(person=shown.people["HJ2党员1"]).update(person=shown.people["王师傅"])
+    last_year = {"organization": shown.town.first, "period": "2017", "closed_at": DECEMBER}
+    ScoreRound.objects.filter(pk=earlier.pk).update(**last_year)
     assert fill(shown.town.secretary) == [None]
-    scores.close_scores(score_round=shown.score_round(), by=shown.secretary(local_time("2018-12-25 10:00")))
+    score_round = ScoreRound.objects.get(period="2018")
+    scores.close_scores(score_round=score_round, by=shown.secretary(local_time("2018-12-25 10:00")))
     assert [fill(shown.town.secretary), fill(shown.town.street_officer)] == [[105], []]
     assert fill(shown.town.secretary, "2018年第一季度党员积分登记表") == [None]
 
@@ -107,6 +110,8 @@ def test_a_running_ballot_is_urgent_for_those_who_take_part():
     assert not is_asked(town.member)
     voting.open_voting(appraisal=branches.sheet, by=actor(town.recorder))
     assert (is_asked(town.member), is_asked(town.other_secretary)) == (True, False)
+    branches.sheet.lines.filter(person=town.member.person_id).update(takes_part=False, grade="")
+    assert not is_asked(town.member)
 
 
 def test_the_paper_of_an_appraisal_has_signatures_and_names_only_for_the_branch(shown):
@@ -123,3 +128,15 @@ def test_the_button_to_begin_leads_to_the_record_and_then_to_its_sheet():
     assert "/records/new/?organization=HJ1&amp;institution=L07" in secretary.get("/appraisals/").text
     record = gathering(town, "L07")
     assert f"/appraisals/new/{record.pk}/" in secretary.get("/appraisals/").text
+
+
+def test_a_recent_gathering_awaits_grades_until_its_own_branch_has_announced_them():
+    branches = with_open_sheets()
+    town = branches.town
+    sheets.announce_grades(appraisal=branches.other_sheet, by=actor(town.secretary))
+
+    def list_waiting(branch, day=date(2018, 5, 31)):
+        return list(find_ungraded_gatherings(branch.pk, day))
+
+    assert (list_waiting(town.first), list_waiting(town.second)) == ([branches.sheet.activity], [])
+    assert list_waiting(town.first, date(2018, 5, 1)) == list_waiting(town.first, date(2020, 5, 31)) == []

@@ -93,8 +93,24 @@ def test_a_member_reads_only_the_own_score(shown):
 def test_a_member_reads_only_the_own_grade(shown):
     shown.sheet.lines.filter(name="王师傅").update(comment="热心助人")
     shown.sheet.lines.filter(name="李小川").update(comment="常常迟到")
+    record_talk(shown)
+    others = {"speaker_id": shown.people["周建华"], "person_id": shown.people["HJ1党员2"]}
+    entry = talks.TalkEntry(organization_id=shown.town.first.pk, held_on=date(2018, 5, 15), text="", **others)
+    talks.record_talk(entry=entry, by=shown.secretary(MOMENT))
     page = read(shown.town.member, "own")
     assert ("热心助人" in page, "常常迟到" in page) == (True, False)
+    assert ("周建华" in page, "HJ1党员2" in page) == (True, False)  # The same holds for talks.
+
+
+def test_a_gathering_leads_to_its_own_sheet_with_only_its_own_corrections(shown):
+    reasons = ("本支部抄错", "邻近支部抄错")
+    for sheet, name, because in zip((shown.sheet, shown.other_sheet), ("李小川", "HJ2党员1"), reasons, strict=True):
+        sheets.correct_grade(line=sheet.lines.get(name=name), grade="basically", because=because, by=SEED)
+    secretary = browser_of(shown.town.secretary)
+    page = secretary.get(reverse("appraisal:new", args=[shown.sheet.activity_id]), follow=True).text
+    assert [because in page for because in reasons] == [True, False]
+    page = secretary.get(f"/records/{shown.sheet.activity_id}/").text
+    assert [str(sheet.pk) in page for sheet in (shown.sheet, shown.other_sheet)] == [True, False]
 
 
 def test_the_data_of_a_member_hold_only_the_own_grades_marks_and_scores(shown):

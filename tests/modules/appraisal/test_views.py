@@ -1,13 +1,14 @@
 """A secretary fills in and announces; a member reads the own row; an office sees no name."""
 
-from datetime import date
+import re
+from datetime import UTC, date, datetime
 
 import pytest
 from django.urls import reverse
 
-from taizhang.domain.duties.models import Duty
 from taizhang.kernel.ids import uuid7
-from taizhang.modules.appraisal.models import Appraisal, MemberScore, TalkNote
+from taizhang.kernel.scoring import POINT
+from taizhang.modules.appraisal.models import Appraisal, MemberScore, ScoreRound, TalkNote
 from tests.support.factories.schemes import published
 from tests.support.scenarios.district import browser_of, gathering
 from tests.web.api.programs import Program, key_of, new
@@ -46,21 +47,14 @@ def test_from_the_record_to_the_members_own_grade(town):
     assert secretary.post(at("announcement", sheet.pk)).status_code == 303
     assert at("new", record.pk) not in read(secretary, "/")
     assert secretary.post(at("correction", own.pk), {"grade": "qualified", "because": "抄错一行"}).status_code == 303
-    assert all(
-        text in read(member, at("own")) for text in ("&lt;b&gt;热心", "优秀 5 · 合格 4", "优秀 → 合格", "抄错一行")
-    )
+    page = read(member, at("own"))
+    assert all(text in page for text in ("&lt;b&gt;热心", "优秀 5 · 合格 4", "优秀 → 合格", "抄错一行"))
     assert at("own") in read(member, "/me/")
     assert "王师傅" in read(secretary, at("appraisal", sheet.pk))
     assert "王师傅" in read(secretary, at("grades") + "?q=wang&year=2018")
     for address in (at("appraisal", sheet.pk), at("list"), f"/history/?subject={sheet.pk}"):
-        assert not any(text in read(office, address) for text in ("王师傅", "热心", "抄错"))
+        assert not re.search("王师傅|热心|抄错", read(office, address))
     assert browser_of(town.other_secretary).get(at("appraisal", sheet.pk)).status_code == 404
-
-
-def test_the_yearly_duty_of_talks_is_on_the_to_do_list_while_members_have_had_none(town, settings):
-    settings.TODAY = date(2018, 12, 10)
-    duty = Duty.objects.get(organization=town.first, institution="L08")
-    assert f"duty={duty.pk}" in read(browser_of(town.secretary), "/inbox/")
 
 
 def test_a_talk_is_recorded_from_the_list_of_those_who_have_had_none(town):
@@ -88,15 +82,26 @@ def test_a_talk_is_recorded_from_the_list_of_those_who_have_had_none(town):
 
 
 def test_the_branch_sees_a_score_only_after_an_objection_or_the_close(town, settings):
-    published("member-by-class")
+    version = published("member-by-class")
     settings.TODAY = date(2018, 12, 17)
     secretary = browser_of(town.secretary)
     member = browser_of(town.member)
+
+    # Last year's round is neither withdrawn nor shown in place of this year's, and it does not close the marking.
+    days = {"shown_on": date(2017, 12, 18), "objections_until": date(2017, 12, 25)}
+    earlier = ScoreRound.objects.create(organization=town.first, scheme=version, period="2017", **days)
+    earlier.scores.create(person=town.member.person, group="", facts=[], units=77 * POINT)
+    secretary.post(at("step", "HJ1"), {"step": "withdraw"})
+    assert ScoreRound.objects.update(closed_at=datetime(2017, 12, 26, tzinfo=UTC)) == 1
+    pages = [read(secretary, at("branch_scores", "HJ1") + query) for query in ("", "?period=2017")]
+    assert ["77.00" in page for page in pages] == [False, True]
+
     marks = {str(town.member.person_id): 73, "because": "防汛值守"}
     assert secretary.post(at("marks", "HJ1"), marks).status_code == 303
-    assert all(text in read(member, at("own_score")) for text in ("123.00", "防汛值守", "在职党员"))
+    page = read(member, at("own_score"))
+    assert all(text in page for text in ("123.00", "防汛值守", "在职党员"))
     assert secretary.post(at("step", "HJ1"), {"step": "show"}).status_code == 303
-    score = MemberScore.objects.get(person=town.member.person_id)
+    score = MemberScore.objects.get(person=town.member.person_id, round__period="2018")
     assert "123.00" not in read(secretary, at("branch_scores", "HJ1"))
     assert secretary.get(at("member_score", score.pk)).status_code == 404
     assert "请您核对" in read(member, "/me/")

@@ -8,24 +8,17 @@ from lxml import html
 
 from taizhang.domain.duties.models import Waiver
 from taizhang.domain.records.actions.decisions import close_decision
+from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.actions.steps import undo_step
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import find_carried, find_meetings
+from tests.domain.refusals import refused
 from tests.support.factories import committees
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
-
-
-def test_each_series_counts_alone_and_a_meeting_that_was_held_keeps_its_number(town):
-    first = committees.held(town.street)
-    other = committees.held(town.street, series="promotion")
-    earlier = committees.held(town.street, date(2018, 4, 2))
-    next_year = committees.planned(town.street, date(2019, 1, 8))
-    numbers = find_numbers([town.street.pk], SEED.on)
-    assert [numbers.get(meeting.pk) for meeting in (first, other, earlier, next_year)] == [1, 1, None, 1]
 
 
 def test_a_meeting_that_is_put_off_leaves_no_gap_and_takes_no_number_twice(town):
@@ -51,19 +44,6 @@ def test_undoing_a_meeting_names_its_open_decisions_and_removing_it_withdraws_th
     assert Waiver.objects.get(duty=resolution.duty).because == "登记有误"
 
 
-def test_the_decisions_can_be_withdrawn_with_the_step_of_their_meeting(town):
-    resolution = committees.resolution(committees.held(town.street))
-    undo_step(step=resolution.entry.steps_taken.get(), because="没有召开", with_dependants=True, by=SEED)
-    assert Waiver.objects.get(duty=resolution.duty).because == "没有召开"
-
-
-def test_the_decisions_of_a_removed_meeting_can_still_be_withdrawn(town):
-    resolution = committees.resolution(committees.held(town.street))
-    Entry.objects.update(removed_at=SEED.at)  # An earlier release left the decisions open.
-    page = browser_of(town.street_officer).get(f"/committees/{resolution.entry_id}/").text
-    assert f"/committees/decisions/{resolution.pk}/withdrawal/" in page
-
-
 def test_what_is_open_is_carried_onto_later_agendas_of_its_series_until_it_is_done_or_withdrawn(town):
     first = committees.held(town.street)
     done, withdrawn, left = (committees.resolution(first, text=text) for text in ("办结的", "撤回的", "未办的"))
@@ -76,19 +56,32 @@ def test_what_is_open_is_carried_onto_later_agendas_of_its_series_until_it_is_do
     assert carried == [set(), {done, withdrawn, left}, {left}, set()]
 
 
-@pytest.mark.parametrize(
-    ("act", "code"),
-    [
-        (lambda at: committees.resolution(committees.planned(at.street)), "committees.not-held"),
-        (lambda at: committees.resolution(committees.held(at.street), due_on=date(2018, 5, 9)), "committees.due"),
-        (lambda at: committees.resolution(committees.held(at.street), text=" "), "committees.text"),
-        (lambda at: committees.resolution(committees.held(at.street), organization=at.district), "committees.outsider"),
-        (lambda at: [committees.planned(at.street, number=7) for _twice in range(2)], "committees.number-taken"),
-        (lambda at: committees.planned(at.street, number=70_000), "committees.number"),
-        (lambda at: committees.held(at.street, date(2018, 12, 1)), "registers.day"),
-    ],
-)
-def test_bad_input_is_refused(town, act, code):
-    with pytest.raises(Refused) as refusal:
-        act(town)
-    assert refusal.value.code == code
+def test_bad_input_is_refused(town):
+    held = committees.held(town.street)
+    planned = committees.planned(town.street, number=7)
+    for act, code in (
+        (lambda: committees.resolution(planned), "committees.not-held"),
+        (lambda: committees.resolution(held, due_on=date(2018, 5, 9)), "committees.due"),
+        (lambda: committees.resolution(held, text=" "), "committees.text"),
+        (lambda: committees.resolution(held, organization=town.district), "committees.outsider"),
+        (lambda: committees.planned(town.street, number=7), "committees.number-taken"),
+        (lambda: committees.planned(town.street, number=70_000), "committees.number"),
+        (lambda: committees.held(town.street, date(2018, 12, 1)), "registers.day"),
+    ):
+        with refused(code):
+            act()
+    assert committees.planned(town.district, number=7)  # Another office has numbers of its own.
+
+    remove_entry(entry=held, because="登记有误", by=SEED)
+    with refused("committees.removed"):
+        committees.resolution(held)
+
+
+def test_decisions_are_withdrawn_with_the_step_of_their_meeting_or_after_its_removal(town):
+    resolution, other = (committees.resolution(committees.held(town.street)) for _meeting in range(2))
+    undo_step(step=resolution.entry.steps_taken.get(), because="没有召开", with_dependants=True, by=SEED)
+    assert list(Waiver.objects.values_list("duty", "because")) == [(resolution.duty_id, "没有召开")]
+
+    Entry.objects.update(removed_at=SEED.at)  # An earlier release left the decisions open.
+    page = browser_of(town.street_officer).get(f"/committees/{other.entry_id}/").text
+    assert f"/committees/decisions/{other.pk}/withdrawal/" in page

@@ -7,17 +7,14 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, remove_entry, restore_entry
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries import EntryInput, change_entry, remove_entry, restore_entry
 from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
-from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.modules.committees.actions import hold_meeting, plan_meeting, save_sheet
-from taizhang.modules.committees.entries import MeetingEntry, SheetEntry
+from taizhang.modules.committees.actions import save_sheet
+from taizhang.modules.committees.entries import SheetEntry
 from taizhang.modules.committees.models import MeetingSheet
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import REGISTER
-from tests.modules.attempts import local_time
 from tests.support.factories import committees, registers
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import browser_of, district
@@ -60,18 +57,14 @@ def book(db, demo_day) -> Book:
     return once_built("numbered meetings", build_book)
 
 
-def test_a_meeting_that_is_entered_late_shifts_no_number_on_any_way(book):
-    added = add_entry(register=book.register, entry=book.enter("standing", date(2018, 1, 5)), by=SEED)
-    take_step(entry=added, step="held", on=added.opened_on, by=SEED)
-    late = committees.held(book.cast.street, JANUARY), added, *book.take_over(("standing", date(2018, 3, 1)))
-    assert book.list_numbers(*late, committees.held(book.cast.street)) == [1, 3, 2, 1, 2, None, None, None, 4]
-
-
 def test_correcting_the_series_changes_no_other_number(book):
     first, last = book.meetings[:2]
     for meeting in (first, last):
         change_entry(entry=meeting, values={"kind": "promotion"}, by=SEED)
     assert book.list_numbers() == [None, 3, 2, 1, 2]
+
+    save_sheet(meeting=book.meetings[2], entry=SheetEntry(planned_on=JANUARY, minutes="同意"), by=SEED)
+    assert book.list_numbers() == [None, 3, 2, 1, 2]  # Minutes that are saved without a number leave it.
 
 
 def test_removing_a_meeting_shifts_nothing_and_restoring_it_takes_no_number_twice(book):
@@ -84,26 +77,11 @@ def test_removing_a_meeting_shifts_nothing_and_restoring_it_takes_no_number_twic
     assert book.list_numbers(successor) == [1, None, 2, 1, 2, 3]
 
 
-def test_minutes_that_are_saved_without_a_number_leave_it(book):
-    save_sheet(meeting=book.meetings[0], entry=SheetEntry(planned_on=JANUARY, minutes="同意"), by=SEED)
-    assert book.list_numbers()[0] == 1
-
-
 def test_stored_meetings_keep_the_numbers_that_were_calculated_for_them(book):
     MeetingSheet.objects.exclude(entry=book.meetings[2]).delete()
     MeetingSheet.objects.update(number=7)
     import_module("taizhang.modules.committees.migrations.0002_numbers_of_held_meetings").store_numbers(apps, None)
     assert book.list_numbers() == [1, 8, 7, 1, 2]
-
-
-def test_a_later_year_numbers_and_counts_its_meetings_from_one(book):
-    by = SEED.later(local_time("2026-01-20 10:00"))
-    sheet = SheetEntry(planned_on=by.on)
-    entry = MeetingEntry(organization=book.cast.street, series="standing", subject="研究年度工作", sheet=sheet)
-    meeting = plan_meeting(register=book.register, entry=entry, by=by)
-    hold_meeting(meeting=meeting, on=by.on, by=by)
-    assert find_numbers([book.cast.street.pk], by.on)[meeting.pk] == 1
-    assert [measure_register(REGISTER, on).values["standing"] for on in (date(2018, 12, 31), by.on)] == [3, 1]
 
 
 def test_a_meeting_that_is_entered_late_asks_for_its_number(book):

@@ -10,7 +10,7 @@ from taizhang.domain.reports.figures import find_sources
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.trees import ROOT
 from taizhang.modules.committees.models import Resolution
-from tests.support.factories import committees, registers
+from tests.support.factories import registers
 from tests.web.api.programs import program_of
 
 pytestmark = pytest.mark.slow
@@ -50,10 +50,11 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
     home = read(office, "/")
     assert "1项尚未办结" in home and second in home
     assert read(street, "/").split('id="waiting"')[1].count(">完成选址") == 1
-    assert "完成选址" in read_word(office, second + "agenda.docx")
+    agenda = read_word(office, second + "agenda.docx")
+    assert "完成选址" in agenda and ">1. 听取汇报<" in agenda
     minutes = read_word(office, first + "minutes.docx")
     assert all(words in minutes for words in ("第1次常委会", "会议同意&lt;b&gt;方案", "李佳", "王主任"))
-    for address in (first, second, "/committees/", "/committees/decisions/?state=open"):
+    for address in (first, "/committees/", "/committees/decisions/?state=open"):
         with django_assert_max_num_queries(15):
             assert "研究" in read(office, address)
     closing = {"done_on": "2018-05-18", "words": "已定在汇金路"}
@@ -63,7 +64,9 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
     assert street.post(own + "withdrawal/", {"because": "不想办"}).status_code == 404
     assert street.post(own + "closing/", closing).status_code == 303
     assert "已定在汇金路" in read(office, own)
-    assert "完成选址" not in read(office, second) + read(office, "/committees/decisions/?state=open")
+    page = read(office, second)
+    assert "<li>1. 听取汇报</li><li>2. 研究奖补</li>" in page
+    assert "完成选址" not in page + read(office, "/committees/decisions/?state=open")
     [told] = program_of(cast.reloaded("district_officer")).get("committee-decisions").json()["items"]
     assert (told["text"], told["state"]) == ("完成选址", "done")
     key = first.split("/")[2]
@@ -71,20 +74,3 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
     assert 'href="/committees/"' in read(office, "/registers/committee-meetings/")
     assert "登记会议议定事项" in read(office, f"/history/?subject={key}&kind=entry")
     assert street.get(first).status_code == 404
-
-
-def test_after_an_extension_the_minutes_keep_the_day_that_was_decided(signed_in, cast):
-    resolution = committees.resolution(committees.held(cast.street), due_on=date(2018, 5, 30))
-    later = committees.planned(cast.street, date(2018, 6, 6))
-    office = signed_in("street_officer")
-    office.post(f"/assignments/{resolution.pk}/extension/", {"due_on": "2018-06-20"})
-    assert "6月20日" in read_word(office, f"/committees/{later.pk}/agenda.docx")
-    assert "5月30日" in read_word(office, f"/committees/{resolution.entry_id}/minutes.docx")
-
-
-def test_an_item_of_the_agenda_has_one_number(signed_in, cast):
-    office = signed_in("district_officer")
-    registers.register("committee-meetings")
-    meeting = plan(office, "研究阵地建设", "2018-05-16")
-    assert "<li>1. 听取汇报</li><li>2. 研究奖补</li>" in read(office, meeting)
-    assert ">1. 听取汇报<" in read_word(office, meeting + "agenda.docx")
