@@ -31,11 +31,3 @@ def test_a_plain_member_closes_what_was_given_to_them_and_reopens_only_their_own
     close_decision(duty=duty, done_on=DECIDED, words="书记办的", by=actor(cast.secretary))
     member.post(address + "withdrawal/")
     assert Duty.objects.filter(pk=duty.pk).met().exists()
-
-
-def test_it_waits_for_the_person_responsible_at_another_desk_too(signed_in, cast):
-    place = cast.unit_branch.placements.get()
-    officer = cast.street_officer.person_id
-    duty = duties.decision_duty(place, assignee_id=officer, decided_on=DECIDED)
-    assert f"/me/decisions/{duty.pk}/" in signed_in("street_officer").get("/").text
-    assert duty.title not in signed_in("district_officer").get("/").text

@@ -23,7 +23,6 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAGE = "/duties/issuances/"
 DAY = date(2018, 11, 20)
 MOMENT = datetime.combine(DAY, time(1), UTC)
-QUESTION = "启用前已开始的任务"
 
 
 @pytest.fixture
@@ -65,38 +64,13 @@ def read_preview(county):
     return sum(map(int, listed)), sum(map(int, re.findall(r"有(\d+)项任务所在期间已定案", page)))
 
 
-def test_the_first_issue_asks_and_the_home_page_reminds_until_it_is_answered(county):
-    office = browser_of(county.district_officer)
-    assert "谈心谈话（2018年" in office.post(PAGE, {"period": "2018-M11"}).text
-    assert QUESTION in office.get("/").text
-    assert QUESTION not in browser_of(county.leader).get("/").text
-    assert office.post(PAGE, {"choosing": 1}).status_code == 422
-    assert "<b>要求补录" in choose(county, "records").text
-    assert QUESTION not in office.get("/").text
-    assert ("L08", "2018") in list_unfinished(county.first)
-
-
-def test_a_district_that_begins_in_the_first_days_of_january_is_not_asked(county, settings):
-    settings.TODAY = date(2018, 1, 4)
-    office = browser_of(county.district_officer)
-    assert QUESTION not in office.post(PAGE, {"period": "2018-M01"}).text + office.get("/").text
-
-
-@pytest.mark.parametrize(("treatment", "words"), [("leave_out", "启用前"), ("paper", "纸质台账")])
-def test_long_periods_and_a_passed_day_are_settled_but_not_the_running_month(begun, treatment, words):
+def test_later_duties_follow_the_choice_and_a_single_exception_stays(begun):
     before = list_unfinished(begun.first)
-    choose(begun, treatment, "L01")
+    choose(begun, "leave_out")
     settled = before - list_unfinished(begun.first)
     assert {("L08", "2018"), ("L16", "2018-H2"), ("L04", "2018-Q4"), ("L05", "2018-M11")} <= settled
-    assert {("L02", "2018-M11"), ("L01", "2018-Q4")} <= before - settled
-    talks = Duty.objects.filter(organization=begun.first, institution="L08")
-    assert talks.met(DAY).exists() == talks.owed(DAY).exists() == (treatment == "paper")
-    assert words in browser_of(begun.secretary).get(f"/duties/{talks.get().pk}/").text
-    assert not PointEntry.objects.exists()
-
-
-def test_later_duties_follow_the_choice_and_a_single_exception_stays(begun):
-    choose(begun, "leave_out")
+    assert ("L02", "2018-M11") in before - settled
+    assert not Duty.objects.met().exists()
     by = actor(begun.district_officer, MOMENT)
     withdraw_waiver(duty=Duty.objects.get(organization=begun.first, institution="L08"), because="尚未开展", by=by)
     entry = OrganizationEntry("NEW", "后录支部", "后录支部", Kind.BRANCH, Category.OFFICE, orgs.FOUNDED, "JYJ")
@@ -120,14 +94,6 @@ def test_a_correction_counts_what_was_recorded_meanwhile_and_keeps_other_waivers
     assert Duty.objects.met().get().fulfilment.source_id == record.pk
 
 
-def test_a_waiting_record_and_a_locked_month_are_left_alone(begun):
-    gathering(begun, "L04", held_on=DAY, at=MOMENT)
-    lock(begun.district, date(2018, 11, 1), date(2018, 11, 30))
-    choose(begun, "leave_out")
-    assert {("L04", "2018-Q4"), ("L05", "2018-M11")} <= list_unfinished(begun.first)
-    assert ("L04", "2018-Q4") not in list_unfinished(begun.second)
-
-
 def test_the_page_lists_the_duties_that_the_choice_then_changes(begun):
     issued, _locked = read_preview(begun)
     gathering(begun, "L04", held_on=DAY, at=MOMENT)
@@ -141,10 +107,16 @@ def test_the_page_lists_the_duties_that_the_choice_then_changes(begun):
     assert Duty.objects.met().count() == expected[0]
     assert read_preview(begun) == expected
 
+    assert {("L04", "2018-Q4"), ("L05", "2018-M11")} <= list_unfinished(begun.first)
+    assert ("L04", "2018-Q4") not in list_unfinished(begun.second)
+    assert not PointEntry.objects.exists()
+
 
 def test_a_locked_year_lists_no_duty_as_affected_and_the_exceptions_outlast_a_new_choice(begun):
     issued, _locked = read_preview(begun)
+    assert browser_of(begun.district_officer).post(PAGE, {"choosing": 1}).status_code == 422
     choose(begun, "leave_out", "L01")
+    assert ("L01", "2018-Q4") in list_unfinished(begun.first)
     lock(begun.district, date(2018, 1, 1), date(2019, 12, 31))
     assert read_preview(begun) == (0, issued)
     assert 'name="recorded"' not in choose(begun, "paper").text

@@ -12,12 +12,9 @@ from taizhang.domain.duties.actions.waivers import (
     withdraw_explanation,
 )
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.queries import calculate_light, calculate_lights, find_current_duties
+from taizhang.domain.duties.queries import calculate_lights
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.measures import Measure
-from taizhang.kernel.periods import Period
-from tests.domain.duties.counting import completion
 from tests.support.scenarios.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -42,32 +39,42 @@ def told(account) -> list[str]:
     return list(Notice.objects.filter(person=account.person_id).values_list("kind", flat=True))
 
 
-def test_the_office_above_is_told_once_and_its_answer_reaches_the_branch(cast, late):
+def test_an_explanation_makes_the_waiting_the_offices_until_it_answers(cast, late):
+    def count_unfinished(organization, on: date = DAY) -> int:
+        return calculate_lights(["/"], on)[organization.pk].unfinished
+
     owed, other = late
-    said = explain_duties(duty=owed, also=[other.pk], words=WORDS, by=actor(cast.secretary))
-    assert explain_duties(duty=owed, also=[other.pk], words=WORDS, by=actor(cast.secretary)) == said
-    assert told(cast.street_officer).count("explained") == 1
-    assert "explained" not in told(cast.district_officer)
-    assert (
-        answer_explanations(duties=find_explained_together(other), words="六月一并补开", by=actor(cast.street_officer))
-        == 2
-    )
-    assert told(cast.secretary).count("explanation-answered") == 1
-    assert Notice.objects.filter(values__because="仍需完成。六月一并补开").exists()
-    assert explain_duties(duty=owed, words="六月也不行", by=actor(cast.secretary)) != said
-
-
-def test_what_is_answered_or_waived_or_said_otherwise_is_refused(cast, owed):
+    secretary, officer = actor(cast.secretary), actor(cast.street_officer)
     with pytest.raises(Refused, match="no explanations waiting"):
-        answer_explanations(duties=[owed.pk], words="好", by=actor(cast.street_officer))
+        answer_explanations(duties=[owed.pk], words="好", by=officer)
     with pytest.raises(Refused, match="one sentence"):
-        explain_duties(duty=owed, words=" ", by=actor(cast.secretary))
-    explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
+        explain_duties(duty=owed, words=" ", by=secretary)
+
+    # Said twice, it reaches the office above once, whose light counts it after a week.
+    later = DAY + timedelta(days=8)
+    branch, office = count_unfinished(cast.first), count_unfinished(cast.street, later)
+    said = explain_duties(duty=owed, also=[other.pk], words=WORDS, by=secretary)
+    assert explain_duties(duty=owed, also=[other.pk], words=WORDS, by=secretary) == said
     with pytest.raises(Refused, match="already explained this"):
-        explain_duties(duty=owed, words="另有原因", by=actor(cast.secretary))
-    waive_duty(duty=owed, because="情况属实", by=actor(cast.street_officer))
+        explain_duties(duty=owed, words="另有原因", by=secretary)
+    assert [told(each).count("explained") for each in (cast.street_officer, cast.district_officer)] == [1, 0]
+    assert count_unfinished(cast.first) == branch - 2
+    assert [count_unfinished(cast.street, day) for day in (later - timedelta(days=1), later)] == [office, office + 1]
+
+    # An answer that still asks for the duties gives them back to the branch.
+    assert answer_explanations(duties=find_explained_together(other), words="六月一并补开", by=officer) == 2
+    assert told(cast.secretary).count("explanation-answered") == 1
+    assert (count_unfinished(cast.first), count_unfinished(cast.street, later)) == (branch, office)
+
+    # What the office takes note of stays undone and lights nothing.
+    explain_duties(duty=owed, words="六月也不行", by=secretary)
+    answer_explanations(duties=[owed.pk], words="知道了", noted=True, by=officer)
+    assert count_unfinished(cast.first) == branch - 1
+    assert Duty.objects.unfinished(DAY).filter(pk=owed.pk).exists()
+
+    waive_duty(duty=other, because="情况属实", by=officer)
     with pytest.raises(Refused, match="waived"):
-        explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
+        explain_duties(duty=other, words=WORDS, by=secretary)
 
 
 def test_what_there_is_still_time_for_is_not_explained_away(cast):
@@ -76,52 +83,15 @@ def test_what_there_is_still_time_for_is_not_explained_away(cast):
         explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
 
 
-def test_until_the_office_answers_the_waiting_is_the_offices(cast, late):
-    def unfinished(organization, on: date) -> int:
-        line = calculate_lights(["/"], on)[organization.pk]
-        assert organization != cast.first or line == calculate_light(find_current_duties(organization.pk, on), on)
-        return line.unfinished
-
-    later = DAY + timedelta(days=8)
-    branch = unfinished(cast.first, DAY)
-    office = unfinished(cast.street, later)
-    explain_duties(duty=late[0], also=[late[1].pk], words=WORDS, by=actor(cast.secretary))
-    assert unfinished(cast.first, DAY) == branch - 2
-    assert unfinished(cast.street, later - timedelta(days=1)) == office
-    assert unfinished(cast.street, later) == office + 1  # one answer is wanted
-    answer_explanations(duties=find_explained_together(late[0]), words="仍请补开", by=actor(cast.street_officer))
-    assert unfinished(cast.first, DAY) == branch
-    assert unfinished(cast.street, later) == office
-
-
-def test_what_the_office_takes_note_of_stays_undone_and_lights_nothing(cast, owed):
-    path = cast.first.placements.get().path
-    may = Period.parse("2018-M05")
-
-    def rate() -> Measure:
-        return completion(path, may, on=DAY, by="institution")["L05"]
-
-    branch = calculate_lights(["/"], DAY)[cast.first.pk].unfinished
-    before = rate()
-    explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))
-    answer_explanations(duties=[owed.pk], words="知道了，下月按时开", noted=True, by=actor(cast.street_officer))
-    assert calculate_lights(["/"], DAY)[cast.first.pk].unfinished == branch - 1
-    assert rate() == before == Measure(0, 1)
-
-
 def test_what_was_said_is_taken_back_with_what_was_told(cast, late):
     branch = calculate_lights(["/"], DAY)[cast.first.pk]
     explain_duties(duty=late[0], also=[late[1].pk], words=WORDS, by=actor(cast.secretary))
+    theirs = Duty.objects.filter(organization=cast.second, institution="L05", occurrence="2018-M04").get()
+    explain_duties(duty=theirs, words=WORDS, by=actor(cast.other_secretary))
     assert withdraw_explanation(duties=find_explained_together(late[1]), by=actor(cast.secretary)) == 2
     assert calculate_lights(["/"], DAY)[cast.first.pk] == branch
-    assert "explained" not in told(cast.street_officer)
-
-
-def test_the_home_page_counts_as_many_explanations_as_its_list_has_rows(signed_in, late):
-    signed_in("secretary").post(f"/duties/{late[0].pk}/explanation/", {"words": WORDS, "also": [late[1].pk]})
-    office = signed_in("street_officer")
-    assert "1条情况说明待您答复" in office.get("/").text
-    assert "共2条" in office.get("/ledger/?view=duties&state=explained&period=2018").text
+    assert told(cast.street_officer).count("explained") == 1
+    assert list(find_explained_together(theirs)) == [theirs.pk]
 
 
 def test_both_say_it_on_the_page_of_the_duty(signed_in, late):

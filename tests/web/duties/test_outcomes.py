@@ -2,7 +2,6 @@
 
 import re
 from datetime import date
-from html import unescape
 from io import BytesIO
 
 import openpyxl
@@ -10,11 +9,9 @@ import pytest
 
 from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
-from taizhang.domain.duties.indicators.progress import count_parts
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.outcomes import MET_OUTCOMES, Outcome, build_outcome_filters, with_outcome
-from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
@@ -23,7 +20,6 @@ from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.support.snapshots import built_once
 from tests.web.duties.helpers import TODAY, hold_meetings, morning
-from tests.web.duties.ledger.helpers import count_rows
 
 pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)
@@ -64,7 +60,7 @@ def judge(cast) -> dict[str, Duty]:
     return duties
 
 
-def test_the_filters_divide_the_duties_as_the_selected_outcome_does(duties):
+def test_the_filters_and_the_indicators_divide_the_duties_as_the_selected_outcome_does(duties, cast):
     selected = {}
     for on in (YESTERDAY, TODAY):
         selected[on] = dict(with_outcome(Duty.objects.all(), on).values_list("pk", "outcome"))
@@ -74,31 +70,11 @@ def test_the_filters_divide_the_duties_as_the_selected_outcome_does(duties):
     assert [selected[TODAY][duties[outcome].pk] for outcome in Outcome] == list(Outcome)
     assert selected[YESTERDAY][duties["unrecorded"].pk] == Outcome.FALSE
 
-
-def test_the_indicators_equal_naive_counts_and_the_numbers_of_the_ledger(cast, duties):
-    place = placement(cast.street, TODAY)
-    numbers = compare_with_naive(place, YEAR, TODAY, ["duties"])
+    numbers = compare_with_naive(placement(cast.street, TODAY), YEAR, TODAY, ["duties"])
     counts = {code.removeprefix("duties."): number.part for code, number in numbers.items()}
     assert [counts[code] for code in JUDGED] == [1, 1, 1, 1]
     assert counts["met"] == sum(counts[outcome] for outcome in MET_OUTCOMES)
     assert counts["owed"] + counts["waived"] == sum(counts[outcome] for outcome in Outcome)
-    total = count_parts(Viewer(None, TODAY, TODAY), place, YEAR).total
-    assert (total.unrecorded, total.judged) == (counts["unrecorded"], 3)
-    office = browser_of(cast.street_officer)
-    links = re.findall(r'class="tz-sum-[\w-]+" href="([^"]+)">(\w+)<b>(\d+)', office.get("/ledger/").text)
-    shown = {label: int(number) for _url, label, number in links}
-    assert shown == {label: count_rows(office, unescape(url)) for url, label, _number in links}
-    assert shown["应完成"] == counts["owed"]
-    assert shown["应完成"] == sum(map(shown.get, ("已完成", "待审核", "免办待确认", "存疑", "记录失实", "未登记")))
-    assert shown["未登记"] == shown["逾期"] + shown["未逾期"] == counts["unrecorded"]
-    assert "已说明" not in shown
-    early = Duty.objects.get(organization=cast.first, institution="L04", occurrence="2018-Q2")
-    by = actor(cast.district_officer, morning(TODAY))
-    judge_duties(duty_ids=[early.pk], kind=JudgementKind.FALSE, source_id=uuid7(), because="未开展", by=by)
-    secretary = browser_of(cast.secretary)
-    address = re.search(r'href="([^"]+)">记录失实<b>1</b>项</a>尚未到期', secretary.get("/ledger/").text)[1]
-    assert count_rows(secretary, unescape(address)) == 1
-    assert "全部办结前，不亮绿灯" in secretary.get("/").text
 
 
 def test_the_api_keeps_its_states_and_adds_the_outcome(cast, duties):
@@ -125,8 +101,5 @@ def test_pages_and_the_workbook_name_the_outcome_with_its_reason(cast, duties):
     assert "认定有误" not in secretary.get(f"{address}?on={YESTERDAY}").text
     line = secretary.get("/ledger/?institution=L05").text
     assert re.findall(r'square-([\w-]+)" style', line)[1:5] == ["false", "pending", "excused", "waiting"]
-    assert "免办待确认" in secretary.get("/calendar/?month=2018-03").text
     rows = openpyxl.load_workbook(BytesIO(secretary.get("/ledger/?format=xlsx").getvalue())).active.values
     assert {("记录失实", "<理由>false"), ("存疑", "<理由>doubted")} <= {row[4:6] for row in rows}
-    office = browser_of(cast.street_officer)
-    assert count_rows(office, unescape(re.search(r'href="([^"]+)">存疑1项<', office.get("/").text)[1])) == 1

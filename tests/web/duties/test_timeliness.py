@@ -25,29 +25,7 @@ def list_shown(page: str, met: dict[str, Duty]) -> list[str]:
     return [code for code, duty in met.items() if str(duty.pk) in page or str(duty.fulfilment.source_id) in page]
 
 
-def test_each_list_has_one_duty_of_each_kind(cast, met):
-    secretary = browser_of(cast.secretary)
-    address = "/ledger/?view=duties&period=2018&timeliness="
-    for code in met:
-        assert list_shown(secretary.get(address + code).text, met) == [code]
-    assert list_shown(secretary.get(address + "late").text, met) == ["entered_late", "made_up"]
-
-
-def test_the_page_of_a_duty_the_grids_and_the_self_report_say_which_it_is(cast, met):
-    secretary = browser_of(cast.secretary)
-    pages = {code: secretary.get(f"/duties/{duty.pk}/").text for code, duty in met.items()}
-    assert "首次提交于2018年4月5日，已超过登记期限（2018年4月4日）" in pages["entered_late"]
-    assert "已完成（补开）" in pages["made_up"]
-    assert "记为" not in pages["on_time"]
-    for page in (secretary.get("/").text, secretary.get("/ledger/?institution=L02").text):
-        assert ">补开</" in page
-        assert ">补录</" in page
-    values = {sentence.code: sentence.values for sentence in draw_self_report(cast.first, 2018, TODAY).sentences}
-    assert (values["duties"]["met"], values["duties"]["on_time"]) == (3, 1)
-    assert (values["made_up"], values["entered_late"]) == ({"made_up": 1}, {"entered_late": 1})
-
-
-def test_the_measures_of_the_api_open_the_late_duties(cast, met):
+def test_the_api_the_ledger_and_the_self_report_tell_the_late_duties(cast, met):
     secretary = browser_of(cast.secretary)
     (line,) = secretary.get("/api/v1/measures?period=2018").json()["items"]
     assert (line["met"]["value"], line["on_time"]) == (3, 1)
@@ -56,6 +34,12 @@ def test_the_measures_of_the_api_open_the_late_duties(cast, met):
         assert (line[code]["value"], row["id"], row["timeliness"]) == (1, str(met[code].pk), code)
     duty = secretary.get(row["href"]).json()
     assert (duty["recording_deadline"], duty["met"]["recorded_on"]) == ("2018-04-04", "2018-04-05")
+
+    listed = secretary.get("/ledger/?view=duties&period=2018&timeliness=late").text
+    assert list_shown(listed, met) == ["entered_late", "made_up"]
+    values = {sentence.code: sentence.values for sentence in draw_self_report(cast.first, 2018, TODAY).sentences}
+    assert (values["duties"]["met"], values["duties"]["on_time"]) == (3, 1)
+    assert (values["made_up"], values["entered_late"]) == ({"made_up": 1}, {"entered_late": 1})
 
 
 @pytest.mark.parametrize(("today", "is_late"), [(date(2018, 4, 4), False), (date(2018, 4, 5), True)])

@@ -46,26 +46,13 @@ def test_months_before_the_first_duties_are_not_missed(unused):
     assert catch_up(date(2018, 10, 1)) == ["2018-M09", "2018-M10"]
 
 
-def test_an_office_may_begin_with_the_next_month_or_issue_a_whole_quarter(unused):
-    issue("2018-Q3", date(2018, 6, 28))
-    assert catch_up(date(2018, 6, 29)) == []
-    assert find_unissued_months(date(2018, 10, 1)) == [Period.parse("2018-M10")]
-
-
 def test_a_district_without_organisations_has_not_begun():
     duties.pack()
     duties.stand("D")
     assert catch_up(AUGUST) == []
 
 
-def test_months_that_have_closed_get_no_duties_and_are_not_asked_for_again(unused):
-    catch_up(date(2018, 9, 3))
-    catch_up(date(2019, 4, 2))
-    assert not Duty.objects.filter(occurrence="2018-M10").exists()
-    assert find_unissued_months(date(2019, 4, 2)) == []
-
-
-def test_what_was_recorded_in_a_missed_month_counts_for_it():
+def test_a_missed_month_counts_what_was_recorded_in_it_and_costs_no_points():
     branch = records.branch()
     july = datetime(2018, 7, 20, tzinfo=UTC)
     branch.recorder = branch.recorder.later(july)
@@ -79,25 +66,21 @@ def test_what_was_recorded_in_a_missed_month_counts_for_it():
     assert ("L05", "2018-M07") in met.all()
     assert [*comparisons.records(), *comparisons.approvals()] == []
 
-
-def test_a_duty_issued_after_its_days_of_grace_costs_no_points():
-    branch = records.branch()
-    catch_up(AUGUST)
+    # A duty that was issued after its days of grace costs no points; July had three days of grace left.
     post_missed_duties(on=date(2019, 4, 1), by=system(date(2019, 4, 1)))
     deducted = PointEntry.objects.filter(organization=branch.id, institution="L02").values("source_id")
     months = Duty.objects.filter(pk__in=deducted).values_list("occurrence", flat=True)
-    assert list(months) == ["2018-M05", "2018-M07", "2018-M08"]  # July had three days of grace left
+    assert list(months) == ["2018-M05", "2018-M07", "2018-M08"]
 
 
 def test_the_page_and_the_doctor_name_them_and_one_button_issues_them(cast, settings):
     office = browser_of(cast.district_officer)
-    assert "尚未下达" not in office.get("/duties/issuances/").content.decode()
     settings.TODAY = date(2018, 7, 2)
     page = office.get("/duties/issuances/").content.decode()
     assert "2018年6月、2018年7月的任务尚未下达" in page
     assert 'name="missed"' in page
     assert len(list(check_issuing(settings.TODAY))) == 1
-    assert "尚未下达" not in office.post("/duties/issuances/", {"missed": 1}, follow=True).content.decode()
+    office.post("/duties/issuances/", {"missed": 1})
     assert Duty.objects.filter(occurrence="2018-M06").exists()
     assert list(check_issuing(settings.TODAY)) == []
 

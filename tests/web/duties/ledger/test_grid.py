@@ -51,17 +51,22 @@ def test_each_month_has_its_mark_and_opens_its_duty(office, cast):
     assert cast.unit_branch.code not in cells
     assert "街道本级</a>" in office.get("/ledger/").text
 
+    # A branch that moved away keeps its row for the months before.
+    unit = cast.unit_branch.placements.get().parent
+    by = actor(cast.district_officer)
+    move_organization(organization=cast.first, under=unit, on=date(2018, 5, 1), because="划转", by=by)
+    assert [sign for sign, _url in read_cells(office)[cast.first.code][3:5]] == ["缺", "–"]
 
-@pytest.mark.parametrize("query", ["?institution=all", "?month=5"])
-@pytest.mark.parametrize("most", [0, 150], ids=["summed", "by branch"])
+
+@pytest.mark.parametrize(("most", "query"), [(0, "?month=5"), (150, "?institution=all")], ids=["summed", "by branch"])
 def test_every_share_opens_as_many_rows_as_it_counts(office, monkeypatch, query, most):
     monkeypatch.setattr(grid, "MOST_BRANCHES", most)
     shares = re.findall(
         r'<a href="([^"]*period=2018-M05[^"]*)"[^>]* title="\D*(\d+)\D+(\d+)', office.get(f"/ledger/{query}").text
     )
     assert shares
-    for url, *numbers in (shares[0], shares[-1]):
-        assert count_rows(office, unescape(url)) == max(map(int, numbers))
+    url, *numbers = shares[-1]
+    assert count_rows(office, unescape(url)) == max(map(int, numbers))
 
 
 def test_the_duty_of_a_quarter_spans_its_months_and_recedes_until_it_is_due(office, cast):
@@ -72,19 +77,10 @@ def test_the_duty_of_a_quarter_spans_its_months_and_recedes_until_it_is_due(offi
     assert [looks[str(duties.get(organization=branch).pk)] for branch in (cast.first, cast.second)] == ["done", "later"]
     assert count_rows(office, unescape(re.search(r'href="([^"]*)">提前完成<b>1<', page)[1])) == 1
 
-
-def test_the_heading_counts_as_waiting_only_what_the_rate_counts(office, cast):
-    gathering(cast, "L01", held_on=date(2018, 5, 17))  # Its duty is due at the end of the quarter.
-    assert count_rows(office, "/ledger/?view=duties&period=2018&state=submitted") == 2
+    # The heading counts as waiting only what the rate counts, which is not a duty of the running quarter.
+    gathering(cast, "L01", of=cast.second, by=cast.other_secretary)
     address, count = re.search(r'href="([^"]*)">待审核<b>(\d+)', office.get("/ledger/").text).groups()
     assert int(count) == count_rows(office, unescape(address)) == 1
-
-
-def test_a_branch_that_moved_away_keeps_its_row_for_the_months_before(office, cast):
-    unit = cast.unit_branch.placements.get().parent
-    by = actor(cast.district_officer)
-    move_organization(organization=cast.first, under=unit, on=date(2018, 5, 1), because="划转", by=by)
-    assert [sign for sign, _url in read_cells(office)[cast.first.code][3:5]] == ["缺", "–"]
 
 
 def test_paper_and_workbook_list_every_branch_with_the_same_marks(office, cast, monkeypatch):

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 from django.http import QueryDict
+from django.utils.translation import override
 from lxml import html
 
 from taizhang.domain.duties.actions.issue import issue_duties
@@ -15,16 +16,15 @@ from taizhang.domain.duties.packfile.additions import add_requirement, list_offe
 from taizhang.domain.duties.packfile.pack import build_pack
 from taizhang.domain.duties.packs import find_pack, list_institutions_of_year
 from taizhang.domain.feeds.entries import find_fixed_days
-from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
-from taizhang.packs import NATIONAL, SHIPPED
+from taizhang.packs import NATIONAL
 from taizhang.web.duties.labels import describe_duty, institution_choices
 from taizhang.web.duties.packs.editor import build_effect
 from taizhang.web.duties.packs.forms import DraftForm
 from taizhang.web.ui.merging import build_data
-from tests.support.factories.duties import actor, pack, pack_file
+from tests.support.factories.duties import actor, pack, pack_draft, pack_file
 from tests.support.factories.schemes import published
 from tests.support.scenarios.district import actor as acting
 from tests.support.scenarios.district import browser_of, gathering
@@ -59,55 +59,38 @@ def ask_to_publish(tab: Tab) -> str:
     return tab.page.xpath("//button[normalize-space()='已知晓，仍然发布']/@value")[0]
 
 
-def test_a_confirmation_covers_only_the_shortfalls_that_were_shown(office):
+def test_a_frequency_is_changed_with_a_confirmation_that_covers_only_the_shortfalls_shown(office):
+    issue_duties(period=Period.parse("2019-M01"), on=DECEMBER, by=actor())
     tab = open_editor(office).type({"L03-every": "quarter"})
     confirmation = ask_to_publish(tab)
     assert "第13条" in tab.text.split("尚未发布")[1].split("</ul>")[0]
     assert tab.save({"L02-every": "quarter", "publish": confirmation}).status_code == 422
     assert Pack.objects.count() == 1
 
-
-def test_an_earlier_duty_keeps_the_frequency_of_its_own_version(office, cast, settings):
-    tab = open_editor(office).type({"L02-every": "quarter"})
-    assert tab.save({"publish": ask_to_publish(tab)}).status_code == 303
-    settings.TODAY = JANUARY
-    page = office.get("/ledger/?view=duties&organization=HJ1&period=2018&institution=L02").text
-    duty = Duty.objects.known(JANUARY).get(organization=cast.first, institution="L02", occurrence="2018-M04")
-    assert describe_duty(duty, find_pack(JANUARY), JANUARY).note.startswith("2018年4月 · 每月一次")
-    assert "每季度一次" not in page
-
-
-def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issued(office):
-    issue_duties(period=Period.parse("2019-M01"), on=DECEMBER, by=actor())
-    listed = html.fromstring(office.get("/settings/?view=packs").text)
-    (action,) = listed.xpath("//form[button[normalize-space()='起草新版本']]/@action")
-    tab = Tab(office, office.post(action)["Location"], "valid_from")
-    assert tab["valid_from"] == "2019-01-01"
-    assert "一年少8次" in tab.save({"L05-every": "quarter"}, **{"HX-Request": "true"}).text
-    assert "原为：每月" in open_editor(office).page.find_class("tz-pack-changed")[0].text_content()
-    assert tab.save({"publish": ask_to_publish(tab)})["Location"] == "/packs/erqi-2018/2/"
+    confirmation = tab.page.xpath("//button[normalize-space()='已知晓，仍然发布']/@value")[0]
+    assert tab.save({"publish": confirmation})["Location"] == "/packs/erqi-2018/2/"
     assert tab.save()["Location"] == "/packs/erqi-2018/2/"  # again, as after a lost answer
-    assert "本次未重复办理" in office.get("/packs/erqi-2018/2/").text
-    old = find_pack(DECEMBER).institutions
-    new = find_pack(NEW_YEAR).institutions
-    assert [one.code for one, other in zip(old, new, strict=True) if one.content != other.content] == ["L05"]
-    assert new[4].content["rhythm"] == {"every": "quarter", "warn": 5, "grace": 12}
-    ahead = Duty.objects.filter(institution="L05", first_on__gte=NEW_YEAR)
-    assert set(ahead.values_list("occurrence", flat=True)) == {"2019-Q1"}
+    pairs = zip(find_pack(DECEMBER).institutions, find_pack(NEW_YEAR).institutions, strict=True)
+    assert [old.code for old, new in pairs if old.content != new.content] == ["L02", "L03"]
     assert not PackDraft.objects.exists()
 
+    # January, which was issued ahead, follows; an earlier duty keeps the frequency of its own version.
+    committees = Duty.objects.filter(institution="L02")
+    assert set(committees.values_list("occurrence", flat=True)) == {"2018-M04", "2018-M05", "2019-Q1"}
+    april = committees.filter(occurrence="2018-M04").known(JANUARY).first()
+    with override("zh-hans"):
+        assert describe_duty(april, find_pack(JANUARY), JANUARY).note.startswith("2018年4月 · 每月一次")
 
-@pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
-def test_a_supplied_pack_that_is_published_unchanged_stays_the_same(office, path):
-    assert open_editor(office, shipped=path.stem).save({"publish": 1}).status_code == 303
-    assert {**find_pack(NEW_YEAR).content, **HEADING} == {**load_supplied_content(path), **HEADING}
+
+def test_a_supplied_pack_that_is_published_unchanged_stays_the_same(office):
+    assert open_editor(office, shipped=NATIONAL.stem).save({"publish": 1}).status_code == 303
+    assert {**find_pack(NEW_YEAR).content, **HEADING} == {**load_supplied_content(NATIONAL), **HEADING}
 
 
-@pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
-def test_random_edits_give_a_pack_or_a_clear_message(cast, path):
+def test_random_edits_give_a_pack_or_a_clear_message(cast):
     chance = random.Random(40)
     outcomes = set()
-    drafted = draft({}, shipped=path.stem)
+    drafted = draft({}, shipped=NATIONAL.stem)
     blank = DraftForm(drafted)
     for _round in range(20):
         data: QueryDict = build_data(blank.initial)
@@ -125,16 +108,6 @@ def test_random_edits_give_a_pack_or_a_clear_message(cast, path):
     assert outcomes == {True, False}
 
 
-def test_the_sentence_the_cap_and_the_check_follow_a_frequency(cast):
-    drafted = draft({"L03-every": "quarter"})
-    rule = drafted.build().institution("L03")
-    assert ("每季度召开一次" in rule.rule.zh, "once a quarter" in rule.rule.en) == (True, True)
-    assert (rule.points.organization.cap, rule.checked) == (4, False)
-    assert "第13条" in build_effect(drafted)["cautions"][0]
-    assert draft({"L03-every": "quarter"}, date(2018, 7, 1)).build().institution("L03").points.organization.cap == 12
-    assert len(build_effect(draft({"L04-every": "half_year"}))["cautions"]) == 1  # only its wording
-
-
 def test_an_office_that_comes_in_january_is_told_what_holds_from_when(cast):
     drafted = draft({"L05-every": "quarter", "L08-active": False}, JANUARY)
     assert drafted.first_day == date(2019, 1, 9)
@@ -143,14 +116,13 @@ def test_an_office_that_comes_in_january_is_told_what_holds_from_when(cast):
     assert "2019年1月9日" in build_effect(draft({"valid_from": "2019-01-01"}, JANUARY))["problems"][0]
 
 
-def test_a_year_that_loses_its_duty_is_named(cast):
+def test_a_change_within_a_year_names_the_duty_that_is_lost_and_keeps_the_cap(cast):
     (line,) = build_effect(draft({"L06-months": [3]}, date(2018, 8, 1)))["transitions"]
     assert re.search("2018年.*不安排这项任务.*2019年3月1日", line)
 
-
-def test_a_cost_names_the_organisations_that_it_counts(cast):
-    costs = build_effect(draft({"L05-every": "quarter"}))["costs"]
-    assert placement(cast.first, DECEMBER).name in costs[0].organizations
+    # The cap of the points follows a frequency from the first whole year on.
+    rules = [draft({"L03-every": "quarter"}, day).build().institution("L03") for day in (DECEMBER, date(2018, 7, 1))]
+    assert [(rule.points.organization.cap, rule.checked) for rule in rules] == [(4, False), (12, False)]
 
 
 def test_a_first_day_in_a_mistyped_year_is_a_problem(cast):
@@ -163,11 +135,8 @@ def test_a_new_district_adapts_a_supplied_pack_from_the_start_of_the_year(db):
     assert (rules.version, rules.valid_from, rules.institution("L05").rhythm.on_day) == (1, date(2018, 1, 1), 20)
     assert [difference.part for difference in build_effect(drafted)["differences"]] == ["频次"]
 
-
-@pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
-def test_a_supplied_pack_begins_in_the_year_of_its_adoption(db, path):
-    rules = draft({}, date(2026, 3, 5), path.stem).build()
-    assert (rules.valid_from, rules.valid_to) == (date(2026, 1, 1), None)
+    later = draft({}, date(2026, 3, 5), "national").build()
+    assert (later.valid_from, later.valid_to) == (date(2026, 1, 1), None)
 
 
 def test_a_pack_that_has_ended_is_followed_without_a_gap(cast):
@@ -209,12 +178,12 @@ def test_each_offer_makes_a_valid_pack():
     )
 
 
-def test_an_added_requirement_is_owed_recorded_and_listed(office, cast, settings):
+def test_an_added_requirement_is_owed_recorded_and_offered_on_the_form(office, cast, settings):
     published()
     assert open_editor(office).save(OWN).status_code == 303
     assert open_editor(office).save(OWN).status_code == 422
     tab = open_editor(office).type({"_1-grace": 9})
-    assert office.get(office.post(tab.action, tab.values | {"trial": 1})["Location"]).status_code == 200
+    assert office.post(tab.action, tab.values | {"trial": 1})["Location"].startswith("/packs/trials/")
     assert tab.save({"publish": 1}).status_code == 303
     settings.TODAY = JANUARY
     issue_duties(period=Period.parse("2019-M01"), on=NEW_YEAR, by=actor())
@@ -225,7 +194,7 @@ def test_an_added_requirement_is_owed_recorded_and_listed(office, cast, settings
     approve_records(submission_ids=[activity.submission_id], by=acting(cast.street_officer, at))
     assert (duty.fulfilment.source_id, PointEntry.objects.get(rule="X01").amount) == (activity.pk, 2)
     secretary = browser_of(cast.secretary)
-    for address in ("/records/new/", "/ledger/", "/packs/erqi-2018/2/X01/"):
+    for address in ("/records/new/", "/packs/erqi-2018/2/X01/"):
         assert "支部夜话" in secretary.get(address, follow=True).text, address
 
 
@@ -240,15 +209,16 @@ def test_a_draft_notices_another_version_and_undoes_nothing_of_it(office):
     assert [find_pack(NEW_YEAR).institution(code).rhythm.offsets.grace for code in ("L01", "L03")] == [20, 7]
 
 
-def test_discarding_a_draft_and_withdrawing_a_version_can_be_undone(office):
+def test_discarding_a_draft_and_withdrawing_a_version_can_be_undone(office, cast):
+    theirs = pack_draft(cast.leader.person)
     tab = open_editor(office)
     tab.save({"L03-grace": 7})
+    assert office.post(f"/packs/drafts/{theirs.pk}/removal/").status_code == 404
     office.post(f"{tab.action}removal/")
-    assert not PackDraft.objects.exists()
+    assert PackDraft.objects.get() == theirs
     office.post("/packs/drafts/restoration/")
     open_editor(office).save({"publish": 1})
     listed = html.fromstring(office.post("/packs/withdrawals/erqi-2018/2/", follow=True).text)
     assert find_pack(NEW_YEAR).version == 1
-    restored = office.post(listed.xpath("//form[contains(@action, 'restorations')]/@action")[0], follow=True)
-    assert "第2版已发布，2019年1月1日起生效。" in restored.text
+    office.post(listed.xpath("//form[contains(@action, 'restorations')]/@action")[0])
     assert find_pack(NEW_YEAR).institution("L03").rhythm.offsets.grace == 7

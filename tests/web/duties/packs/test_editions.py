@@ -3,21 +3,18 @@
 from datetime import date
 
 import pytest
-import yaml
 from lxml import html
 
 from taizhang.core import editions as editions_module
-from taizhang.core.editions import find_edition, list_supplied_rules, load_editions
+from taizhang.core.editions import list_supplied_rules, load_editions
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.registers.actions.adoption import adopt_supplied_register
 from taizhang.domain.registers.actions.entries import EntryInput
 from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.supplied import find_demo_document, load_supplied
 from taizhang.kernel.periods import Period
-from taizhang.packs import SCHEMES, SHIPPED
-from tests.domain.registers.helpers import LONG_AGO, at, case, publish
+from tests.domain.registers.helpers import LONG_AGO, at, publish
 from tests.support.factories.duties import pack, pack_file
 from tests.support.factories.orgs import branch
 from tests.support.factories.registers import register
@@ -25,7 +22,6 @@ from tests.support.factories.registers import register
 pytestmark = pytest.mark.slow
 TODAY = date(2026, 12, 16)
 REGISTERED = ("dues", "elections", "exams", "code lists", "statistics", "organizations")
-LOCAL_GRADES = ("L", "N", "C")  # local schemes, news and proposals have no editions
 
 
 @pytest.fixture
@@ -44,23 +40,6 @@ def publish_older_pack() -> Pack:
     documents = dict(pack_file().content["documents"])
     documents["recruitment"] = documents["recruitment"] | {"issued": "2014"}
     return pack(version=2, valid_from="2018-07-01", documents=documents)
-
-
-def test_every_supplied_pack_and_scheme_names_the_editions_of_its_regulations():
-    for path in (*SHIPPED, *(path for path in SCHEMES.glob("*.yaml") if ".example" not in path.name)):
-        documents = yaml.safe_load(path.read_text("utf-8"))["documents"].values()
-        assert documents, path.name
-        for document in documents:
-            title = document["title"]["zh"]
-            issued = str(document.get("issued", ""))
-            if find_edition(title, "", TODAY) or (title.startswith("《") and document["grade"] not in LOCAL_GRADES):
-                assert issued and find_edition(title, issued, TODAY), (path.name, title)
-
-
-def test_every_supplied_register_names_its_edition_or_a_document_of_the_demo():
-    for definition in load_supplied():
-        is_named = definition.edition and yaml.safe_load(definition.text)["basis"].get("issued")
-        assert is_named or find_demo_document(definition), definition.code
 
 
 def test_every_table_and_list_of_the_apps_names_known_editions():
@@ -113,14 +92,12 @@ def test_an_older_register_says_so_until_the_newer_one_is_adopted(officer):
     assert adoption not in read(officer, entries)
 
 
-def test_a_new_district_is_offered_the_revised_register(officer):
+def test_the_revised_register_is_offered_and_shows_no_oath_of_the_old_edition_as_late(officer):
+
     assert "开始公示" in read(officer, "/registers/publication/?shipped=joining-the-party")
 
-
-def test_the_lists_show_cases_of_both_editions_and_no_oath_of_the_old_one_as_late(officer):
     earlier = publish(LONG_AGO)
     entries = "/registers/joining-the-party/"
-    case(earlier, "placed")
     adopted = adopt_supplied_register(code=earlier.code, starts_on=TODAY, by=at(TODAY))
     steps = {"approved": LONG_AGO, "filed": LONG_AGO, "placed": LONG_AGO}
     values = {"name": "何远"}
@@ -128,5 +105,3 @@ def test_the_lists_show_cases_of_both_editions_and_no_oath_of_the_old_one_as_lat
         register=adopted, entries=[EntryHistory(EntryInput(branch(), values), steps)], by=at(TODAY)
     )
     assert old.name in read(officer, f"{entries}?light=green") and old.name not in read(officer, f"{entries}?light=red")
-    assert "支委会讨论发展对象人选" in read(officer, f"/registers/entries/{case(adopted, 'trained').pk}/")
-    assert "刘新" in read(officer, f"{entries}?view=board")

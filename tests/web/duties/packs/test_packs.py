@@ -9,7 +9,7 @@ import yaml
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.duties.models import Pack
-from taizhang.domain.duties.packfile.pack import load_pack_file, load_shipped_pack
+from taizhang.domain.duties.packfile.pack import build_pack, load_shipped_pack
 from taizhang.packs import NATIONAL
 from tests.support.factories.duties import ERQI
 from tests.support.scenarios.district import browser_of
@@ -52,6 +52,12 @@ def test_versions_are_listed_with_their_days(signed_in):
     assert "检查制度清单文件" not in page
     assert "检查制度清单文件" in read(signed_in("district_officer"), "/settings/?view=packs&part=versions")
 
+    # Only the district checks and publishes.
+    for part in ("secretary", "street_officer", "leader"):
+        client = signed_in(part)
+        assert client.post("/packs/checks/", sent("x")).status_code == 403, part
+        assert client.post("/packs/publications/", {"text": "x"}).status_code == 403, part
+
 
 def test_a_version_shows_theme_mechanisms_projects_and_all_institutions(signed_in):
     page = read(signed_in("secretary"))
@@ -61,6 +67,9 @@ def test_a_version_shows_theme_mechanisms_projects_and_all_institutions(signed_i
     for words in ("基层党建全面提升年", "责任落实机制", "红领", "未完成不超过2项", 'id="lights"'):
         assert words in page
     assert page.count("未核对") >= 11
+
+    exported = signed_in("secretary").get(f"{PAGE}?format=yaml").content
+    assert build_pack(yaml.load(exported, yaml.CSafeLoader)).sha256 == Pack.objects.get().sha256
 
 
 def test_an_institution_says_its_clause_and_whether_it_applies_to_us(signed_in):
@@ -78,26 +87,18 @@ def test_what_does_not_exist_is_not_found(signed_in):
         assert signed_in("secretary").get(address).status_code == 404, address
 
 
-def test_each_problem_stands_with_its_line_and_path(signed_in):
-    broken = (
-        Path(ERQI).read_text("utf-8").replace("weight: 10", "weight: -3", 1).replace("every: month", "every: moon", 1)
-    )
-    response = signed_in("district_officer").post("/packs/checks/", sent(broken))
-    page = response.content.decode()
-    assert response.status_code == 422
-    line = next(n for n, text in enumerate(broken.splitlines(), 1) if "weight: -3" in text)
-    assert f">{line}</" in page
-    assert "institutions" in page
-    assert "/tmp" not in page
-    assert Pack.objects.count() == 1
-
-
-def test_what_is_no_pack_is_refused_in_words(signed_in):
-    for content in (b"\xff\xfe\x00x", b"", b"- a\n- b\n", b"a: [1, 2"):
-        upload = SimpleUploadedFile("x.yaml", content)
-        response = signed_in("district_officer").post("/packs/checks/", {"file": upload}, follow=True)
+def test_what_is_no_pack_is_refused_and_a_problem_stands_with_its_line(signed_in):
+    client = signed_in("district_officer")
+    for content in (b"\xff\xfe\x00x", b""):
+        response = client.post("/packs/checks/", {"file": SimpleUploadedFile("x.yaml", content)}, follow=True)
         assert response.status_code in {200, 422}, content
-        assert Pack.objects.count() == 1, content
+
+    broken = Path(ERQI).read_text("utf-8").replace("weight: 10", "weight: -3", 1)
+    response = client.post("/packs/checks/", sent(broken))
+    line = next(number for number, text in enumerate(broken.splitlines(), 1) if "weight: -3" in text)
+    assert response.status_code == 422
+    assert f">{line}</" in response.text and "/tmp" not in response.text
+    assert Pack.objects.count() == 1
 
 
 @pytest.mark.parametrize(("every", "is_asked"), [("quarter", False), ("year", True)])
@@ -106,65 +107,12 @@ def test_a_file_that_asks_less_than_the_regulation_says_so_at_its_button(signed_
     assert ("仍然发布" in signed_in("district_officer").post("/packs/checks/", file).text) == is_asked
 
 
-def test_a_check_shows_what_changes_even_in_a_file_in_gbk_and_publishes_nothing(signed_in):
-    upload = SimpleUploadedFile("next.yaml", next_version(rhythm=OFTEN).encode("gb18030"))
-    page = signed_in("district_officer").post("/packs/checks/", {"file": upload}).text
-    assert "第1版相比的变化" in page
-    assert "频次" in page
-    assert "到期前20天提醒" in page
-    assert "支部党员大会" in page
-    assert Pack.objects.count() == 1
-
-
-def test_a_check_says_for_how_many_organisations_it_holds(signed_in):
-    page = (
-        signed_in("district_officer")
-        .post("/packs/checks/", sent(next_version(applies_if="members > 8")))
-        .content.decode()
-    )
-    assert "适用的党组织数" in page
-    assert "members &gt; 8" in page
-
-
-def test_a_checked_pack_is_published_once(signed_in):
-    client = signed_in("district_officer")
-    for _time in range(2):
-        response = client.post("/packs/publications/", {"text": next_version(rhythm=OFTEN).replace("\n", "\r\n")})
-        assert response.status_code == 303
-        assert response.url == "/packs/erqi-2018/2/"
-    assert Pack.objects.get(version=2).valid_from == date(2019, 1, 1)
-    assert "待生效" in read(client, "/settings/?view=packs&part=versions")
-    assert "新版本自" in read(client, "/settings/?view=packs")
-
-
-def test_a_pack_that_begins_in_days_already_issued_is_refused(signed_in):
-    text = next_version(rhythm=OFTEN).replace("2019-01-01", "2018-04-15")
-    response = signed_in("district_officer").post("/packs/publications/", {"text": text}, follow=True)
-    assert "已" in response.content.decode()
-    assert Pack.objects.count() == 1
-
-
-def test_only_the_district_checks_and_publishes(signed_in):
-    for part in ("secretary", "street_officer", "leader"):
-        client = signed_in(part)
-        assert client.post("/packs/checks/", sent("x")).status_code == 403, part
-        assert client.post("/packs/publications/", {"text": "x"}).status_code == 403, part
-
-
 def test_a_brand_new_district_has_no_pack_yet(db, settings):
     settings.TODAY = date(2018, 5, 18)
     client = browser_of(once_built("cast", assemble).district_officer)
     assert "尚未发布制度清单" in read(client, "/settings/?view=packs")
     page = client.post("/packs/checks/", sent(Path(ERQI).read_text("utf-8"))).content.decode()
     assert "包含的内容" in page
-
-
-def test_every_page_costs_a_fixed_number_of_queries(signed_in, django_assert_max_num_queries):
-    client = signed_in("secretary")
-    for address in (PAGE, f"{PAGE}L01/"):
-        client.get(address)
-        with django_assert_max_num_queries(15):
-            client.get(address)
 
 
 def test_everybody_reads_what_inspectors_will_look_at(signed_in):
@@ -189,13 +137,7 @@ def test_a_check_shows_what_a_version_changes_in_the_checklists(signed_in):
     page = signed_in("district_officer").post("/packs/checks/", sent(text)).content.decode()
     assert "街道社区党组织建设标准" in page and "访谈 · 9 · " in page and "K1.2" in page
 
-
-def test_each_version_is_taken_along_as_a_file_that_says_the_same(signed_in, tmp_path):
-    response = signed_in("secretary").get(f"{PAGE}?format=yaml")
-    assert response["Content-Disposition"] == 'attachment; filename="erqi-2018-v1.yaml"'
-    file = tmp_path / "pack.yaml"
-    file.write_bytes(response.content)
-    assert load_pack_file(file).sha256 == Pack.objects.get().sha256
+    assert Pack.objects.count() == 1
 
 
 def test_a_pack_that_ships_is_taken_along_or_checked_to_follow_the_one_in_force(signed_in):

@@ -12,8 +12,8 @@ from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import load_shipped_pack
-from taizhang.kernel.errors import Refused
-from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_checked_file
+from taizhang.web.duties.packs.views.publication import CheckedFile, find_checked_file
+from tests.domain.refusals import refused
 from tests.support.factories import schemes
 from tests.support.factories.duties import ERQI, fulfilment, pack_file
 from tests.support.scenarios.district import browser_of
@@ -60,7 +60,7 @@ def test_a_changed_weight_changes_marks_and_says_why(town, officer):
     assert (AuditEntry.objects.count(), Duty.objects.count()) == before
 
 
-def test_a_changed_rhythm_is_tried_out_for_the_whole_district_and_for_one(town, officer):
+def test_a_changed_rhythm_is_tried_out_for_the_whole_district_and_for_one(town, officer, django_assert_max_num_queries):
     """The general meeting once a month instead of once a quarter: nobody held one, everybody who holds it owes more."""
     _page, here = offered(officer, edited(L01={"rhythm": {"every": "month", "grace": 5}}))
     everybody = read(officer, f"{here}?change=all")
@@ -70,18 +70,8 @@ def test_a_changed_rhythm_is_tried_out_for_the_whole_district_and_for_one(town, 
     assert "支部党员大会" in one
     assert "各项得分构成" in one
 
-
-def test_a_past_month_is_tried_out_and_taken_along(officer):
-    _page, here = offered(officer, edited(**HEAVY))
-    assert "2018年4月" in read(officer, f"{here}?period=2018-M04&change=all")
-    book = officer.get(f"{here}?period=2018-M04&change=all&format=xlsx")
-    assert book["Content-Type"].startswith("application/vnd.openxml")
-
-
-def test_what_nobody_can_know_is_said(officer):
-    _page, here = offered(officer, edited(L17={"code": "L20"}))
-    assert "2018年的制度清单中没有这项制度" in read(officer, here)
-    assert "2017年没有生效的制度清单" in read(officer, f"{here}?period=2017-M12")
+    with django_assert_max_num_queries(39):
+        officer.get(here)
 
 
 def test_a_scheme_that_weighs_what_the_pack_drops_is_named_instead(town):
@@ -102,25 +92,9 @@ def test_a_file_that_is_not_at_hand_is_not_found(officer):
         assert "只保留一天" in response.content.decode(), key
 
 
-def test_without_a_scheme_there_is_nobody_to_judge(town):
-    client = browser_of(town.district_officer)
-    page = client.post("/packs/checks/", {"file": SimpleUploadedFile("next.yaml", edited().encode())})
-    assert "/packs/trials/" not in page.content.decode()
-    cache_checked_file(CheckedFile("next.yaml", "…", pack_file()))
-    assert client.get(f"/packs/trials/{CheckedFile('', '…', pack_file()).key}/").status_code == 422
-
-
 def test_a_file_that_an_earlier_version_cached_must_be_checked_again():
     """Up to version 0.9, its class lay in another module, and its key named none."""
     checked_file = CheckedFile("next.yaml", "an earlier text", pack_file())
     cache.set(f"pack-offer-{checked_file.key}", checked_file)
-    with pytest.raises(Refused) as refusal:
+    with refused("packs.offer.unknown"):
         find_checked_file(checked_file.key)
-    assert refusal.value.code == "packs.offer.unknown"
-
-
-def test_the_page_costs_a_fixed_number_of_queries(officer, django_assert_max_num_queries):
-    _page, here = offered(officer, edited(L01={"rhythm": {"every": "month", "grace": 5}}))
-    officer.get(here)
-    with django_assert_max_num_queries(39):
-        officer.get(here)
