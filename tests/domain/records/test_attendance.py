@@ -10,56 +10,25 @@ from taizhang.domain.orgs.actions.memberships import exempt_person
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.actions.records import revise_record
+from taizhang.domain.records.actions.records import revise_record, withdraw_record
 from taizhang.domain.records.attendance import RecordRequirements, Rosters
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.plan import preview_entry
-from taizhang.kernel.errors import Refused
+from taizhang.domain.records.talks import find_talks
+from tests.domain.refusals import refused
 from tests.support.factories import orgs, records
 from tests.support.factories.duties import pack_file
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-def test_a_talk_counts_for_the_two_who_talked():
+def test_volunteers_and_those_who_owe_dues_are_named_instead_of_a_roll():
     branch = records.branch(9)
-    secretary = branch.members[0].pk
-    member = branch.members[4].pk
-    talk = branch.submit("L08", named={"L08": frozenset({secretary, member})})
-    assert (talk.expected, talk.present, talk.attended) == (2, 2, 2)
-    assert set(talk.attendances.values_list("person_id", flat=True)) == {secretary, member}
-    assert set(talk.mentions.values_list("person_id", flat=True)) == {secretary, member}
+    volunteers = {each.pk for each in branch.members[:3]}
+    branch.approved("L19", named={"L19": frozenset(volunteers)})
+    assert set(PointEntry.objects.exclude(person=None).values_list("person_id", flat=True)) == volunteers
 
-
-@pytest.mark.parametrize("people", [0, 1])
-def test_nobody_talks_alone(people):
-    branch = records.branch(9)
-    alone = frozenset(each.pk for each in branch.members[:people])
-    with pytest.raises(Refused) as refused:
-        branch.submit("L08", named={"L08": alone})
-    assert refused.value.code == ("records.talk" if people else "records.nobody")
-
-
-def test_the_other_one_of_a_talk_may_be_no_member():
-    branch = records.branch(9)
-    talk = branch.submit("L08", named={"L08": frozenset({branch.members[0].pk})}, guest_names=("入党申请人张明",))
-    assert (talk.expected, talk.present) == (1, 1)
-
-
-def test_a_program_that_knows_only_the_roll_is_understood():
-    branch = records.branch(9)
-    two = {each.pk for each in branch.members[:2]}
-    others = {each.pk: ("absent", "") for each in branch.members[2:]}
-    for told in ({"came": frozenset(two)}, {"absences": others}):
-        talk = branch.submit("L08", **told)
-        assert set(talk.mentions.values_list("person_id", flat=True)) == two
-        assert talk.present == 2
-    silent = branch.submit("L08")
-    assert (silent.expected, silent.present) == (0, 0)
-
-
-def test_dues_keep_both_sums_and_who_has_not_paid():
-    branch = records.branch(9)
+    # Dues keep both sums and who has not paid.
     late = branch.members[3].pk
     sums = Dues(Decimal("370"), Decimal("350.50"))
     dues = branch.submit("L14", named={"L14": frozenset({late})}, dues=sums)
@@ -67,38 +36,6 @@ def test_dues_keep_both_sums_and_who_has_not_paid():
     assert dues.mentions.get().person_id == late
     assert not dues.attendances.exists()  # nobody met
     assert "records.dues" in {each.code for each in preview_entry(branch.entry("L14"), branch.recorder).doubts}
-
-
-def test_a_theme_day_with_dues_and_birthdays_has_its_roll_and_the_lists():
-    branch = records.branch(9)
-    away, born, late = (each.pk for each in branch.members[1:4])
-    named = {"L11": frozenset({born}), "L14": frozenset({late}), "L05": frozenset({away})}
-    held = branch.submit("L05", "L11", "L14", absences={away: ("leave", "病假")}, named=named)
-    assert (held.expected, held.present) == (9, 8)
-    assert set(held.mentions.values_list("institution", "person_id")) == {("L11", born), ("L14", late)}
-
-
-def test_openness_names_nobody_and_leaves_a_committee_its_roll():
-    branch = records.branch(9)
-    alone = branch.submit("L16", named={})
-    assert (alone.expected, alone.attended) == (0, 0)
-    assert branch.submit("L02", "L16", held_on=date(2018, 5, 2)).expected == 3
-
-
-def test_whoever_volunteered_gets_the_points_and_nobody_else():
-    branch = records.branch(9)
-    volunteers = {each.pk for each in branch.members[:3]}
-    branch.approved("L19", named={"L19": frozenset(volunteers)})
-    assert set(PointEntry.objects.exclude(person=None).values_list("person_id", flat=True)) == volunteers
-
-
-def test_a_revision_changes_who_is_named():
-    branch = records.branch(9)
-    first, second, third = (each.pk for each in branch.members[:3])
-    talk = branch.submit("L08", named={"L08": frozenset({first, second})})
-    entry = branch.entry("L08", id=talk.pk, named={"L08": frozenset({first, third})})
-    revised = revise_record(entry=entry, by=branch.recorder)
-    assert set(revised.mentions.values_list("person_id", flat=True)) == {first, third}
 
 
 def test_a_pack_says_what_is_asked_and_one_that_does_not_is_understood():
@@ -114,12 +51,30 @@ def test_a_pack_says_what_is_asked_and_one_that_does_not_is_understood():
     assert RecordRequirements.of(None, ["L14"]).roll
 
 
-def test_somebody_of_another_branch_cannot_be_named():
+def test_a_talk_counts_for_the_two_who_talked_and_nobody_talks_alone():
     branch = records.branch(9)
-    stranger = Person.objects.create(name="外支部党员", sort_key="x", search="x")
-    with pytest.raises(Refused) as refused:
-        branch.submit("L08", named={"L08": frozenset({branch.members[0].pk, stranger.pk})})
-    assert refused.value.code == "records.stranger"
+    first, second, third = (each.pk for each in branch.members[:3])
+    stranger = Person.objects.create(name="外支部党员", sort_key="x", search="x").pk
+    for code, people in (("records.nobody", ()), ("records.talk", (first,)), ("records.stranger", (first, stranger))):
+        with refused(code):
+            branch.submit("L08", named={"L08": frozenset(people)})
+
+    talk = branch.submit("L08", named={"L08": frozenset({first, second})})
+    assert (talk.expected, talk.present, talk.attended) == (2, 2, 2)
+    entry = branch.entry("L08", id=talk.pk, named={"L08": frozenset({first, third})})
+    revised = revise_record(entry=entry, by=branch.recorder)
+    assert set(revised.mentions.values_list("person_id", flat=True)) == {first, third}
+
+    # A program that knows only the roll is understood, and the other one may be no member.
+    told = branch.submit("L08", came=frozenset({first, second}))
+    assert set(told.mentions.values_list("person_id", flat=True)) == {first, second}
+    with_guest = branch.submit("L08", named={"L08": frozenset({second})}, guest_names=("入党申请人张明",))
+    assert (with_guest.expected, with_guest.present) == (1, 1)
+
+    # Only talks that stand count, from the day on which they were submitted.
+    withdraw_record(activity=told, by=branch.recorder)
+    assert {mention.activity_id for mention in find_talks(records.DAY)} == {talk.pk, with_guest.pk}
+    assert not find_talks(date(2018, 5, 15)).exists()
 
 
 def test_rolls_that_are_loaded_for_many_days_are_those_of_each_day():

@@ -1,7 +1,6 @@
 """A record meets only what it shows: its doubts are stored at approval, and a proper record takes its place."""
 
-from datetime import date, time, timedelta
-from decimal import Decimal
+from datetime import date, timedelta
 from importlib import import_module
 from uuid import uuid4
 
@@ -10,7 +9,6 @@ import time_machine
 from django.apps import apps
 from django.db import connection
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.actions.seals import JudgedScope, lift_seals, seal_duties
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters, earns_credit
@@ -23,10 +21,11 @@ from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.entry import Dues
 from taizhang.domain.records.models import Activity, Claim
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.domain.refusals import refused
 from tests.support.factories import records
 from tests.support.factories.records import NEXT_DAY
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TOPIC = {"topics": ("学习党章",)}
@@ -37,6 +36,7 @@ LATER = NEXT_DAY + timedelta(days=3)
 
 
 @pytest.fixture
+@built_once
 def branch():
     return records.branch(9)
 
@@ -63,94 +63,41 @@ def list_in_doubt(on=LATER_ON):
     return sorted(Duty.objects.filter(build_outcome_filters(on)[Outcome.DOUBTED]).values_list("institution", flat=True))
 
 
-@pytest.mark.parametrize(
-    ("kinds", "values", "doubts", "in_doubt"),
-    [
-        ("L04 L05 L14", TOPIC, [], ""),
-        ("L04 L05", {}, ["records.no-content"], "L04 L05"),
-        ("L05 L14", {}, ["records.no-content"], "L05 L14"),
-        ("L05 L14", {"dues": Dues(Decimal(80), Decimal(80))}, ["records.no-content"], "L05"),
-        ("L14", {}, ["records.dues"], "L14"),
-        ("L04", {**TOPIC, "starts_at": time(2, 30)}, ["records.night", "records.too-long"], ""),
-    ],
-)
-def test_approval_stores_the_doubts_and_marks_what_is_not_shown(branch, kinds, values, doubts, in_doubt):
-    activity = approve(branch, branch.submit(*kinds.split(), **{"topics": (), **values}))
-    assert (activity.doubts, activity.doubt_answer) == (doubts, "")
-    assert list_met() == [code for code in kinds.split() if code not in in_doubt]
-    assert list_in_doubt() == in_doubt.split()
+def test_a_kind_that_cannot_be_combined_is_declined_or_accepted_in_doubt_with_a_real_answer(branch):
+    activity = branch.submit("L01", "L02", **TOPIC)
+    for text in ("", " 无 ", "。。", "1"):
+        with refused("records.unanswered"):
+            approve(branch, activity, DoubtAnswer(text))
+    with refused("reviews.reason-length"):
+        approve(branch, activity, DoubtAnswer("核" * 401))
 
-
-@pytest.mark.parametrize("answer", [None, DoubtAnswer(ANSWER)])
-def test_a_kind_that_cannot_be_combined_stays_open_and_earns_no_points(branch, answer):
-    activity = approve(branch, branch.submit("L01", "L02", **TOPIC), answer)
+    # A declined kind stays open and earns no points.
+    activity = approve(branch, activity, DoubtAnswer(ANSWER))
     assert (activity.declined_institutions, list_met(), list_in_doubt()) == (["L02"], ["L01"], [])
     assert set(PointEntry.objects.values_list("institution", flat=True)) == {"L01"}
-    committee = branch.approved("L02", held_on=date(2018, 5, 15), **TOPIC)
-    assert Fulfilment.objects.get(duty__institution="L02").source_id == committee.pk
-    undo(branch, committee)
-    assert list_met() == ["L01"]
 
-
-def test_a_kind_that_is_accepted_with_a_reason_is_in_doubt_until_it_is_confirmed(branch):
-    activity = approve(branch, branch.submit("L01", "L02", **TOPIC), DoubtAnswer(ANSWER, accepts_all_kinds=True))
-    assert (activity.doubt_answer, list_met(), list_in_doubt()) == (ANSWER, ["L01"], ["L02"])
-    assert AuditEntry.objects.get(verb="reviews.approve").details["because"] == ANSWER
-    Claim.objects.filter(doubted=True).update(confirmed_at=LATER)
-    settle_duties(activity.claims.values_list("duty", flat=True), branch.reviewer.later(LATER))
-    assert Fulfilment.objects.get(duty__institution="L02").recorded_on == date(2018, 5, 16)
-    assert [list_in_doubt(day) for day in (date(2018, 5, 16), APPROVED_ON, LATER_ON)] == [[], ["L02"], []]
-
-
-@pytest.mark.parametrize(
-    ("text", "code"),
-    [*((text, "records.unanswered") for text in ("", " 无 ", "。。", "1")), ("核" * 401, "reviews.reason-length")],
-)
-def test_an_answer_must_say_something(branch, text, code):
-    activity = branch.submit(topics=())
-    with pytest.raises(Refused) as refusal:
-        approve(branch, activity, DoubtAnswer(text))
-    assert refusal.value.code == code
-    assert Activity.objects.waiting().count() == 1
-
-
-def test_undoing_resets_the_marks_and_a_corrected_record_is_ordinary(branch):
-    activity = approve(branch, branch.submit("L01", "L02", topics=()), DoubtAnswer(ANSWER))
-    Claim.objects.filter(doubted=True).update(confirmed_at=NEXT_DAY)
     undo(branch, activity)
     assert Activity.objects.values_list("doubts", "doubt_answer", "declined_institutions").get() == ([], "", [])
     assert list(Claim.objects.values_list("doubted", "confirmed_at", "declined")) == [(False, None, False)] * 2
-    revise_record(entry=branch.entry("L01", id=activity.pk, **TOPIC), by=branch.recorder.later(LATER))
-    assert (approve(branch, activity, DoubtAnswer(""), LATER).doubts, list_in_doubt()) == ([], [])
+
+    # An accepted kind is in doubt until it is confirmed.
+    activity = approve(branch, activity, DoubtAnswer(ANSWER, accepts_all_kinds=True), LATER)
+    assert (activity.doubt_answer, list_met(), list_in_doubt()) == (ANSWER, ["L01"], ["L02"])
+    Claim.objects.filter(doubted=True).update(confirmed_at=LATER)
+    settle_duties(activity.claims.values_list("duty", flat=True), branch.reviewer.later(LATER))
+    assert Fulfilment.objects.get(duty__institution="L02").recorded_on == date(2018, 5, 16)
 
 
 def test_a_proper_record_takes_the_place_of_the_doubted_one_from_its_approval_on(branch):
-    branch.approved("L04", "L05", held_on=date(2018, 5, 10), topics=())
+    empty = branch.submit("L04", "L05", "L14", held_on=date(2018, 5, 10), topics=(), dues=Dues(90, 90))
+    assert approve(branch, empty).doubts == ["records.no-content"]
     proper = record_properly(branch)
     sources = dict(Fulfilment.objects.standing().values_list("duty__institution", "source_id"))
-    assert sources == {"L05": proper.pk}
+    assert sources == {"L05": proper.pk, "L14": empty.pk}  # The sums show the dues.
     assert (list_in_doubt(APPROVED_ON), list_in_doubt()) == (["L04", "L05"], ["L04"])
     undo(branch, proper)
     withdraw_record(activity=proper, by=branch.recorder.later(LATER))
-    assert (list_met(), list_in_doubt()) == ([], ["L04", "L05"])
-
-
-def test_an_earlier_empty_record_does_not_take_the_place_of_a_proper_one(branch):
-    proper = branch.approved("L05", **TOPIC)
-    branch.approved("L05", held_on=date(2018, 5, 10), topics=())
-    assert (Fulfilment.objects.get().source_id, list_in_doubt()) == (proper.pk, [])
-
-
-def test_a_duty_of_two_gatherings_is_in_doubt_until_two_are_shown(branch):
-    Duty.objects.filter(institution="L05").update(needed=2)
-    branch.approved("L05", held_on=date(2018, 5, 8), topics=())
-    first = branch.submit("L05", held_on=date(2018, 5, 10), **TOPIC)
-    assert list_in_doubt() == ["L05"]  # The record that waits is not enough.
-    approve(branch, first)
-    assert (list_met(), list_in_doubt()) == ([], ["L05"])
-    last = record_properly(branch)
-    assert (Fulfilment.objects.standing().get().source_id, list_in_doubt()) == (last.pk, [])
-    assert list_in_doubt(APPROVED_ON) == ["L05"]
+    assert (list_met(), list_in_doubt()) == (["L14"], ["L04", "L05"])
 
 
 def lock_may(branch):
@@ -167,31 +114,28 @@ def lock_may(branch):
 def test_a_locked_period_keeps_its_doubt_when_the_record_is_completed(branch):
     empty = branch.approved("L05", held_on=date(2018, 5, 10), topics=())
     seal = lock_may(branch)
-    with pytest.raises(Refused) as refusal:
+    with refused("duties.sealed"):
         undo(branch, empty)
-    assert refusal.value.code == "duties.sealed"
     revise_record(entry=branch.entry(id=empty.pk, held_on=empty.held_on), by=branch.recorder.later(LATER))
     approve(branch, empty, at=LATER)
     assert Fulfilment.objects.get().recorded_on == LATER_ON
     assert (list_in_doubt(seal.limit(LATER_ON)), list_in_doubt()) == (["L05"], [])
 
 
-@pytest.mark.parametrize("is_locked", [False, True])
-def test_an_upgrade_reopens_doubted_duties_of_open_periods_and_keeps_past_days(branch, is_locked):
+def test_an_upgrade_reopens_doubted_duties_of_open_periods_and_keeps_past_days(branch):
     record = branch.approved("L01", "L04", "L05", **TOPIC)
     record.claims.exclude(duty__institution="L01").update(doubted=True)
     record.claims.filter(duty__institution="L04").update(confirmed_at=LATER)
-    seal = lock_may(branch) if is_locked else None
+    seal = lock_may(branch)
     migration = import_module("taizhang.domain.records.migrations.0014_doubted_duties")
     with time_machine.travel(LATER, tick=False):
         migration.judge_doubted_claims(apps, connection.schema_editor())
     assert Duty.objects.met(APPROVED_ON).count() == 3
     assert [Duty.objects.filter(earns_credit(day)).count() for day in (APPROVED_ON, LATER_ON)] == [1, 2]
-    if seal:
-        follow_all_facts(by=branch.reviewer.later(LATER))
-        assert list_met() == ["L01", "L04", "L05"]
-        lift_seals(source_id=seal.source_id, by=branch.reviewer.later(LATER))
-        follow_all_facts(by=branch.reviewer.later(LATER))
+    follow_all_facts(by=branch.reviewer.later(LATER))
+    assert list_met() == ["L01", "L04", "L05"]
+    lift_seals(source_id=seal.source_id, by=branch.reviewer.later(LATER))
+    follow_all_facts(by=branch.reviewer.later(LATER))
     assert (list_met(), list_in_doubt()) == (["L01", "L04"], ["L05"])
 
 

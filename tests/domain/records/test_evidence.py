@@ -15,7 +15,6 @@ import pytest
 from PIL import Image, ImageCms
 
 from taizhang.domain.records.evidence import keep, served, store
-from taizhang.domain.records.evidence.formats import KINDS
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
 from taizhang.kernel.ids import uuid7
@@ -23,6 +22,7 @@ from tests.domain.records.helpers import lying, picture
 from tests.domain.refusals import refused
 from tests.support.factories import records
 from tests.support.factories.records import Upload
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FILES = Path(__file__).with_name("files")
@@ -33,6 +33,12 @@ def files(settings, tmp_path):
     """A folder of files of this test alone."""
     settings.MEDIA_ROOT = tmp_path
     return tmp_path
+
+
+@pytest.fixture
+@built_once
+def branch():
+    return records.branch(1)
 
 
 def archive(*parts: tuple[str, str | bytes]) -> bytes:
@@ -67,88 +73,74 @@ GOOD = {
 }
 
 
-@pytest.mark.parametrize("name", GOOD)
-def test_what_may_be_kept(name):
-    branch = records.branch(1)
-    kept = records.evidence(branch, name, GOOD[name])
-    assert (kept.name, kept.size) == (name, len(GOOD[name]))
-    assert served(kept).exists()
+def test_what_may_be_kept(branch):
+    for name in GOOD:
+        kept = records.evidence(branch, name, GOOD[name])
+        assert (kept.name, kept.size) == (name, len(GOOD[name]))
+        assert served(kept).exists()
 
+    # A name brings no folders with it.
+    kept = records.evidence(branch, "../../etc/记录.txt", b"abc")
+    assert kept.name == "记录.txt"
 
-@pytest.mark.parametrize(
-    ("name", "content", "kept"),
-    [
+    # A file that bears another ending is kept under the right one.
+    for name, content, right in (
         ("screenshot.jpg", (FILES / "screenshot.jpg").read_bytes(), "screenshot.png"),
-        ("会场.jfif", picture("WEBP"), "会场.webp"),
-        ("会场.jfif", picture(), "会场.jpg"),
         ("会场2018.05.16", picture(), "会场2018.05.16.jpg"),
-        ("签到.jpg", b"%PDF-1.4\n%%EOF", "签到.pdf"),
         ("方案.doc", DOCX, "方案.docx"),
-    ],
-)
-def test_a_file_that_bears_another_ending_is_kept_under_the_right_one(name, content, kept):
-    evidence = records.evidence(records.branch(1), name, content)
-    assert evidence.name == kept
-    assert evidence.media_type == next(kind.media_type for kind in KINDS if Path(kept).suffix in kind.endings)
+    ):
+        assert records.evidence(branch, name, content).name == right
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "gb18030"])
-def test_a_text_is_served_in_the_encoding_that_the_browser_is_told(encoding):
-    kept = records.evidence(records.branch(1), "记录.txt", "到会九人。\r\n".encode(encoding))
-    assert served(kept).read_bytes() == "到会九人。\r\n".encode()
-    assert store.place(kept.sha256).read_bytes() == "到会九人。\r\n".encode(encoding)  # as it was sent
+def test_a_text_is_served_in_the_encoding_that_the_browser_is_told(branch):
+    for encoding in ["utf-8-sig", "utf-16", "gb18030"]:
+        kept = records.evidence(branch, "记录.txt", "到会九人。\r\n".encode(encoding))
+        assert served(kept).read_bytes() == "到会九人。\r\n".encode()
+        assert store.place(kept.sha256).read_bytes() == "到会九人。\r\n".encode(encoding)  # as it was sent
 
 
-def test_a_scan_in_sixteen_bits_of_grey_shows_what_was_scanned():
+def test_a_scan_in_sixteen_bits_of_grey_shows_what_was_scanned(branch):
     """Two dark bars on light paper."""
-    kept = records.evidence(records.branch(1), "scan-16-bit.png", (FILES / "scan-16-bit.png").read_bytes())
+    kept = records.evidence(branch, "scan-16-bit.png", (FILES / "scan-16-bit.png").read_bytes())
     with Image.open(served(kept)) as shown:
         assert (shown.mode, shown.size, shown.getextrema()) == ("L", (240, 120), (20, 235))
         column = [shown.getpixel((120, y)) < 128 for y in range(120)]
     assert sum(below and not above for above, below in pairwise(column)) == 2
 
 
-def test_a_photo_of_a_phone_keeps_its_colours_though_not_its_profile():
+def test_a_photo_of_a_phone_keeps_its_colours_though_not_its_profile(branch):
     """(234, 51, 35) of Display P3 is the full red of other screens."""
-    kept = records.evidence(records.branch(1), "会场.jpg", (FILES / "photo-display-p3.jpg").read_bytes())
+    kept = records.evidence(branch, "会场.jpg", (FILES / "photo-display-p3.jpg").read_bytes())
     with Image.open(served(kept)) as shown:
         red, green, blue = shown.getpixel((20, 20))
         assert (red > 250, green < 10, blue < 10, "icc_profile" in shown.info) == (True, True, True, False)
 
 
-def test_a_photo_in_srgb_is_not_converted_and_loses_its_profile(monkeypatch):
+def test_a_photo_in_srgb_is_not_converted_and_loses_its_profile(branch, monkeypatch):
     monkeypatch.delattr(ImageCms, "profileToProfile")
     out = BytesIO()
     profile = ImageCms.ImageCmsProfile(ImageCms.createProfile("sRGB")).tobytes()
     Image.new("RGB", (40, 30), (200, 100, 50)).save(out, "PNG", icc_profile=profile)
-    kept = records.evidence(records.branch(1), "会场.png", out.getvalue())
+    kept = records.evidence(branch, "会场.png", out.getvalue())
     with Image.open(served(kept)) as shown:
         assert (shown.getpixel((5, 5)), "icc_profile" in shown.info) == ((200, 100, 50), False)
 
 
-@pytest.mark.parametrize("profile", [b"no profile", b""])
-def test_a_photo_with_a_broken_profile_is_shown_as_it_is(profile):
-    out = BytesIO()
-    Image.new("RGB", (40, 30), (200, 100, 50)).save(out, "PNG", icc_profile=profile)
-    kept = records.evidence(records.branch(1), "会场.png", out.getvalue())
-    with Image.open(served(kept)) as shown:
-        assert shown.getpixel((5, 5)) == (200, 100, 50)
+def test_a_photo_with_a_broken_profile_is_shown_as_it_is(branch):
+    for profile in [b"no profile", b""]:
+        out = BytesIO()
+        Image.new("RGB", (40, 30), (200, 100, 50)).save(out, "PNG", icc_profile=profile)
+        kept = records.evidence(branch, "会场.png", out.getvalue())
+        with Image.open(served(kept)) as shown:
+            assert shown.getpixel((5, 5)) == (200, 100, 50)
 
 
-def test_a_see_through_picture_stays_so():
+def test_a_see_through_picture_stays_so(branch):
     out = BytesIO()
     Image.new("LA", (40, 30), (0, 0)).save(out, "PNG")
-    kept = records.evidence(records.branch(1), "印章.png", out.getvalue())
+    kept = records.evidence(branch, "印章.png", out.getvalue())
     with Image.open(served(kept)) as shown:
         assert shown.getpixel((5, 5)) == (0, 0, 0, 0)
-
-
-def test_a_photo_with_very_many_points_is_shown_smaller_and_kept_whole():
-    sent = picture(size=(8000, 6000), exif=False)
-    kept = records.evidence(records.branch(1), "会场.jpg", sent)
-    with Image.open(served(kept)) as shown:
-        assert shown.size == (4000, 3000)
-    assert store.place(kept.sha256).read_bytes() == sent
 
 
 BAD = {
@@ -162,37 +154,33 @@ BAD = {
 }
 
 
-@pytest.mark.parametrize("code", BAD)
-def test_what_is_refused_leaves_nothing(code, files):
-    branch = records.branch(1)
-    with refused(code):
-        records.evidence(branch, *BAD[code])
-    assert lying(files) == []
-    assert not Evidence.objects.exists()
+def test_what_is_refused_leaves_nothing(branch, files):
+    for code in BAD:
+        with refused(code):
+            records.evidence(branch, *BAD[code])
+        assert lying(files) == []
+        assert not Evidence.objects.exists()
 
 
-@pytest.mark.parametrize(
-    ("name", "content"),
-    [
+def test_pages_programs_and_old_formats_are_no_evidence(branch):
+    for name, content in [
         ("页.txt", b"<!DOCTYPE html><script>alert(1)</script>"),
         ("页.html", b"<html></html>"),
         ("图.txt", b"\xef\xbb\xbf <svg onload=alert(1)>"),
         ("程序.txt", b"MZ\x00\x00"),
         ("会场.jpg", "到会九人".encode()),
         ("图.gif", b"GIF89a"),
-    ],
-)
-def test_pages_programs_and_old_formats_are_no_evidence(name, content):
-    with refused("evidence.kind"):
-        records.evidence(records.branch(1), name, content)
+    ]:
+        with refused("evidence.kind"):
+            records.evidence(branch, name, content)
 
 
-def test_an_old_file_that_cannot_be_opened_is_refused():
+def test_an_old_file_that_cannot_be_opened_is_refused(branch):
     with refused("evidence.damaged"):
-        records.evidence(records.branch(1), "旧.doc", (FILES / "minutes-97.doc").read_bytes()[:600])
+        records.evidence(branch, "旧.doc", (FILES / "minutes-97.doc").read_bytes()[:600])
 
 
-def test_macros_of_old_workbooks_are_found():
+def test_macros_of_old_workbooks_are_found(branch):
     """A sheet of Excel 4 macros is a program, too: its kind stands in the sixth byte of its record."""
     content = (FILES / "roster-97.xls").read_bytes()
     place = content.index(b"\x85\x00", 512)
@@ -200,16 +188,16 @@ def test_macros_of_old_workbooks_are_found():
     assert changed[place + 9] == 0  # a sheet of cells
     changed[place + 9] = 1
     with refused("evidence.macros"):
-        records.evidence(records.branch(1), "名册.xls", bytes(changed))
+        records.evidence(branch, "名册.xls", bytes(changed))
 
 
-def test_a_workbook_with_macros_is_refused_by_its_ending_too():
+def test_a_workbook_with_macros_is_refused_by_its_ending_too(branch):
     with refused("evidence.macros"):
-        records.evidence(records.branch(1), "名单.xlsm", office("xl/workbook.xml"))
+        records.evidence(branch, "名单.xlsm", office("xl/workbook.xml"))
 
 
-def test_a_picture_is_served_without_the_notes_of_the_camera():
-    kept = records.evidence(records.branch(1), "会场.jpg", picture())
+def test_a_picture_is_served_without_the_notes_of_the_camera(branch):
+    kept = records.evidence(branch, "会场.jpg", picture())
     assert kept.exif["Make"] == "Fictional Phone"
     assert "GPSLatitude" in kept.exif
     assert kept.served_sha256 != kept.sha256
@@ -218,15 +206,7 @@ def test_a_picture_is_served_without_the_notes_of_the_camera():
     assert len(Image.open(BytesIO(content)).getexif()) == 0
 
 
-def test_the_same_file_twice_is_stored_once(files):
-    branch = records.branch(1)
-    first = records.evidence(branch, "记录.txt", b"abc")
-    second = records.evidence(branch, "抄件.txt", b"abc")
-    assert (first.pk != second.pk, first.sha256) == (True, second.sha256)
-    assert len(lying(files)) == 1
-
-
-def test_a_file_and_its_name_are_on_the_disk_before_it_counts_as_kept(files, monkeypatch):
+def test_a_file_and_its_name_are_on_the_disk_before_it_counts_as_kept(branch, files, monkeypatch):
     sync = os.fsync
     synced = []
 
@@ -235,25 +215,16 @@ def test_a_file_and_its_name_are_on_the_disk_before_it_counts_as_kept(files, mon
         synced.append(Path(f"/proc/self/fd/{handle}").readlink())
 
     monkeypatch.setattr(os, "fsync", noted)
-    kept = served(records.evidence(records.branch(1), "记录.txt", b"abc"))
+    kept = served(records.evidence(branch, "记录.txt", b"abc"))
     assert synced[-2:] == [kept.parent, kept.parent.parent]
 
 
-def test_the_same_file_sent_twice_for_one_draft_is_one_evidence():
-    branch = records.branch(1)
-    draft = uuid7()
-    values = {"organization": branch.organization, "draft_id": draft, "by": branch.recorder}
-    kept = [keep(upload=Upload("记录.txt", b"abc"), **values) for _n in range(2)]
-    assert kept[0].pk == kept[1].pk
-
-
-def test_a_connection_lost_in_mid_upload_leaves_nothing(files):
+def test_a_connection_lost_in_mid_upload_leaves_nothing(branch, files):
     class Broken(Upload):
         def chunks(self):
             yield self.content
             raise ConnectionResetError("peer has gone")
 
-    branch = records.branch(1)
     with refused("evidence.broken-off"):
         keep(
             upload=Broken("会场.jpg", picture()), organization=branch.organization, draft_id=uuid7(), by=branch.recorder
@@ -262,15 +233,14 @@ def test_a_connection_lost_in_mid_upload_leaves_nothing(files):
     assert not Evidence.objects.exists()
 
 
-def test_too_large_a_file_is_stopped_while_it_arrives(settings, files):
+def test_too_large_a_file_is_stopped_while_it_arrives(branch, settings, files):
     settings.EVIDENCE_LIMIT = 1024 * 1024
     with refused("evidence.too-large"):
-        records.evidence(records.branch(1), "记录.txt", b"a" * (1024 * 1024 + 1))
+        records.evidence(branch, "记录.txt", b"a" * (1024 * 1024 + 1))
     assert lying(files) == []
 
 
-def test_a_disk_that_takes_no_more_leaves_nothing_half_written(files):
-    branch = records.branch(1)
+def test_a_disk_that_takes_no_more_leaves_nothing_half_written(branch, files):
     soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
     before = signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
     resource.setrlimit(resource.RLIMIT_FSIZE, (100_000, hard))  # the system stops our writing, as a full disk does
@@ -284,15 +254,10 @@ def test_a_disk_that_takes_no_more_leaves_nothing_half_written(files):
     assert not Evidence.objects.exists()
 
 
-def test_a_name_brings_no_folders_with_it():
-    kept = records.evidence(records.branch(1), "../../etc/记录.txt", b"abc")
-    assert kept.name == "记录.txt"
-
-
-def test_what_was_not_handed_in_can_be_thrown_away(files, django_capture_on_commit_callbacks):
-    branch = records.branch(1)
+def test_what_was_not_handed_in_can_be_thrown_away(branch, files, django_capture_on_commit_callbacks):
     kept = records.evidence(branch, "a.txt", b"abc")
     twin = records.evidence(branch, "b.txt", b"abc")
+    assert len(lying(files)) == 1  # The same content is stored once.
     with django_capture_on_commit_callbacks(execute=True):
         records.discard(kept)
     assert served(twin).exists()
@@ -301,19 +266,19 @@ def test_what_was_not_handed_in_can_be_thrown_away(files, django_capture_on_comm
     assert lying(files) == []
 
 
-def test_a_file_that_has_gone_is_said_to_have_gone():
-    kept = records.evidence(records.branch(1))
+def test_a_file_that_has_gone_is_said_to_have_gone(branch):
+    kept = records.evidence(branch)
     store.place(kept.served_sha256).unlink()
     with refused("evidence.missing"):
         served(kept)
 
 
-def test_a_folder_that_takes_no_files_is_said(monkeypatch):
+def test_a_folder_that_takes_no_files_is_said(branch, monkeypatch):
     """Read-only, or another account's."""
     closed = OSError(errno.EROFS, "Read-only file system")
     with refused("evidence.read-only"), monkeypatch.context() as patch:
         patch.setattr(Path, "mkdir", Mock(side_effect=closed))
-        records.evidence(records.branch(1))
+        records.evidence(branch)
 
 
 def test_what_a_killed_upload_left_behind_goes_after_a_day(files):

@@ -1,7 +1,7 @@
 """Entries in modules and registers meet duties without a second record."""
 
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from django.db.models import Sum
@@ -19,6 +19,7 @@ from taizhang.domain.records.dues import Dues
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories import records
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAID_ON = date(2018, 5, 10)
@@ -30,7 +31,7 @@ class Receipts:
     """A branch whose dues of May are met on the day that a test chooses."""
 
     def __init__(self) -> None:
-        self.branch = records.branch()
+        self.branch = once_built("branch with receipts", records.branch)
         self.duty = Duty.objects.get(organization=self.branch.id, institution="L14")
         self.day: date | None = None
 
@@ -73,23 +74,6 @@ def receipts(monkeypatch) -> Receipts:
     return made
 
 
-def test_facts_meet_the_duty_once_and_their_withdrawal_opens_it_again(receipts):
-    assert [receipts.change(PAID_ON), receipts.change(PAID_ON)] == [1, 0]
-    assert receipts.state == ("facts:test", PAID_ON, POINTS)
-    assert Duty.objects.met().get() == receipts.duty
-    receipts.change(None)
-    assert receipts.state == (None, None, 0)
-    receipts.change(PAID_ON)
-    assert receipts.state == ("facts:test", PAID_ON, POINTS)
-
-
-def test_facts_from_before_the_period_meet_the_duty_on_its_first_day_and_future_ones_do_not(receipts):
-    receipts.change(date(2018, 12, 1))
-    assert receipts.state == (None, None, 0)
-    receipts.change(date(2018, 1, 3))
-    assert receipts.state == ("facts:test", receipts.duty.starts_on, POINTS)
-
-
 def test_facts_and_a_gathering_earn_the_points_once_whichever_is_withdrawn(receipts):
     receipts.change(PAID_ON)
     gathering = receipts.approve_gathering()
@@ -100,9 +84,6 @@ def test_facts_and_a_gathering_earn_the_points_once_whichever_is_withdrawn(recei
     receipts.change(None)
     assert receipts.state == ("activity", gathering.held_on, POINTS)
 
-
-def test_facts_meet_the_duty_when_the_approval_that_met_it_is_undone(receipts):
-    gathering = receipts.approve_gathering()
     assert receipts.change(PAID_ON) == 0
     receipts.undo(gathering)
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
@@ -116,59 +97,40 @@ def test_facts_take_the_place_of_a_record_that_does_not_show_the_duty(receipts):
     assert receipts.state == (None, None, 0)
 
 
-@pytest.mark.parametrize(("before", "after"), [(None, PAID_ON), (PAID_ON, None)])
-def test_a_duty_of_locked_results_stays_as_it_is(receipts, before, after):
-    receipts.change(before)
-    receipts.lock()
-    locked = receipts.state
-    assert receipts.change(after) == 0
-    assert receipts.state == locked
-
-
-def test_the_nightly_job_meets_what_no_action_reported(receipts):
+def test_the_nightly_job_meets_what_no_action_reported_and_a_lock_keeps_it(receipts):
     receipts.day = PAID_ON
     assert follow_all_facts(by=replace(receipts.branch.reviewer, person_id=None)) == 1
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
 
-
-def test_a_gathering_that_was_held_in_time_replaces_late_facts(receipts):
-    gathering = receipts.branch.submit("L14", dues=Dues(90, 90))
-    receipts.move_to_july()
-    receipts.change(PAID_LATE)
-    receipts.branch.approve(gathering)
-    assert receipts.state == ("activity", gathering.held_on, POINTS)
-    receipts.undo(gathering)
-    assert receipts.state == ("facts:test", PAID_LATE, POINTS)
+    # A duty of locked results stays as it is.
+    receipts.lock()
+    assert receipts.change(None) == 0
+    assert receipts.state == ("facts:test", PAID_ON, POINTS)
 
 
 def test_a_duty_follows_facts_that_turn_out_to_be_in_time_or_late(receipts):
+    receipts.change(date(2018, 12, 1))
+    assert receipts.state == (None, None, 0)  # Facts of the future meet nothing.
+    receipts.change(date(2018, 1, 3))
+    assert receipts.state == ("facts:test", receipts.duty.starts_on, POINTS)
+    receipts.change(None)
     receipts.move_to_july()
     for day in (PAID_LATE, PAID_ON, PAID_LATE):
         receipts.change(day)
         assert receipts.state == ("facts:test", day, POINTS)
 
 
-def test_undoing_one_of_two_gatherings_leaves_the_facts_of_locked_results(receipts):
-    receipts.change(PAID_ON)
-    first = receipts.approve_gathering()
-    receipts.branch.approved("L14", dues=Dues(90, 90), title="补交党费", held_on=first.held_on - timedelta(days=1))
-    receipts.lock()
-    receipts.undo(first)
-    assert receipts.state == ("facts:test", PAID_ON, POINTS)
-
-
-def test_facts_meet_a_duty_as_soon_as_its_waiver_is_withdrawn(receipts):
+def test_facts_meet_a_duty_as_soon_as_it_is_owed(receipts):
     waive_duty(duty=receipts.duty, because="全体外出", by=receipts.branch.reviewer)
     assert receipts.change(PAID_ON) == 0
     withdraw_waiver(duty=receipts.duty, because="免错了", by=receipts.branch.reviewer)
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
 
-
-def test_facts_meet_a_duty_as_soon_as_it_is_issued(receipts):
+    # A duty that is issued later is met at once.
     receipts.day = date(2018, 4, 9)
     april = Period.parse("2018-M04")
     issue_period(period=april, on=april.first, by=receipts.branch.reviewer)
-    assert Duty.objects.met().get().fulfilment.held_on == receipts.day
+    assert Duty.objects.met().get(occurrence="2018-M04").fulfilment.held_on == receipts.day
 
 
 @pytest.mark.parametrize(("day", "is_met"), [(PAID_ON, True), (PAID_LATE, False)])

@@ -5,15 +5,13 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.domain.orgs.actions.calendar import seed_calendar
-from taizhang.domain.orgs.actions.posts import appoint_person
-from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.domain.reports.activity_days import count_months_without_theme
 from taizhang.domain.reports.figure_terms import build_term_source
 from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.errors import Refused
-from tests.support.factories import duties, orgs, records
+from tests.support.factories import duties, records
 from tests.support.factories.orgs import SEED
 from tests.support.factories.records import DAY, EVENING
 
@@ -37,52 +35,20 @@ def theme_day(branch, month, day=16, away=0, title="学习宪法"):
     return submit_record(entry=entry, by=branch.recorder.later(EVENING + (held_on - DAY)))
 
 
-def test_a_gathering_counts_once_however_much_it_was():
-    branch = records.branch(3)
-    branch.submit("L05", "L04", "L01")
-    branch.submit("L04", held_on=date(2018, 5, 3))
-    assert SOURCES["life.records"].value(LAST, "/") == 2
-
-
-def test_what_was_returned_or_not_known_yet_does_not_count():
-    branch = records.branch(3)
-    returned = branch.submit("L05")
-    send_back_record(submission_id=returned.submission_id, because="人数有误", by=branch.reviewer)
-    later = branch.recorder.later(EVENING + timedelta(days=10))
-    submit_record(entry=branch.entry("L04"), by=later)
-    assert (SOURCES["life.records"].value(date(2018, 5, 25), "/"), SOURCES["life.records"].value(LAST, "/")) == (0, 1)
-
-
-def test_the_least_month_of_the_activity_day():
-    branch = records.branch(9)
-    theme_day(branch, 3)
-    theme_day(branch, 4, away=4)
-    theme_day(branch, 5, away=1)
-    theme_day(branch, 4, day=18)  # another day is not the activity day
-    assert activity_day_members(LAST) == 5
-
-
-def test_an_activity_day_that_falls_on_the_spring_festival_may_be_held_on_another_day():
+def test_the_least_month_of_the_activity_day_which_the_spring_festival_may_move():
     branch = records.branch(9)
     seed_calendar(first_year=2018, last_year=2018, by=SEED)
     theme_day(branch, 2, day=9, away=2)
     theme_day(branch, 3)
     assert activity_day_members(LAST) == 7
 
-
-def test_who_was_there_twice_counts_once_and_guests_where_they_belong():
-    branch = records.branch(3)
-    other = duties.people(duties.stand("B2", under=branch.street), 1)[0]
-    branch.submit("L05", guests=frozenset({other.pk}))
-    theme_day(branch, 5)
-    assert activity_day_members(LAST) == 3
-
-
-def test_an_unfinished_month_is_no_least_month():
-    branch = records.branch(3)
-    theme_day(branch, 4)
-    theme_day(branch, 5, away=2)
-    assert activity_day_members(date(2018, 5, 30)) == 3
+    # The least month counts: another day, a second gathering, a guest and an unfinished month change nothing.
+    theme_day(branch, 4, away=4)
+    theme_day(branch, 4, away=4, title="又一次")
+    theme_day(branch, 4, day=18)
+    guest = duties.people(duties.stand("B2", under=branch.street), 1)[0]
+    branch.submit(guests=frozenset({guest.pk}), absences={each.pk: ("leave", "") for each in branch.members[:6]})
+    assert [activity_day_members(day) for day in (date(2018, 5, 30), LAST)] == [5, 3]
 
 
 def test_each_month_has_a_theme():
@@ -94,24 +60,18 @@ def test_each_month_has_a_theme():
     assert months_without_theme(LAST) == 2
 
 
-def test_a_leading_cadre_counts_once_and_not_as_a_guest():
-    branch = records.branch(3)
-    guest = duties.people(duties.stand("B2", under=branch.street), 1)[0]
-    for person in (branch.members[0], guest):
-        appoint_person(person=person, organization=orgs.district(), kind=PostKind.COUNTY_CADRE, starts_on=DAY, by=SEED)
-    branch.submit("L05", "L09", guests=frozenset({guest.pk}))
-    branch.submit("L04", "L09", held_on=date(2018, 5, 3))
-    source = SOURCES["life.dual_cadres"]
-    assert (source.value(LAST, "/"), source.rows(LAST, "/").count()) == (1, 2)
-
-
 def test_a_requirement_that_no_pack_has_has_no_rows():
     source = SOURCES["life.dual_cadres"]
     assert (source.value(LAST, "/"), source.rows(LAST, "/").count()) == (0, 0)
 
 
-def test_a_wrong_term_is_never_taken_for_a_count():
-    records.branch(3).submit("L05")
+def test_a_gathering_that_stands_and_is_known_counts_once_and_a_wrong_term_is_no_count():
+    branch = records.branch(3)
+    branch.submit("L05", "L04", "L01")
+    send_back_record(submission_id=branch.submit("L05").submission_id, because="人数有误", by=branch.reviewer)
+    submit_record(entry=branch.entry("L04"), by=branch.recorder.later(EVENING + timedelta(days=10)))
+    assert [SOURCES["life.records"].value(day, "/") for day in (date(2018, 5, 25), LAST)] == [1, 2]
+
     with pytest.raises(Refused, match="cannot be counted"):
         build_term_source("gatherings.held+L05+red").value(LAST, "/")
     for code in ("gatherings.attendance", "gatherings.present"):

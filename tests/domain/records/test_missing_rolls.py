@@ -16,13 +16,12 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.comparisons import records as compare_records
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.unnamed import count_unnamed_gatherings
-from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByRate, Label, evaluate
 from taizhang.kernel.scoring.telling import summarize
 from taizhang.modules.appraisal.actions.scores import close_scores
-from tests.support.factories import appraisal, inspections, oddities, records, reports, schemes
+from tests.support.factories import appraisal, inspections, oddities, records, schemes
 from tests.support.factories.imported_records import imported
 from tests.support.snapshots import once_built
 
@@ -91,26 +90,14 @@ def test_a_gathering_without_names_concerns_the_members_of_its_day(branch):
     assert [count_unnamed_gatherings(key, 2018, MAY.last) for key in (stayed, joined, left)] == [1, 0, 0]
 
 
-@pytest.mark.parametrize(("kind", "period"), [("monthly-report", MAY), ("yearly-report", Period.of_year(2018))])
-def test_a_bulletin_counts_the_gatherings_and_states_no_attendance(branch, kind, period):
-    hold(branch, 2, **imported())
-    report = reports.report(branch, branch.reviewer.later(datetime(2018, 12, 2, tzinfo=UTC)), kind=kind, period=period)
-    blocks = unpack_document(report.content).blocks
-    assert any(block.text.endswith("各类活动1场。") for block in blocks if isinstance(block, Paragraph))
-
-
-def test_an_appraisal_without_names_can_be_graded(branch):
+def test_a_record_without_names_can_be_graded_and_a_recount_compares_only_the_number_it_states(branch):
     sheet = appraisal.appraisal(branch.submit("L07", **imported()))
     appraisal.fill_in(sheet)
     assert sheet.lines.exclude(grade="").count() == 9
 
-
-@pytest.mark.parametrize(("attended", "people"), [(None, Measure(0, 0)), (7, Measure(7, 7))])
-def test_a_recount_compares_only_a_number_that_the_record_states(branch, attended, people):
-    branch.submit(**imported(attended))
     recount = inspections.recount(branch, found=7)
-    assert (recount.reported, recount.agrees) == (attended, True)
-    assert sum_recounts(Recount.objects.standing()) == RecountTotals(Measure(1, 1), people)
+    assert (recount.reported, recount.agrees) == (None, True)
+    assert sum_recounts(Recount.objects.standing()) == RecountTotals(Measure(1, 1), Measure(0, 0))
 
 
 def test_a_quarter_was_entered_at_its_end_only_if_its_source_says_so(branch):

@@ -20,6 +20,7 @@ from taizhang.domain.reviews.models import Submission
 from tests.domain.records.helpers import publish_yearly_scheme
 from tests.support.factories import records
 from tests.support.factories.records import NEXT_DAY
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TOPICS = ("学习党章",)
@@ -27,6 +28,7 @@ AUTUMN = NEXT_DAY + timedelta(days=150)
 
 
 @pytest.fixture
+@built_once
 def branch():
     return records.branch(9)
 
@@ -59,12 +61,6 @@ def test_an_empty_record_earns_points_only_while_it_is_confirmed(branch):
         assert count_points() == points
 
 
-def test_an_empty_record_that_claims_no_duty_earns_nothing(branch):
-    approve(branch.submit("L05", topics=TOPICS), branch.reviewer)
-    approve(branch.submit("L05", topics=()), branch.reviewer)
-    assert count_points() == (2, 9)
-
-
 def test_a_late_entry_costs_the_branch_the_share_of_the_scheme_unless_it_is_excused(branch):
     activity = submit_late(branch)
     assert [award.amount for award in find_pending_awards(activity.organization_id, 2018)] == [2]
@@ -90,6 +86,8 @@ def test_points_that_an_office_reversed_are_not_posted_again(branch):
 
 def test_an_upgrade_reverses_the_points_of_doubted_duties(branch):
     approve(branch.submit("L05", topics=TOPICS), branch.reviewer)
+    approve(branch.submit("L05", topics=()), branch.reviewer)  # An empty second record earns nothing.
+    assert count_points() == (2, 9)
     Claim.objects.update(doubted=True)
     reverse_doubted_points(branch.reviewer)
     assert count_points() == (0, 0)

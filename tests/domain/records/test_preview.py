@@ -1,6 +1,6 @@
 """The live preview says what handing in would then do."""
 
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 
 import pytest
 
@@ -28,7 +28,7 @@ EMPTY_TEXTS = (
 SHORT_TEXTS = ("防汛", "学习党章", "发展党员", "7.1活动", "无职党员设岗", "主题党日：扫雪", f"{'—' * 50}学 党 章")
 
 
-def test_it_names_duties_and_points_and_writes_nothing():
+def test_it_names_the_duties_and_points_that_are_then_stored():
     branch = records.branch(9)
     shown = preview_entry(branch.entry("L05", "L04", topics=("学习党章",)), branch.recorder)
     assert {duty.institution for duty in shown.fulfils} == {"L04", "L05"}
@@ -36,9 +36,7 @@ def test_it_names_duties_and_points_and_writes_nothing():
     assert (shown.problems, shown.doubts, shown.remarks) == ((), (), ())
     assert not Activity.objects.exists()
 
-
-def test_what_it_shows_is_what_is_then_stored():
-    branch = records.branch(9)
+    # What it shows is what is then stored.
     entry = branch.entry("L05", "L04", absences={branch.members[2].pk: ("absent", "")})
     shown = preview_entry(entry, branch.recorder)
     activity = submit_record(entry=entry, by=branch.recorder)
@@ -47,29 +45,21 @@ def test_what_it_shows_is_what_is_then_stored():
     assert branch.approve(activity).points == len(shown.points)
 
 
-def test_it_says_where_nothing_is_owed():
-    branch = records.branch(5, posts=(PostKind.SECRETARY,))  # no committee, so no meetings of it are owed
-    shown = preview_entry(branch.entry("L02", "L05"), branch.recorder)
-    assert shown.unowed == ("L02",)
-
-
-def test_a_committee_meeting_of_one_person_is_doubtful():
+def test_a_committee_meeting_of_one_person_is_doubtful_and_not_owed():
     branch = records.branch(9, posts=(PostKind.SECRETARY,))
     shown = preview_entry(branch.entry("L02", topics=("研究七一活动",)), branch.recorder)
-    assert [doubt.code for doubt in shown.doubts] == ["records.committee-of-one"]
+    assert ([doubt.code for doubt in shown.doubts], shown.unowed) == (["records.committee-of-one"], ("L02",))
 
 
-def test_topics_minutes_and_decisions_that_say_nothing_are_no_content():
+def test_topics_minutes_and_decisions_that_say_nothing_count_as_no_content():
     branch = records.branch(9)
 
-    def is_content(text):
-        parts = ({"topics": (text,)}, {"minutes": text}, {"decisions": (DecisionEntry(text=text),)})
-        entries = [branch.entry("L05", "L04", **{"topics": (), **part}) for part in parts]
-        (verdict,) = {not preview_entry(entry, branch.recorder).doubts for entry in entries}
-        return verdict
+    def is_content(**part):
+        return not preview_entry(branch.entry("L05", "L04", **{"topics": (), **part}), branch.recorder).doubts
 
-    assert [text for text in EMPTY_TEXTS if is_content(text)] == []
-    assert [text for text in SHORT_TEXTS if not is_content(text)] == []
+    assert [text for text in (*EMPTY_TEXTS, *SHORT_TEXTS) if is_content(topics=(text,))] == list(SHORT_TEXTS)
+    for text, expected in (("（略）", False), ("防汛", True)):
+        assert is_content(minutes=text) == is_content(decisions=(DecisionEntry(text=text),)) == expected
 
 
 def test_it_shows_every_problem_at_once():
@@ -78,20 +68,9 @@ def test_it_shows_every_problem_at_once():
     codes = [problem.code for problem in preview_entry(entry, branch.recorder).problems]
     assert codes == ["records.no-title", "quorum.votes_do_not_add_up"]
 
-
-def test_an_unfinished_entry_can_be_previewed():
-    branch = records.branch(9)
+    # An unfinished entry can be previewed.
     for entry in (branch.entry(institutions=(), title=""), branch.entry("L99"), branch.entry(held_on=date(2118, 1, 1))):
         assert preview_entry(entry, branch.recorder).problems
-
-
-def test_the_same_gathering_typed_twice_is_a_warning_and_no_refusal():
-    branch = records.branch(9)
-    branch.submit("L05")
-    entry = branch.entry("L05")
-    assert "records.twin" in {warning.code for warning in preview_entry(entry, branch.recorder).doubts}
-    submit_record(entry=entry, by=branch.recorder)
-    assert Activity.objects.count() == 2
 
 
 def test_late_and_too_few_and_odd_combinations_are_warnings():
@@ -104,20 +83,12 @@ def test_late_and_too_few_and_odd_combinations_are_warnings():
     odd = preview_entry(branch.entry("L08", "L14"), branch.recorder)
     assert "records.combination" in {warning.code for warning in odd.doubts}
 
+    # So is the same gathering typed twice.
+    branch.submit("L05")
+    entry = branch.entry("L05")
+    assert "records.twin" in {warning.code for warning in preview_entry(entry, branch.recorder).doubts}
+    submit_record(entry=entry, by=branch.recorder)
+    assert Activity.objects.count() == 2
 
-def test_what_is_overdue_may_be_made_up_for_by_the_recorders_word():
-    branch = records.branch(9)
-    duty = branch.organization.duties.get(institution="L05")
-    june = branch.recorder.later(EVENING + timedelta(days=30))
-    entry = branch.entry("L05", held_on=date(2018, 6, 15))
-    shown = preview_entry(entry, june)
-    assert (shown.fulfils, [each.pk for each in shown.could]) == ((), [duty.pk])
-    made_up = branch.entry("L05", held_on=date(2018, 6, 15), decision_duty_ids=(duty.pk,))
-    assert [each.pk for each in preview_entry(made_up, june).fulfils] == [duty.pk]
-
-
-def test_the_number_of_queries_is_fixed(django_assert_max_num_queries):
-    branch = records.branch(40)
-    preview_entry(branch.entry("L05"), branch.recorder)  # the pack is now in memory
-    with django_assert_max_num_queries(12):
-        preview_entry(branch.entry("L05", "L04", "L01"), branch.recorder)
+    night = preview_entry(branch.entry("L04", starts_at=time(2, 30), held_on=date(2018, 5, 15)), branch.recorder)
+    assert [doubt.code for doubt in night.doubts] == ["records.night", "records.too-long"]

@@ -7,14 +7,14 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Exemption, Person
-from taizhang.domain.records.actions.records import submit_record
+from taizhang.domain.records.actions.records import submit_record, submit_records
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.models import Activity, Presence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from taizhang.kernel.workflow import State
+from tests.domain.refusals import refused
 from tests.support.factories import duties, records
 from tests.support.factories.records import DAY, EVENING
 
@@ -29,6 +29,8 @@ def test_everybody_is_present_unless_named():
     mark = activity.attendances.get(person=away)
     assert (mark.presence, mark.reason, mark.counts) == (Presence.LEAVE, "出差", True)
 
+    assert (activity.submission.reviewer_id, activity.submission.state) == (branch.street.organization_id, "submitted")
+
 
 def test_one_gathering_counts_for_several_institutions():
     branch = records.branch(9)
@@ -36,30 +38,22 @@ def test_one_gathering_counts_for_several_institutions():
     claimed = Duty.objects.filter(claims__activity=activity).values_list("institution", flat=True)
     assert sorted(claimed) == ["L01", "L04", "L05"]
 
-
-def test_what_is_not_owed_is_still_recorded():
-    branch = records.branch(5)
-    activity = branch.submit("L19")
-    assert activity.institutions == ["L19"]
+    # When the committee alone meets, the roll is the committee.
+    assert (branch.submit("L02").expected, branch.submit("L02", "L01").expected) == (3, 9)
 
 
-def test_sending_the_same_record_twice_is_harmless():
+def test_a_record_is_stored_once_with_its_draft_and_files_and_never_moves_to_another_organisation():
     branch = records.branch()
-    entry = branch.entry()
-    first = submit_record(entry=entry, by=branch.recorder)
-    second = submit_record(entry=entry, by=branch.recorder)
-    assert first.pk == second.pk
-    assert Activity.objects.count() == 1
+    file = records.evidence(branch)
+    draft, other_draft = records.draft(branch), records.draft(branch)
+    entry = branch.entry(evidence_ids=(file.pk,), draft_id=draft.pk)
+    activity = submit_record(entry=entry, by=branch.recorder)
+    assert submit_record(entry=entry, by=branch.recorder) == activity == Activity.objects.get()
     assert AuditEntry.objects.filter(verb="records.submit").count() == 1
+    assert (activity.evidence.get(), branch.members[0].drafts.get()) == (file, other_draft)
 
-
-def test_a_record_never_moves_to_another_organisation():
-    branch = records.branch()
-    other = records.branch(code="B2", street=branch.street)
-    activity = branch.submit()
-    with pytest.raises(Refused) as refused:
-        other.submit(id=activity.pk)
-    assert refused.value.code == "records.another-organization"
+    with refused("records.another-organization"):
+        records.branch(code="B2", street=branch.street).submit(id=activity.pk)
 
 
 def test_an_exempt_person_never_lowers_the_rate():
@@ -76,71 +70,37 @@ def test_an_exempt_person_never_lowers_the_rate():
     assert activity.attendances.get(person=travelling).presence == Presence.LEAVE
 
 
-def test_the_roll_is_that_of_the_day():
+def test_the_roll_is_that_of_the_day_and_says_who_counts_and_votes():
     branch = records.branch(9)
-    newcomer = duties.people(branch.place, 1)[0]
-    newcomer.memberships.update(starts_on=DAY + timedelta(days=1))
-    gone = branch.members[8]
+    probationary, suspended, gone = branch.members[6:]
+    probationary.memberships.update(standing="probationary")
+    Person.objects.filter(pk=suspended.pk).update(registration="suspended")
     gone.memberships.update(ends_on=DAY - timedelta(days=1))
-    activity = branch.submit()
-    on_roll = set(activity.attendances.values_list("person_id", flat=True))
-    assert newcomer.pk not in on_roll
-    assert gone.pk not in on_roll
-    assert activity.expected == 8
-
-
-def test_a_roll_stays_as_it_was_when_people_change_later():
-    branch = records.branch(9)
-    activity = branch.submit()
-    branch.members[2].memberships.update(ends_on=DAY - timedelta(days=1))
-    activity.refresh_from_db()
-    assert activity.attendances.count() == activity.expected == 9
-
-
-def test_when_the_committee_alone_meets_the_roll_is_the_committee():
-    branch = records.branch(9)
-    assert branch.submit("L02").expected == 3
-    assert branch.submit("L02", "L01", held_on=date(2018, 5, 10)).expected == 9
-
-
-def test_a_probationary_member_counts_and_has_no_vote():
-    branch = records.branch(9)
-    branch.members[8].memberships.update(standing="probationary")
-    mark = branch.submit().attendances.get(person=branch.members[8])
-    assert (mark.counts, mark.votes, mark.why_not) == (True, False, "probationary")
-
-
-def test_a_suspended_member_neither_counts_nor_votes():
-    branch = records.branch(9)
-    Person.objects.filter(pk=branch.members[8].pk).update(registration="suspended")
-    mark = branch.submit().attendances.get(person=branch.members[8])
-    assert (mark.counts, mark.votes, mark.why_not) == (False, False, "suspended")
-
-
-def test_a_guest_is_counted_among_those_who_came_only():
-    branch = records.branch(9)
+    duties.people(branch.place, 1)[0].memberships.update(starts_on=DAY + timedelta(days=1))
     guest = duties.people(duties.stand("B2", under=branch.street), 1)[0]
+
     activity = branch.submit(guests=frozenset({guest.pk}))
-    assert (activity.expected, activity.attended) == (9, 10)
-    assert activity.attendances.get(person=guest).guest
+    marks = {mark.person: mark for mark in activity.attendances.all()}
+    assert marks.keys() == {*branch.members[:8], guest}
+    assert [(marks[each].counts, marks[each].votes, marks[each].why_not) for each in (probationary, suspended)] == [
+        (True, False, "probationary"),
+        (False, False, "suspended"),
+    ]
+    assert (activity.expected, activity.present, marks[guest].guest) == (7, 7, True)
 
 
-def test_late_entry_is_stamped_and_not_refused():
+def test_a_gathering_counts_for_the_running_month_then_for_the_one_in_grace_and_for_a_named_duty():
     branch = records.branch()
-    later = branch.recorder.later(EVENING + timedelta(days=8))
-    assert submit_record(entry=branch.entry(), by=later).late
-    assert not branch.submit(held_on=date(2018, 5, 9)).late
+    duties.duty(branch.place, "L02", Period.parse("2018-M04"))
+    held = [branch.submit("L02", held_on=date(2018, 5, day)) for day in (3, 4)]
+    assert [activity.claims.get().duty.occurrence for activity in held] == ["2018-M05", "2018-M04"]
 
+    decided = duties.decision_duty(branch.place, decided_on=date(2018, 5, 2))
+    named = branch.submit(held_on=date(2018, 5, 9), decision_duty_ids=(decided.pk,))
+    assert decided in named.duties.all()
 
-@pytest.mark.parametrize(
-    ("names_april", "months"), [(False, ["2018-M05", "2018-M04"]), (True, ["2018-M04", "2018-M05"])]
-)
-def test_a_gathering_counts_for_the_running_month_unless_that_is_done_or_the_last_is_named(names_april, months):
-    branch = records.branch()
-    april = duties.duty(branch.place, "L02", Period.parse("2018-M04"))
-    first = branch.submit("L02", held_on=date(2018, 5, 3), decision_duty_ids=(april.pk,) if names_april else ())
-    second = branch.submit("L02", held_on=date(2018, 5, 4))
-    assert [activity.claims.get().duty.occurrence for activity in (first, second)] == months
+    # An entry after more than a week is stamped, and not refused.
+    assert [activity.late for activity in (held[1], named)] == [True, False]
 
 
 def test_a_gathering_in_january_counts_for_the_yearly_duty_that_is_still_in_grace():
@@ -150,29 +110,6 @@ def test_a_gathering_in_january_counts_for_the_yearly_duty_that_is_still_in_grac
     days = {name: day.replace(year=day.year + 1) for name, day in old._asdict().items() if isinstance(day, date)}
     claimable = ClaimableDuties.of([old, old._replace(id=branch.id, **days)])
     assert claimable.by_rule(branch.id, "L08", date(2019, 1, 10)) == old
-
-
-def test_what_is_fully_spoken_for_is_only_stood_by_for():
-    branch = records.branch()
-    first = branch.submit(held_on=date(2018, 5, 15))
-    second = branch.submit()
-    assert first.claims.get().duty_id == second.claims.get().duty_id
-
-
-def test_a_decision_duty_is_carried_out_by_the_recorders_word():
-    branch = records.branch()
-    duty = duties.decision_duty(branch.place, decided_on=date(2018, 5, 2))
-    activity = branch.submit(decision_duty_ids=(duty.pk,))
-    assert duty.pk in {claim.duty_id for claim in activity.claims.all()}
-
-
-def test_the_files_and_the_draft_go_with_the_record():
-    branch = records.branch()
-    file = records.evidence(branch)
-    draft = records.draft(branch)
-    activity = branch.submit(evidence_ids=(file.pk,), draft_id=draft.pk)
-    assert list(activity.evidence.all()) == [file]
-    assert not branch.members[0].drafts.exists()
 
 
 REFUSALS = {
@@ -193,69 +130,53 @@ REFUSALS = {
 }
 
 
-@pytest.mark.parametrize(("code", "changes"), REFUSALS.items())
-def test_what_cannot_be_is_refused_in_a_sentence_and_nothing_is_written(code, changes):
+def test_what_cannot_be_is_refused_in_a_sentence_and_nothing_is_written():
     branch = records.branch()
-    entry = branch.entry(**changes)
-    with pytest.raises(Refused) as refused:
-        submit_record(entry=entry, by=branch.recorder)
-    assert refused.value.code == code
-    assert refused.value.remedy
-    assert "{" not in refused.value.sentence()
+    chair = branch.members[0].pk
+    of_people = {
+        "records.nobody": {"absences": {member.pk: ("absent", "") for member in branch.members}},
+        "records.chair-absent": {"chair_id": chair, "absences": {chair: ("leave", "")}},
+        "records.presence": {"absences": {chair: ("asleep", "")}},
+    }
+    for code, changes in (REFUSALS | of_people).items():
+        with refused(code) as refusal:
+            submit_record(entry=branch.entry(**changes), by=branch.recorder)
+        assert refusal.value.remedy, code
+    with pytest.raises(Refused, match="L01, L02"):
+        branch.submit("L99")
+
+    type(branch.place).objects.filter(pk=branch.place.pk).update(ends_on=date(2018, 5, 1))
+    with refused("records.closed"):
+        branch.submit()
     assert not Activity.objects.exists()
     assert not AuditEntry.objects.filter(verb__startswith="records.").exists()
 
 
-def test_an_unknown_institution_is_told_the_known_ones():
-    branch = records.branch()
-    with pytest.raises(Refused, match="L01, L02"):
-        branch.submit("L99")
+def test_the_books_of_many_branches_are_recorded_and_approved_at_once_in_a_fixed_number_of_queries(
+    django_assert_num_queries,
+):
+    first = records.branch(3)
+    others = [records.branch(6, code=code, street=first.street) for code in ("B2", "B3")]
 
+    def list_entries(*branches):
+        """Two gatherings of each branch, each recorded on its own evening."""
+        return [
+            (branch.entry(held_on=DAY - back), branch.recorder.later(EVENING - back))
+            for branch in branches
+            for back in (timedelta(), timedelta(days=3))
+        ]
 
-def test_nobody_there_is_no_gathering():
-    branch = records.branch(3)
-    with pytest.raises(Refused) as refused:
-        branch.submit(absences={member.pk: ("absent", "") for member in branch.members})
-    assert refused.value.code == "records.nobody"
+    future = (first.entry(held_on=date(2118, 5, 16)), first.recorder)
+    with refused("records.future"):
+        submit_records(entries=[*list_entries(first), future], by=first.reviewer)
+    assert not Activity.objects.exists()
 
+    made = []
+    for branches in ([first], others):
+        with django_assert_num_queries(19):
+            made += submit_records(entries=list_entries(*branches), by=first.reviewer)
+    assert [(each.recorded_at.date(), each.present) for each in made[:2]] == [(date(2018, 5, 13), 3), (DAY, 3)]
+    assert {each.recorded_by_id for each in made} == {each.recorder.person_id for each in (first, *others)}
 
-def test_who_was_in_the_chair_was_there():
-    branch = records.branch()
-    secretary = branch.members[0].pk
-    with pytest.raises(Refused) as refused:
-        branch.submit(chair_id=secretary, absences={secretary: ("leave", "")})
-    assert refused.value.code == "records.chair-absent"
-
-
-def test_an_odd_way_of_being_absent_is_refused():
-    branch = records.branch()
-    with pytest.raises(Refused) as refused:
-        branch.submit(absences={branch.members[1].pk: ("asleep", "")})
-    assert refused.value.code == "records.presence"
-
-
-def test_a_branch_that_was_closed_holds_no_gatherings():
-    branch = records.branch()
-    type(branch.place).objects.filter(pk=branch.place.pk).update(ends_on=date(2018, 5, 1))
-    with pytest.raises(Refused) as refused:
-        branch.submit()
-    assert refused.value.code == "records.closed"
-
-
-def test_the_office_above_reviews():
-    branch = records.branch()
-    submission = branch.submit().submission
-    assert (submission.reviewer_id, submission.state) == (branch.street.organization_id, State.SUBMITTED)
-
-
-def test_the_number_of_queries_does_not_follow_the_number_of_people(django_assert_num_queries):
-    small = records.branch(3)
-    large = records.branch(40, code="B2", street=records.Placement.objects.get(name="ST"))
-    small.submit("L05", "L04")  # the pack is now in memory
-    for branch in (small, large):
-        entry = branch.entry("L05", "L04", "L01", held_on=date(2018, 5, 10))
-        with django_assert_num_queries(SUBMIT_QUERIES):
-            submit_record(entry=entry, by=branch.recorder)
-
-
-SUBMIT_QUERIES = 20
+    done = first.approve(*made)
+    assert (done.count, done.met, done.points) == (6, 3, 6 + 2 * 15)

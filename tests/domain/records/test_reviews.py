@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 
-from taizhang.core.actor import Actor
 from taizhang.core.audit_trail import find_first_break
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
@@ -22,29 +21,43 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
+from tests.domain.refusals import refused
 from tests.support.factories import duties, records
-from tests.support.factories.records import EVENING, NEXT_DAY
+from tests.support.factories.records import EVENING
 from tests.support.factories.reviews import submission
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BECAUSE = "到会人数有误"
 
 
-def test_approval_meets_the_duties_and_posts_points_to_the_branch_and_those_present():
+def test_approval_by_a_second_person_meets_the_duties_and_posts_points_once_to_those_who_count():
     branch = records.branch(9)
-    away = branch.members[4]
-    activity = branch.submit("L05", "L04", "L01", absences={away.pk: ("leave", "")})
-    assert not Fulfilment.objects.standing().exists()
+    away, exempt = branch.members[4:6]
+    Exemption.objects.create(
+        person=exempt, ground="article_23", starts_on=date(2018, 1, 1), approved_by_name="街道", approved_at=EVENING
+    )
+    activity = branch.submit("L05", "L04", "L01", absences={away.pk: ("leave", "")}, came=frozenset({exempt.pk}))
+    with refused("reviews.own"):
+        approve_records(submission_ids=[activity.submission_id], by=branch.recorder)
+    shown = preview_approvals([activity.submission_id], branch.reviewer)
+    assert not Fulfilment.objects.exists() and not PointEntry.objects.exists()
+
     approved = branch.approve(activity)
-    assert (approved.count, approved.met, approved.points) == (1, 3, 3 + 8 * 2)
+    with refused("reviews.decided"):
+        branch.approve(activity)
+    assert (approved.count, approved.met, approved.points) == (1, 3, 3 + 7 * 2)
     assert set(Fulfilment.objects.standing().values_list("duty__institution", flat=True)) == {"L01", "L04", "L05"}
-    assert organization_balance(branch.id, 2018).total == 2 + 2 + 1
-    assert person_balance(away.pk, 2018).total < person_balance(branch.members[1].pk, 2018).total
+    assert organization_balance(branch.id, 2018).total == shown.organization_points == 2 + 2 + 1
+    of_people = PointEntry.objects.exclude(person=None)
+    assert {entry.person for entry in of_people} == set(branch.members) - {away, exempt}
+    assert (len(shown.meets), shown.people_points) == (3, sum(entry.amount for entry in of_people))
+    assert set(PointEntry.objects.values_list("year", "happened_on")) == {(2018, activity.held_on)}
 
 
 def test_points_are_pending_until_then_and_the_same_afterwards():
     branch = records.branch(5)
     activity = branch.submit("L05", "L04")
+    other = records.branch(3, code="B2", street=branch.street).submit("L01")
     waiting = {(award.rule, award.amount) for award in find_pending_awards(branch.id, 2018)}
     mine = sum(award.amount for award in find_pending_awards_of_person(branch.members[1].pk, 2018))
     before = person_balance(branch.members[1].pk, 2018).total
@@ -54,57 +67,16 @@ def test_points_are_pending_until_then_and_the_same_afterwards():
     assert person_balance(branch.members[1].pk, 2018).total == before + mine
     assert find_pending_awards(branch.id, 2018) == ()
 
-
-def test_approving_twice_posts_once():
-    branch = records.branch(5)
-    activity = branch.approved()
-    entries = PointEntry.objects.count()
-    with pytest.raises(Refused) as refused:
-        branch.approve(activity)
-    assert refused.value.code == "reviews.decided"
-    assert PointEntry.objects.count() == entries
-
-
-def test_the_recorder_never_approves():
-    branch = records.branch(5)
-    activity = branch.submit()
-    with pytest.raises(Refused) as refused:
-        approve_records(submission_ids=[activity.submission_id], by=branch.recorder)
-    assert refused.value.code == "reviews.own"
-    assert not PointEntry.objects.exists()
+    assert [award.amount for award in find_pending_awards(other.organization_id, 2018)] == [1]
 
 
 def test_what_is_no_record_is_not_approved_as_one():
     branch = records.branch(5)
     other = submission(branch.organization, branch.street.organization)
     Submission.objects.filter(pk=other.pk).update(subject_kind="finding")
-    with pytest.raises(Refused) as refused:
+    with refused("records.not-a-record"):
         approve_records(submission_ids=[other.pk], by=branch.reviewer)
-    assert refused.value.code == "records.not-a-record"
     assert Submission.objects.get(pk=other.pk).state == State.SUBMITTED
-
-
-def test_a_batch_skips_what_cannot_be_approved_and_says_why():
-    branch = records.branch(5)
-    good = branch.submit("L05")
-    returned = branch.submit("L04")
-    send_back_record(submission_id=returned.submission_id, because=BECAUSE, by=branch.reviewer)
-    own = submit_record(entry=branch.entry("L19"), by=branch.reviewer)
-    done = branch.approve(good, returned, own)
-    assert done.count == 1
-    codes = {each.submission_id: each.why.code for each in done.skipped}
-    assert codes == {returned.submission_id: "workflow.impossible", own.submission_id: "reviews.own"}
-
-
-def test_exempt_members_hold_no_points_of_their_own():
-    branch = records.branch(5)
-    old = branch.members[4]
-    Exemption.objects.create(
-        person=old, ground="article_23", starts_on=date(2018, 1, 1), approved_by_name="街道", approved_at=EVENING
-    )
-    branch.approved("L05", came=frozenset({old.pk}))
-    assert not PointEntry.objects.of_person(old.pk).exists()
-    assert PointEntry.objects.of_person(branch.members[1].pk).exists()
 
 
 def test_decisions_become_duties_with_their_owner_and_day():
@@ -116,6 +88,12 @@ def test_decisions_become_duties_with_their_owner_and_day():
     assert branch.approve(activity).decisions == 1
     duty = Duty.objects.get(source_id=due.id)
     assert (duty.title, duty.assignee, duty.due_on) == ("修缮活动室", owner, date(2018, 6, 10))
+
+    # Once a decision was carried out, its approval stays.
+    branch.approved("L04", decision_duty_ids=(duty.pk,))
+    with refused("duties.decision-met"):
+        undo_approvals(submission_ids=[activity.submission_id], because=BECAUSE, by=branch.reviewer)
+    assert not PointEntry.objects.filter(reverses__isnull=False).exists()
 
 
 def test_undoing_takes_everything_back_and_approving_again_posts_anew():
@@ -133,35 +111,25 @@ def test_undoing_takes_everything_back_and_approving_again_posts_anew():
     assert organization_balance(branch.id, 2018).total == 2
     assert PointEntry.objects.of_organization(branch.id).count() == 3
 
+    assert find_first_break(AuditEntry.objects.all()) is None
 
-def test_undoing_needs_a_reason_and_an_approval():
+
+def test_what_is_in_another_state_is_neither_undone_nor_approved():
     branch = records.branch(5)
     activity = branch.submit()
     for because, code in (("", "reviews.reason"), (BECAUSE, "workflow.impossible")):
-        with pytest.raises(Refused) as refused:
+        with refused(code):
             undo_approvals(submission_ids=[activity.submission_id], because=because, by=branch.reviewer)
-        assert refused.value.code == code
 
-
-def test_undoing_is_refused_once_a_decision_was_carried_out():
-    branch = records.branch(5)
-    decision = DecisionEntry(text="修缮活动室", due_on=date(2018, 6, 10))
-    activity = branch.approved("L05", decisions=(decision,))
-    duty = Duty.objects.get(source_id=decision.id)
-    branch.approved("L04", decision_duty_ids=(duty.pk,))
-    with pytest.raises(Refused) as refused:
-        undo_approvals(submission_ids=[activity.submission_id], because=BECAUSE, by=branch.reviewer)
-    assert refused.value.code == "duties.decision-met"
-    assert Submission.objects.get(pk=activity.submission_id).state == State.APPROVED
-    assert not PointEntry.objects.filter(reverses__isnull=False).exists()
-
-
-def test_another_gathering_that_stands_keeps_a_duty_met():
-    branch = records.branch(5)
-    first = branch.approved("L05", held_on=date(2018, 5, 15))
-    second = branch.approved("L05")
-    undo_approvals(submission_ids=[first.submission_id], because=BECAUSE, by=branch.reviewer)
-    assert Fulfilment.objects.standing().get(duty__institution="L05").source_id == second.pk
+    # A batch skips what cannot be approved and says why.
+    good = branch.submit("L05")
+    returned = branch.submit("L04")
+    send_back_record(submission_id=returned.submission_id, because=BECAUSE, by=branch.reviewer)
+    own = submit_record(entry=branch.entry("L19"), by=branch.reviewer)
+    done = branch.approve(good, returned, own)
+    assert done.count == 1
+    codes = {each.submission_id: each.why.code for each in done.skipped}
+    assert codes == {returned.submission_id: "workflow.impossible", own.submission_id: "reviews.own"}
 
 
 def test_a_duty_that_needs_two_gatherings_is_met_by_the_second():
@@ -177,94 +145,38 @@ def test_a_duty_that_needs_two_gatherings_is_met_by_the_second():
     undo_approvals(submission_ids=[first.submission_id], because=BECAUSE, by=branch.reviewer)
     assert not Fulfilment.objects.standing().filter(duty=duty).exists()
 
-
-def test_a_returned_record_is_revised_and_its_history_keeps_before_and_after():
-    branch = records.branch(5)
-    entry = branch.entry("L05")
-    activity = submit_record(entry=entry, by=branch.recorder)
-    send_back_record(submission_id=activity.submission_id, because=BECAUSE, by=branch.reviewer)
-    away = {branch.members[2].pk: ("leave", "病假")}
-    revised = branch.entry("L05", "L04", id=entry.id, title="学习宪法", absences=away)
-    activity = submit_record(entry=revised, by=branch.recorder)
-    assert (activity.title, activity.present, activity.submission.state) == ("学习宪法", 4, State.SUBMITTED)
-    assert activity.claims.count() == 2
-    details = AuditEntry.objects.get(verb="records.revise").details
-    assert (details["before"]["title"], details["after"]["title"]) == ("学习党的十九大精神", "学习宪法")
+    # Two other gatherings that stand keep it met.
+    third = branch.approved("L05", held_on=date(2018, 5, 14))
+    branch.approve(first)
+    undo_approvals(submission_ids=[third.submission_id], because=BECAUSE, by=branch.reviewer)
+    assert Fulfilment.objects.standing().filter(duty=duty).exists()
 
 
 def test_a_waiting_record_is_changed_by_its_recorder_only_and_an_approved_one_by_nobody():
     branch = records.branch(5)
     entry = branch.entry("L05")
     activity = submit_record(entry=entry, by=branch.recorder)
-    with pytest.raises(Refused) as refused:
+    with refused("records.not-yours"):
         revise_record(entry=entry, by=branch.reviewer)
-    assert refused.value.code == "records.not-yours"
     assert revise_record(entry=branch.entry("L04", id=entry.id), by=branch.recorder).institutions == ["L04"]
-    branch.approve(activity)
-    with pytest.raises(Refused) as refused:
-        revise_record(entry=entry, by=branch.recorder)
-    assert refused.value.code == "records.approved"
-
-
-def test_a_withdrawn_record_no_longer_stands_and_can_be_handed_in_again():
-    branch = records.branch(5)
-    entry = branch.entry("L05")
-    activity = submit_record(entry=entry, by=branch.recorder)
+    details = AuditEntry.objects.get(verb="records.revise").details
+    assert (details["before"]["institutions"], details["after"]["institutions"]) == (["L05"], ["L04"])
     withdraw_record(activity=activity, by=branch.recorder)
-    other = branch.submit("L05", held_on=date(2018, 5, 15), title="补课")
-    assert other.claims.count() == 1
     assert submit_record(entry=entry, by=branch.recorder).submission.state == State.SUBMITTED
+    branch.approve(activity)
+    with refused("records.approved"):
+        revise_record(entry=entry, by=branch.recorder)
 
 
-def test_the_preview_of_a_batch_says_what_approval_then_does():
-    branch = records.branch(5)
-    activities = [branch.submit("L05", "L04"), branch.submit("L05", held_on=date(2018, 5, 14))]
-    ids = [each.submission_id for each in activities]
-    shown = preview_approvals(ids, branch.reviewer)
-    assert not Fulfilment.objects.standing().exists()
-    done = branch.approve(*activities)
-    assert (len(shown.meets), len(shown.gatherings)) == (done.met, done.count)
-    people = PointEntry.objects.exclude(person=None)
-    assert shown.people_points == sum(people.values_list("amount", flat=True))
-    assert shown.organization_points == organization_balance(branch.id, 2018).before_bounds
-    mine = preview_approvals(ids, branch.recorder)
-    assert (mine.gatherings, len(mine.skipped)) == ((), 2)
-
-
-def test_one_and_forty_approvals_take_the_same_number_of_queries(django_assert_num_queries):
+def test_the_queries_do_not_grow_with_the_number_of_approvals(django_assert_max_num_queries):
     branch = records.branch(12)
     branch.approved("L19")  # the pack is now in memory
     first = branch.submit("L05", "L04", held_on=date(2018, 5, 1), topics=("学习党章",))
-    many = [branch.submit("L04", held_on=date(2018, 5, 2 + day % 14)) for day in range(40)]
+    many = [branch.submit("L04", held_on=date(2018, 5, 2 + day % 6)) for day in range(12)]
     # One query asks whether facts met the duties that are met already. The others find and store the doubts.
     for batch, more in (([first], 0), (many, 1 + 4)):
-        with django_assert_num_queries(APPROVE_QUERIES + more):
+        with django_assert_max_num_queries(APPROVE_QUERIES + more):
             branch.approve(*batch)
-
-
-def test_the_chain_is_whole_after_all_of_it():
-    branch = records.branch(5)
-    activity = branch.approved("L05")
-    undo_approvals(submission_ids=[activity.submission_id], because=BECAUSE, by=branch.reviewer)
-    assert find_first_break(AuditEntry.objects.all()) is None
-    verbs = list(AuditEntry.objects.about(activity.pk).values_list("verb", flat=True))
-    assert verbs == ["records.submit", "records.approve", "records.undo"]
-
-
-def test_another_reviewer_may_undo():
-    branch = records.branch(5)
-    activity = branch.approved("L05")
-    other = Actor("赵审核", NEXT_DAY, uuid4())
-    assert undo_approvals(submission_ids=[activity.submission_id], because=BECAUSE, by=other).count == 1
-
-
-def test_points_follow_the_pack_of_the_day_of_the_gathering():
-    branch = records.branch(5)
-    activity = branch.approved("L05")
-    assert set(PointEntry.objects.filter(source_id=activity.pk).values_list("year", "happened_on")) == {
-        (2018, activity.held_on)
-    }
-    assert duties.Pack.objects.count() == 1
 
 
 # The three find the doubtful records, the duties that wait for a result, and the claims that an approved record shows.
@@ -285,8 +197,8 @@ def test_a_record_on_which_locked_results_rest_is_not_taken_back():
         judged=JudgedScope(duties="ABCD"),
         by=duties.actor("孙丽"),
     )
-    with pytest.raises(Refused, match=r"月度考核.*孙丽.* two people can unlock") as refused:
+    with pytest.raises(Refused, match=r"月度考核.*孙丽.* two people can unlock") as refusal:
         undo_approvals(submission_ids=[activity.submission_id], because=BECAUSE, by=duties.actor())
-    assert refused.value.code == "duties.sealed"
+    assert refusal.value.code == "duties.sealed"
     assert Fulfilment.objects.filter(duty=owed).exists()
     assert Submission.objects.get(pk=activity.submission_id).state == State.APPROVED

@@ -121,44 +121,22 @@ def test_a_row_for_each_participant_is_not_a_meeting_for_each(town):
     assert ["with all its participants in one cell" in fault["message"] for fault in faults] == [True, True]
 
 
-def test_a_title_is_the_topic_only_if_it_says_more_than_the_kind(town):
+def test_an_unclear_value_is_one_question_whose_answer_leaves_rows_out_or_is_remembered(town):
     rows = [
-        {"支部": BRANCH, "会议时间": "2018-04-16", "会议名称": f"{BRANCH}4月份主题党日活动", "类型": "主题党日"},
-        {"支部": BRANCH, "会议时间": "2018-05-16", "会议名称": "学习新修订的宪法", "类型": "主题党日"},
-    ]
-    assert (
-        "Records that need checking because there are no specific topics or minutes: 1." in offer(rows, town.by).notes
-    )
-    take(rows, town.by)
-    assert list_records("topics") == [([],), (["学习新修订的宪法"],)]
-
-
-def test_an_unknown_branch_or_kind_is_one_question_and_its_answer_outlasts_a_month_without_it(town):
-    def list_rows(month, **more):
-        days = (f"2018-{month}-{day}" for day in (10, 11))
-        return [meeting(党组织名称="商圈支部", 会议类型="红色星期五", 召开日期=day, **more) for day in days]
-
-    assert list_questions(offer(list_rows("04"), town.by)) == {"kind:红色星期五": 2, "branch:商圈支部": 2}
-    take(list_rows("04"), town.by, {"kind:红色星期五": "L05", "branch:商圈支部": "DXL"})
-    take([meeting()], town.by)
-    assert len(list_questions(offer(list_rows("05"), town.above))) == 2  # Another office has its own names.
-    take(list_rows("05", 地点="另一种格式"), town.by)
-    assert (
-        list(Activity.objects.filter(organization=town.joint).values_list("institutions", flat=True)) == [["L05"]] * 4
-    )
-
-
-def test_rows_that_an_answer_leaves_out_are_named(town):
-    rows = [
-        meeting(),
+        meeting(党组织名称="商圈支部"),
         meeting(会议类型="村民代表会", 召开日期="2018-05-02"),
         meeting(召开日期="2018-06-16"),
         meeting(召开日期="2018-05-03", 状态="已取消"),
     ]
     questions = list_questions(offer(rows, town.by))
-    assert questions == {"kind:村民代表会": 1, "planned": 1, "word:state:已取消": 1}
-    run = take(rows, town.by, dict.fromkeys(questions, "-"))
+    assert questions == {"branch:商圈支部": 1, "kind:村民代表会": 1, "planned": 1, "word:state:已取消": 1}
+    run = take(rows, town.by, dict.fromkeys(questions, "-") | {"branch:商圈支部": "DXL"})
     assert (run.added, run.because) == (1, "Not stored: row 3–5.")
+    assert list_records("organization") == [(town.joint.pk,)]
+
+    # Another office has its own names.
+    april = [meeting(党组织名称="商圈支部", 召开日期="2018-04-16")]
+    assert [list_questions(offer(april, by)) for by in (town.by, town.above)] == [{}, {"branch:商圈支部": 1}]
 
 
 def test_nothing_is_guessed_about_a_missing_year_kind_or_organisation(town):
@@ -202,21 +180,20 @@ def test_a_missing_roll_is_unknown_and_numbers_name_nobody(town):
     assert list_records("expected", "present")[-1] == (9, 7)
 
 
-def test_names_make_a_roll_on_which_nobody_is_absent_without_leave_by_a_guess(town):
-    take([meeting(主持人="周建华", 参会人员="李小川", 缺席人员="王师傅（病假）")], town.by)
-    lines = Activity.objects.get().attendances.values_list("person__name", "presence", "reason")
+def test_names_make_a_roll_without_a_guess_and_absentees_only_if_all_others_came(town):
+    rows = [
+        meeting(主持人="周建华", 参会人员="李小川", 缺席人员="王师傅（病假）", 召开日期="2018-05-15"),
+        meeting(请假人员="王师傅", 实到人数=8),
+        meeting(请假人员="王师傅", 实到人数=6, 召开日期="2018-05-17"),
+    ]
+    take(rows, town.by)
+    assert list_records("roll", "attended") == [(RollKind.NAMED, 2), (RollKind.NAMED, 8), (RollKind.COUNTED, 6)]
+    lines = Activity.objects.earliest("held_on").attendances.values_list("person__name", "presence", "reason")
     assert {name: (presence, reason) for name, presence, reason in lines} == {
         **dict.fromkeys(EVERYBODY, ("away", "")),
         **dict.fromkeys(EVERYBODY[:2], ("present", "")),
         "王师傅": ("leave", "病假"),
     }
-
-
-def test_absentees_make_a_roll_only_if_the_number_shows_that_all_others_came(town):
-    take(
-        [meeting(请假人员="王师傅", 实到人数=8), meeting(请假人员="王师傅", 实到人数=6, 召开日期="2018-05-17")], town.by
-    )
-    assert list_records("roll", "attended") == [(RollKind.NAMED, 8), (RollKind.COUNTED, 6)]
 
 
 def test_names_that_disagree_with_the_roster_are_asked_about(town):

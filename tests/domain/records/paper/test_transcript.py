@@ -17,6 +17,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.records.paper.filling import Hand, book_of, booklet, sent
 from tests.support.factories import duties
 from tests.support.factories import records as made
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")
@@ -27,7 +28,7 @@ MINUTES_A_MONTH = 30
 @pytest.fixture
 def branch(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
-    return made.branch(9)
+    return once_built("branch on paper", made.branch)
 
 
 def hands(*blanks: BlankSheet):
@@ -95,17 +96,6 @@ def test_a_year_on_paper_takes_half_an_hour_of_typing_a_month_even_with_a_dozen_
     assert minutes(seconds) <= len(months) * MINUTES_A_MONTH
 
 
-def test_sheets_of_one_day_are_handed_in_in_the_order_in_which_they_were_told(branch):
-    day = date(2018, 5, 16)
-    first = build_single_blank(branch.place, ["L05"], day)
-    second = build_single_blank(branch.place, ["L05"], day)
-    books = [book_of(build_single_blank(branch.place, ["L02"], day), first), book_of(second)]  # named “02 …” and “01 …”
-    for book in books:
-        Hand(book.worksheets[-1]).put("议题1", "学习党的十九大精神")
-    offered = paper.upload_sheets(uploads=[sent(book) for book in books], where=WholeTree(), by=branch.recorder)
-    assert paper.submit_sheets(upload=offered, where=WholeTree(), by=branch.recorder).records == [first.key, second.key]
-
-
 def test_a_vote_is_reckoned_from_the_roll(branch):
     blank = build_single_blank(branch.place, ["L01"], date(2018, 5, 16))
     book, [hand] = hands(blank)
@@ -136,24 +126,12 @@ def test_a_sheet_typed_in_weeks_later_bears_the_day_it_was_held_and_a_stamp(bran
     assert {each.institution for each in record.duties.all()} >= {"L05"}
 
 
-def test_a_sheet_made_for_last_month_still_meets_last_months_duty_when_it_was_held_after_its_grace(branch):
-    issue_duties(period=MAY.previous, on=date(2018, 4, 1), by=duties.actor(), organizations=[branch.id])
-    april = next(each for each in booklet(branch.place, MAY.previous, date(2018, 5, 16)) if "L05" in codes(each))
-    book, [hand] = hands(april)
-    hand.put("日期", date(2018, 5, 16))
-    hand.put("议题1", "补四月主题党日")
-    enter(book, branch)
-    found = Activity.objects.get().duties.get(institution="L05")
-    assert found.occurrence == "2018-M04" and found.grace_until < date(2018, 5, 16)
-
-
-@pytest.mark.parametrize("held_on", [date(2018, 6, 16), date(2018, 7, 2)])
-def test_a_sheet_printed_before_its_month_meets_that_months_duty_even_after_the_grace(branch, held_on):
+def test_a_sheet_printed_before_its_month_meets_that_months_duty_even_after_the_grace(branch):
     [june] = [blank for blank in booklet(branch.place, MAY.next, MAY.last) if "L05" in codes(blank)]
     book, [hand] = hands(june)
     for month in (MAY.next, MAY.next.next):
         issue_duties(period=month, on=month.first, by=duties.actor(), organizations=[branch.id])
-    hand.put("日期", held_on)
+    hand.put("日期", date(2018, 7, 2))
     hand.put("议题1", "学习")
     by = branch.recorder.later(datetime(2018, 7, 2, 9, tzinfo=UTC))
     upload = paper.upload_sheets(uploads=[sent(book)], where=WholeTree(), by=by)

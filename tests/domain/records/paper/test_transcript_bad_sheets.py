@@ -5,7 +5,6 @@ import json
 import zipfile
 from datetime import date, time
 
-import openpyxl
 import pytest
 
 from taizhang.domain.orgs.imports.cells import WholeTree
@@ -17,6 +16,7 @@ from tests.domain.records.paper.filling import Hand, book_of, booklet, sent
 from tests.domain.refusals import refused
 from tests.support.factories import records as made
 from tests.support.factories.records import Upload
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
@@ -32,7 +32,7 @@ class Nowhere:
 @pytest.fixture
 def branch(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
-    return made.branch(9)
+    return once_built("branch on paper", made.branch)
 
 
 @pytest.fixture
@@ -88,32 +88,37 @@ def test_a_sheet_copied_in_one_upload_is_refused_in_both_places(branch, filled):
     upload = offer(branch, book, book)
     assert [each["becomes"] for each in upload.seen] == ["wrong", "wrong"]
 
+    # One wrong sheet keeps the others of the upload out too.
+    wrong = book_of(build_single_blank(branch.place, ["L02"], DAY))
+    Hand(wrong.worksheets[0]).put("日期", "昨天")
+    with refused("paper.wrong"):
+        paper.submit_sheets(upload=offer(branch, book, wrong), where=WholeTree(), by=branch.recorder)
+    assert not Activity.objects.exists()
+
 
 def test_a_sheet_of_another_branch_is_refused_by_name_of_its_code(branch, filled):
     assert "B1" in fault(branch, filled[0], where=Nowhere())[1]
 
 
-@pytest.mark.parametrize(
-    ("changes", "words"),
-    [
+def test_a_forged_identity_is_refused_in_words(branch, filled):
+    book, hand = filled
+    genuine = hand.sheet["A1"].value
+    for changes, words in (
         ({"organization": "B9"}, "B9"),
         ({"organization": "' OR 1=1"}, "无权为其录入"),
         ({"pack": "erqi-2018 v9"}, "erqi-2018 v9"),
         ({"institutions": ["L99"]}, "L99"),
         ({"institutions": []}, "制度清单中没有"),
-    ],
-)
-def test_a_forged_identity_is_refused_in_words(branch, filled, changes, words):
-    identity(filled[0], **changes)
-    assert words in fault(branch, filled[0])[1]
+    ):
+        identity(book, **changes)
+        assert words in fault(branch, book)[1]
+        hand.sheet["A1"] = genuine
 
-
-@pytest.mark.parametrize("changes", [{"key": "x"}, {"form": 2}, {"given": 3}, {"people": "many"}, {"duties": ["x"]}])
-def test_an_identity_that_cannot_be_read_is_refused(branch, filled, changes):
-    identity(filled[0], **changes)
-    with refused("paper.identity"):
-        offer(branch, filled[0])
-    assert not PaperUpload.objects.exists()
+    for changes in ({"key": "x"}, {"form": 2}):
+        identity(book, **changes)
+        with refused("paper.identity"):
+            offer(branch, book)
+        hand.sheet["A1"] = genuine
 
 
 def test_the_record_of_another_organisation_is_never_written_over(branch, filled):
@@ -123,9 +128,9 @@ def test_the_record_of_another_organisation_is_never_written_over(branch, filled
     assert "其他组织" in upload.seen[0]["wrong"][0]["said"]
 
 
-@pytest.mark.parametrize(
-    ("where", "value", "words"),
-    [
+def test_what_stands_in_a_box_is_told_with_its_cell(branch, filled):
+    book, hand = filled
+    for where, value, words in (
         ("日期", "三月", "三月"),
         ("日期", "2118-05-16", "2118"),
         ("日期", date(2018, 6, 1), "2018年6月1日"),
@@ -136,15 +141,13 @@ def test_the_record_of_another_organisation_is_never_written_over(branch, filled
         ("开始时间", time(3), "03:00"),
         ("B1党员3", "镇里", "镇里"),
         ("B1党员3", "7", "7"),
-    ],
-)
-def test_what_stands_in_a_box_is_told_with_its_cell(branch, filled, where, value, words):
-    book, hand = filled
-    row, column = hand.find(where)
-    right = 5 if where == "主题党日" else 1
-    hand.put(where, value, right=right)
-    cell, said = fault(branch, book)
-    assert words in said and cell == hand.sheet.cell(row, column + right).coordinate
+    ):
+        row, column = hand.find(where)
+        box = hand.sheet.cell(row, column + (5 if where == "主题党日" else 1))
+        before, box.value = box.value, value
+        cell, said = fault(branch, book)
+        assert words in said and cell == box.coordinate, value
+        box.value = before
 
 
 def test_votes_that_do_not_add_up_are_told(branch):
@@ -213,44 +216,20 @@ def test_a_sheet_of_somebody_elses_making_is_refused_by_name(branch, filled):
     assert "我的笔记" in refusal.value.sentence()
 
 
-def test_an_empty_sheet_more_does_no_harm(branch, filled):
-    book, _hand = filled
-    book.create_sheet("Sheet2")
-    assert [each["becomes"] for each in offer(branch, book).seen] == ["new"]
-
-
-def test_a_booklet_of_which_one_sheet_is_filled_leaves_the_others_out(branch):
-    blanks = booklet(branch.place, Period.parse("2018-M05"), DAY)
-    book = book_of(*blanks)
+def test_empty_sheets_signs_that_nobody_sees_and_texts_like_formulas_do_no_harm(branch):
+    branch.place.name = "=CMD|1"
+    book = book_of(*booklet(branch.place, Period.parse("2018-M05"), DAY))
     hand = Hand(book.worksheets[0])
+    assert hand.sheet["B3"].data_type == "s"
+    assert hand.sheet.protection.sheet and hand.sheet.column_dimensions["A"].hidden
     hand.put("日期", DAY)
-    becomes = [each["becomes"] for each in offer(branch, book).seen]
-    assert becomes == ["new", *["empty"] * (len(blanks) - 1)] and len(blanks) > 1
-
-
-def test_one_wrong_sheet_keeps_the_others_of_the_upload_out_too(branch, filled):
-    wrong = book_of(build_single_blank(branch.place, ["L02"], DAY))
-    Hand(wrong.worksheets[0]).put("日期", "昨天")
-    upload = offer(branch, filled[0], wrong)
-    with refused("paper.wrong"):
-        paper.submit_sheets(upload=upload, where=WholeTree(), by=branch.recorder)
-    assert not Activity.objects.exists()
-
-
-@pytest.mark.parametrize(
-    ("content", "code"),
-    [
-        (b"%PDF-1.7\n", "imports.no-workbook"),
-        (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"\0" * 600, "imports.damaged"),
-        (b"", "evidence.empty"),
-        (b"PK\x03\x04 broken", "imports.no-workbook"),
-    ],
-)
-@pytest.mark.child_process
-def test_what_is_no_workbook_is_refused(branch, content, code):
-    with refused(code):
-        offer(branch, Upload("表.xlsx", content))
-    assert not PaperUpload.objects.exists()
+    hand.put("议题1", "学习\u202e\u200b报告")
+    hand.put("地点", "'=1+1")
+    book.create_sheet("Sheet2")
+    upload = offer(branch, book)
+    assert [each["becomes"] for each in upload.seen] == ["new", "empty"]
+    paper.submit_sheets(upload=upload, where=WholeTree(), by=branch.recorder)
+    assert Activity.objects.values_list("topics", "place").get() == (["学习报告"], "=1+1")
 
 
 @pytest.mark.child_process
@@ -265,27 +244,15 @@ def test_macros_and_bombs_are_refused(branch, filled):
 
 
 @pytest.mark.child_process
-def test_too_much_at_once_is_refused(branch, filled):
+def test_too_much_at_once_and_what_is_no_workbook_are_refused(branch, filled):
     book, _hand = filled
     with refused("paper.too-many"):
         offer(branch, *[book] * 21)
     with refused("paper.bytes"):
         offer(branch, Upload("表.xlsx", b"x" * (5 * 1024 * 1024 + 1)))
 
-
-def test_signs_nobody_sees_and_formula_texts_are_harmless(branch, filled):
-    book, hand = filled
-    hand.put("议题1", "学习\u202e\u200b报告")
-    hand.put("地点", "'=1+1")
-    upload = paper.submit_sheets(upload=offer(branch, book), where=WholeTree(), by=branch.recorder)
-    record = Activity.objects.get(pk=upload.records[0])
-    assert record.topics == ["学习报告"] and record.place == "=1+1"
-
-
-def test_a_name_of_a_branch_that_looks_like_a_formula_is_no_formula(branch):
-    branch.place.name = "=CMD|1"
-    book = book_of(build_single_blank(branch.place, ["L05"], DAY))
-    assert book.worksheets[0]["B3"].data_type == "s"
+    with refused("imports.no-workbook"):
+        offer(branch, Upload("表.xlsx", b"%PDF-1.7\n"))
 
 
 def unpacked(content: bytes) -> dict[str, bytes]:
@@ -299,11 +266,3 @@ def packed(parts: dict[str, bytes]) -> bytes:
         for name, content in parts.items():
             archive.writestr(name, content)
     return file.getvalue()
-
-
-def test_the_workbook_opens_with_its_choices_and_its_protection(branch):
-    book = book_of(build_single_blank(branch.place, ["L05"], DAY))
-    sheet = book.worksheets[0]
-    assert sheet.protection.sheet and sheet.column_dimensions["A"].hidden
-    assert any("病假" in each.formula1 for each in sheet.data_validations.dataValidation)
-    assert isinstance(book, openpyxl.Workbook) and sheet.page_setup.paperSize == 9

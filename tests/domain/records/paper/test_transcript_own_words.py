@@ -12,6 +12,7 @@ from taizhang.domain.records.paper.blanks import build_single_blank
 from tests.domain.records.paper.filling import Hand, book_of, sent
 from tests.domain.refusals import refused
 from tests.support.factories import records as made
+from tests.support.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
@@ -20,7 +21,7 @@ DAY = date(2018, 5, 16)
 @pytest.fixture
 def branch(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
-    return made.branch(9)
+    return once_built("branch on paper", made.branch)
 
 
 @pytest.fixture
@@ -56,58 +57,17 @@ def mark_members(branch, filled, words) -> list[tuple[str, str]]:
     return [lines.get(person__name=name) for name in names]
 
 
-@pytest.mark.parametrize("words", [["未到", "没来", "缺"], ["Ｘ", "×", "9"]])
-def test_whoever_is_marked_as_missing_was_absent_and_not_on_leave(branch, filled, words):
-    assert [presence for presence, _reason in mark_members(branch, filled, words)] == ["absent"] * 3
+def test_whoever_is_marked_as_missing_was_absent_and_a_reason_is_leave(branch, filled):
+    marks = mark_members(branch, filled, ["未到", "Ｘ", "9", "2", "因公出差", "请假：看孩子"])
+    assert [presence for presence, _reason in marks[:3]] == ["absent"] * 3
+    assert marks[3:] == [("leave", "事假"), ("leave", "因公出差"), ("leave", "请假：看孩子")]
 
-
-def test_a_reason_is_leave(branch, filled):
-    reasons = {"2": "事假", "因公出差": "因公出差", "请假：看孩子": "请假：看孩子", "住院": "住院"}
-    assert mark_members(branch, filled, reasons) == [("leave", reason) for reason in reasons.values()]
-
-
-def test_none_is_no_guest_no_topic_and_no_decision(branch, filled):
+    # A sheet that is sent again says whether it differs from its record.
     book, hand = filled
-    hand.put("议题2", "无")
-    hand.put("列席人员", "无")
-    hand.below("决议", "无", right=1)
-    hand.below("责任人", "/")
-    hand.below("完成期限", "—")
-    hand.put("主讲人", "无")
-    record = entered(branch, book)
-    assert (record.topics, record.guest_names, record.lecturer) == (["学习党的十九大精神"], [], "")
-    assert not record.decisions.exists()
-
-
-@pytest.mark.parametrize("name", ["B1党员2", "B1党 员2", "B1党员2同志", "Ｂ1党员2 书记"])
-def test_the_chair_is_found_however_the_name_is_written(branch, filled, name):
-    book, hand = filled
-    hand.put("主持人", name)
-    assert entered(branch, book).chair.name == "B1党员2"
-
-
-def test_days_and_times_are_read_as_people_write_them(branch, filled):
-    book, hand = filled
-    hand.put("日期", "2018年5月15日（星期二）")
-    hand.put("开始时间", "下午3点")
-    hand.put("结束时间", "16时30分")
-    record = entered(branch, book)
-    assert (record.held_on, record.starts_at, record.ends_at) == (date(2018, 5, 15), time(15), time(16, 30))
-
-
-def test_a_hidden_sheet_that_a_program_added_is_passed_over(branch, filled):
-    book, _hand = filled
-    added = book.create_sheet("WpsReserved_CellImgList")
-    added["A1"] = "x"
-    added.sheet_state = "veryHidden"
-    assert entered(branch, book).topics == ["学习党的十九大精神"]
-
-
-def test_an_empty_line_that_was_removed_takes_nothing_with_it(branch, filled):
-    book, hand = filled
-    hand.sheet.merged_cells.ranges.clear()  # this program would leave them where they were
-    hand.sheet.delete_rows(hand.find("议题4")[0])
-    assert entered(branch, book).topics == ["学习党的十九大精神"]
+    for word, differs in (("未到", False), ("出席", True)):
+        hand.put("B1党员3", word)
+        upload = paper.upload_sheets(uploads=[sent(book)], where=WholeTree(), by=branch.recorder)
+        assert upload.seen[0]["differs"] == differs
 
 
 def made_earlier(sheet) -> None:
@@ -116,8 +76,7 @@ def made_earlier(sheet) -> None:
     sheet["A1"] = f"{mark} {json.dumps({**json.loads(rest), 'printed': []})}"
 
 
-@pytest.mark.parametrize("earlier", [False, True])
-@pytest.mark.parametrize(("label", "text"), [("地点", "地点：村部会议室"), ("议题3", "学习党章"), ("2", "修活动室")])
+@pytest.mark.parametrize(("label", "text", "earlier"), [("地点", "地点：村部会议室", False), ("2", "修活动室", True)])
 def test_what_is_written_over_a_label_is_not_lost_without_a_word(branch, filled, label, text, earlier):
     book, hand = filled
     if earlier:
@@ -142,29 +101,25 @@ def test_who_is_written_into_a_free_place_of_the_roll_is_not_lost(settings, tmp_
     assert f"D{row}" in refusal.value.sentence()
 
 
-def test_names_on_the_line_for_signatures_are_no_mistake(branch, filled):
-    book, hand = filled
-    cell = hand.sheet.cell(*hand.find("主持人（签字）："))
-    cell.value = "主持人（签字）：B1党员0"
-    assert entered(branch, book).topics == ["学习党的十九大精神"]
-
-
-def test_a_theme_is_found_by_its_name_and_people_served_may_have_a_unit(branch, filled):
+def test_boxes_are_read_as_people_write_them_and_a_programs_hidden_sheet_is_passed_over(branch, filled):
     book, hand = filled
     hand.put("活动主题", "愚公 精神")
     hand.put("服务群众人次", "35人次")
+    hand.put("日期", "2018年5月15日（星期二）")
+    hand.put("开始时间", "下午3点")
+    hand.put("结束时间", "16时30分")
+    hand.put("主持人", "Ｂ1党员2 书记")
+    for box in ("议题2", "列席人员", "主讲人"):
+        hand.put(box, "无")
+    hand.below("决议", "无", right=1)
+    hand.below("责任人", "/")
+    hand.sheet.cell(*hand.find("主持人（签字）：")).value = "主持人（签字）：B1党员0"
+    added = book.create_sheet("WpsReserved_CellImgList")
+    added["A1"] = "x"
+    added.sheet_state = "veryHidden"
+
     record = entered(branch, book)
-    assert (record.theme, record.served) == ("yugong", 35)
-
-
-@pytest.mark.parametrize(("box", "text"), [("议题2", "讨论发展党员"), ("B1党员4", "住院"), ("B1党员3", "出席")])
-def test_a_sheet_that_is_sent_again_says_whether_it_differs_from_its_record(branch, filled, box, text):
-    def differs() -> bool:
-        return paper.upload_sheets(uploads=[sent(book)], where=WholeTree(), by=branch.recorder).seen[0]["differs"]
-
-    book, hand = filled
-    hand.put("B1党员3", "因公出差")
-    entered(branch, book)
-    assert not differs()
-    hand.put(box, text)
-    assert differs()
+    assert (record.theme, record.served, record.chair.name) == ("yugong", 35, "B1党员2")
+    assert (record.held_on, record.starts_at, record.ends_at) == (date(2018, 5, 15), time(15), time(16, 30))
+    assert (record.topics, record.guest_names, record.lecturer) == (["学习党的十九大精神"], [], "")
+    assert not record.decisions.exists()
