@@ -1,11 +1,9 @@
 """An absence is stored as what the recorder chose, and is refused if nothing was chosen."""
 
 import pytest
-from django.urls import reverse
 
-from taizhang.domain.records.entry import Absence
 from taizhang.domain.records.models import Activity, Attendance
-from tests.support.scenarios.district import browser_of, gathering
+from tests.support.scenarios.district import browser_of
 from tests.web.editing.tabs import Tab
 from tests.web.records.helpers import NEW, typed
 
@@ -27,17 +25,14 @@ def test_an_absence_without_a_reason_is_refused_by_name_and_stays_marked(town):
         assert not Activity.objects.exists(), more
 
 
-@pytest.mark.parametrize(("words", "presence"), [("照顾孙女", "leave"), ("缺席", "absent")])
-def test_typed_words_are_leave_unless_they_say_otherwise(town, words, presence):
-    person = town.member.person
-    browser_of(town.secretary).post(NEW, typed(absent=[person.pk], **{f"reason-{person.pk}": words}))
-    assert find_stored(person) == (presence, words)
+def test_a_reason_is_tapped_or_typed_and_a_revision_leaves_it_as_it_is(town):
+    people = town.first.memberships.exclude(person=town.secretary.person).values_list("person", flat=True)[:5]
+    sent = ({"why": "1"}, {"why": "9"}, {"reason": "照顾孙女"}, {"reason": "缺席"}, {"presence": "leave"})
+    fields = {f"{name}-{key}": text for key, more in zip(people, sent, strict=True) for name, text in more.items()}
+    stored = [("leave", "病假"), ("absent", ""), ("leave", "照顾孙女"), ("absent", "缺席"), ("leave", "")]
+    browser = browser_of(town.secretary)
+    address = browser.post(NEW, typed(absent=list(people), **fields)).url
+    assert [find_stored(person) for person in people] == stored
 
-
-@pytest.mark.parametrize("stored", [Absence("leave", ""), Absence("leave", "其他请假"), Absence("absent", "")])
-def test_a_revision_leaves_an_absence_from_paper_or_the_api_as_it_is(town, stored):
-    person = town.member.person
-    record = gathering(town, absences={person.pk: stored})
-    tab = Tab(browser_of(town.secretary), reverse("records:revision", args=[record.pk]), "title")
-    assert tab.save({"place": "活动室"}).status_code == 303
-    assert find_stored(person) == stored
+    assert Tab(browser, f"{address}revision/", "title").save({"place": "活动室"}).status_code == 303
+    assert [find_stored(person) for person in people] == stored

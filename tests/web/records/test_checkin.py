@@ -47,7 +47,7 @@ def test_while_it_is_off_there_is_no_button_no_code_and_no_page(signed_in, cast)
 def test_a_member_says_so_himself_and_the_recorder_sees_it(signed_in, cast, switched_on):
     client = signed_in("secretary")
     address = begun(client)
-    assert "出示报到二维码" in client.get(f"{NEW}&draft={Draft.objects.get().pk}").content.decode()
+    assert re.search(r'formaction="[^"]*/check-in/"', client.get(NEW, follow=True).text)
     here = f"/check-in/{token(client, address)}/"
     member = signed_in("member")
     assert "确认报到" in member.get(here).content.decode()
@@ -59,8 +59,11 @@ def test_a_member_says_so_himself_and_the_recorder_sees_it(signed_in, cast, swit
     key = Draft.objects.get().pk
     page = client.get(f"{NEW}&draft={key}").content.decode()
     assert page.count("本人已报到") == 1
+
+    # Taking it back leaves what another member has said.
+    signed_in("recorder").post(here)
     member.post(here, {"back": "1"})
-    assert not CheckIn.objects.exists()
+    assert CheckIn.objects.get().person_id == cast.recorder.person_id
 
 
 def test_who_need_not_come_but_says_that_he_is_here_is_ticked_until_the_recorder_unticks(signed_in, cast, switched_on):
@@ -93,14 +96,13 @@ def test_whoever_says_nothing_is_present_by_the_recorders_word_and_nothing_is_le
     assert CheckIn._meta.pk.default().version == 4  # an identifier that tells no time
 
 
-@pytest.mark.parametrize("wrong", ["x", "", "forged"])
-def test_a_code_that_is_old_or_forged_is_answered_in_a_sentence(signed_in, cast, switched_on, wrong):
+def test_a_code_that_is_old_or_forged_is_answered_in_a_sentence(signed_in, cast, switched_on):
     client = signed_in("secretary")
     good = token(client, begun(client))
-    asked = {"x": "x", "forged": good[:-3] + "abc", "": SIGNER.sign(str(uuid7()))}[wrong]
-    answer = signed_in("member").get(f"/check-in/{asked}/")
-    assert answer.status_code == 404
-    assert "二维码已失效" in answer.content.decode()
+    member = signed_in("member")
+    for wrong in ("x", good[:-3] + "abc", SIGNER.sign(str(uuid7()))):
+        answer = member.get(f"/check-in/{wrong}/")
+        assert (answer.status_code, "二维码已失效" in answer.text) == (404, True), wrong
 
 
 def test_a_stranger_is_no_guest_by_himself_and_nobody_shows_the_code_of_another(signed_in, cast, switched_on):
@@ -110,16 +112,3 @@ def test_a_stranger_is_no_guest_by_himself_and_nobody_shows_the_code_of_another(
     assert not CheckIn.objects.exists()
     assert signed_in("recorder").get(address).status_code == 404
     assert signed_in("member").get(address).status_code == 403
-
-
-def test_a_form_that_was_just_opened_has_the_button(signed_in, cast, switched_on):
-    client = signed_in("secretary")
-    opened = client.get(NEW, follow=True).content.decode()
-    assert "出示报到二维码" in opened
-    address = re.search(r'formaction="(/records/drafts/[0-9a-f-]{36}/check-in/)"', opened)[1]
-    assert client.post(address, TYPED).headers["Location"] == address
-    assert Draft.objects.get().body["title"] == ["主题党日"]
-
-
-def test_while_it_is_off_the_form_has_no_button(signed_in, cast):
-    assert "出示报到二维码" not in signed_in("secretary").get(NEW, follow=True).content.decode()

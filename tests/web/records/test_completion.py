@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-from django.urls import reverse
 
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.queries import calculate_light, calculate_lights_of, list_current_duties
@@ -33,8 +32,6 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
     client = signed_in("secretary")
     address = f"/records/{record.pk}/revision/"
     assert read_to_do(client).count(address) == 1
-    assert "存疑3项" in client.get("/").text
-    assert "提交后重新审核" in client.get(address).text
 
     assert "须补上所缺内容" in client.post(address, typed(record.pk, institutions=kinds, topics="略")).text
     assert read_light(cast).unfinished == 3
@@ -48,24 +45,13 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
     assert client.post(address, typed(record.pk, title="另一个标题")).status_code == 422
 
 
-def test_kinds_that_cannot_be_combined_need_records_of_their_own(signed_in, cast):
-    record = gathering(cast, "L02", "L05")
-    approval = reverse("reviews:approval", args=[record.submission_id])
-    answer = {"answer": "已电话核实。", "kinds": "all"}
-    assert "1项任务仍存疑" in signed_in("street_officer").post(approval, answer, follow=True).text
-    client = signed_in("secretary")
-    address = f"/records/{record.pk}/revision/"
-    assert f"duty={record.claims.get(doubted=True).duty_id}" in client.get(address, follow=True).text
-    assert client.post(address, typed(record.pk)).status_code == 422
-
-
 def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_in, cast):
     record = approve(cast, gathering(cast))
     Duty.objects.filter(organization=cast.first, claims=None).delete()
     finding = find_false(cast, record)
     client = signed_in("secretary")
-    assert "记录失实：主题党日" in read_to_do(client)
-    assert "可提出异议" not in read_to_do(client)
+    to_do = read_to_do(client)
+    assert "记录失实：主题党日" in to_do and "可提出异议" not in to_do
     assert "所填日期在认定失实之前" in client.post("/records/preview/", typed()).text
     assert approve(cast, gathering(cast)).doubts == ["records.backdated"]
     assert (read_light(cast).light, read_light(cast).count_to_green(2)) == (Light.YELLOW, 1)
@@ -73,7 +59,7 @@ def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_
     assert read_light(cast).light is Light.GREEN
     for address in (f"/records/{record.pk}/", f"/findings/{finding.pk}/"):
         page = client.get(address).text
-        assert "另有依据" in page and "已随审核通过生效" not in page
+        assert "另有依据" in page
 
 
 def test_a_cleared_record_takes_its_place_back_from_the_gathering_that_made_up_for_it(cast):

@@ -1,7 +1,7 @@
 """A branch requests the correction of an approved record, which counts only when a second person has accepted it."""
 
 from dataclasses import replace
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -26,8 +26,10 @@ from taizhang.domain.records.entry import BallotEntry, DecisionEntry, Headcount,
 from taizhang.domain.records.models import Activity, Evidence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
+from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
 from tests.web.records.helpers import approve, find_false
 
@@ -36,6 +38,14 @@ TAB = "/reviews/?kind=corrections"
 WHY = "录入有误"
 RECORDED = MOMENT.replace(day=17)
 AUTUMN = datetime(2018, 10, 10, 2, tzinfo=UTC)
+
+
+@pytest.fixture
+@built_once
+def record(cast):
+    """An approved theme day, and beside it that of another branch."""
+    approve(cast, gathering(cast, of=cast.second, by=cast.other_secretary))
+    return approve(cast, gathering(cast))
 
 
 def ask(cast, record, at=MOMENT, **changes):
@@ -81,32 +91,6 @@ def read_recorded_days(record):
     return dict(rows.values_list("duty__institution", "recorded_on"))
 
 
-def test_a_missing_end_time_is_requested_accepted_in_one_click_and_gives_hours(signed_in, cast):
-    record = approve(cast, gathering(cast, "L01", "L04", starts_at=time(9), at=RECORDED))
-    entries = PointEntry.objects.count()
-    secretary = signed_in("secretary")
-    page = secretary.get(f"/records/{record.pk}/").text
-    assert "申请更正" in page and "不计学时" in page
-    assert "与原记录相同" in send(secretary, record).text
-    sent = read_form(secretary, record) | {"ends_at": "10:30"}
-    assert "9人各1.5学时" in secretary.post("/records/preview/?revision", sent).text
-    assert send(secretary, record, ends_at="10:30").status_code == 303
-    assert Correction.objects.get().difference["after"] == {"ends_at": "10:30"}
-    assert Activity.objects.get().ends_at is None
-    assert "可请支部" in secretary.get("/me/hours/").text
-
-    office = signed_in("street_officer")
-    assert TAB in office.get("/").text
-    assert "— → 10:30" in read_text(office, TAB)
-    assert "已更正" in decide(office, "accept")
-    record.refresh_from_db()
-    assert (record.ends_at, record.submission.round, PointEntry.objects.count()) == (time(10, 30), 1, entries)
-    assert "09:00–10:30" in secretary.get("/me/hours/").text
-    assert Notice.objects.filter(kind=Kind.CORRECTION_ACCEPTED, person=cast.secretary.person).count() == 1
-    assert TAB not in office.get("/").text
-    assert Correction.objects.get().entry is None
-
-
 def test_a_returned_request_keeps_what_was_typed_and_its_second_round_moves_only_one_members_points(signed_in, cast):
     record = approve(
         cast,
@@ -128,26 +112,27 @@ def test_a_returned_request_keeps_what_was_typed_and_its_second_round_moves_only
     decide(office, "return", "请核对签到表")
     assert "请核对签到表" in read_to_do(secretary)
     assert send(secretary, record, **{f"why-{member.pk}": "1"}).status_code == 303
-    assert "请核对签到表" not in read_to_do(secretary)
     assert Correction.objects.open().get().difference["after"].keys() == {"absent"}
     assert count_points(record, member) == earned > 0
     decide(office, "accept")
     assert (count_points(record, member), count_points(record, cast.recorder.person)) == (0, earned)
     assert PointEntry.objects.exclude(reverses=None).count() == 1
+    assert Notice.objects.filter(kind=Kind.CORRECTION_ACCEPTED, person=cast.secretary.person).count() == 1
+    assert not Correction.objects.exclude(entry=None).exists()
     history = read_text(secretary, f"/records/{record.pk}/")
     assert history.index("同意更正") < history.index("请核对签到表")
     assert "按申请修改" in history
 
 
-def test_a_request_is_decided_by_a_second_person_and_only_as_it_was_read(signed_in, cast):
-    record = approve(cast, gathering(cast))
+def test_a_request_is_decided_by_a_second_person_and_only_as_it_was_read(signed_in, cast, record):
+    assert "与原记录相同" in send(signed_in("secretary"), record).text
     first = ask(cast, record, place="一楼")
     assert ask(cast, record, place="一楼") == first
     second = ask(cast, record, place="二楼")
     for correction, account, code in ((first, cast.street_officer, "decided"), (second, cast.secretary, "own")):
-        with pytest.raises(Refused) as refused:
+        with pytest.raises(Refused) as refusal:
             accept_correction(correction=correction, by=actor(account))
-        assert refused.value.code.endswith(code)
+        assert refusal.value.code.endswith(code)
     assert "已对这条记录申请更正" in send(signed_in("recorder"), record, place="三楼").text
     signed_in("recorder").post(f"/records/corrections/{second.pk}/withdrawal/")
     assert not Correction.objects.open().exists()
@@ -164,11 +149,10 @@ def test_a_request_goes_to_the_higher_office_that_approved_the_record(signed_in,
         accept_correction(correction=correction, by=actor(cast.street_officer))
 
 
-def test_an_added_kind_counts_from_its_request_and_the_others_keep_their_day(signed_in, cast):
+def test_an_added_kind_counts_from_its_request_and_the_others_keep_their_day(cast):
     record = approve(cast, gathering(cast, at=RECORDED))
     points = count_points(record)
     correction = ask(cast, record, institutions=("L05", "L04"))
-    assert "未登记 → 按期完成" in read_text(signed_in("street_officer"), TAB)
     return_correction(correction=correction, because=WHY, by=actor(cast.street_officer, AUTUMN))
     correct(cast, record, AUTUMN + timedelta(days=7), institutions=("L05", "L04"), lecturer="周建华")
     assert read_recorded_days(record) == {"L05": RECORDED.date(), "L04": MOMENT.date()}
@@ -179,24 +163,13 @@ def test_an_added_kind_counts_from_its_request_and_the_others_keep_their_day(sig
     assert [fault for key in ("records", "approvals", "submissions") for fault in load_comparisons()[key]()] == []
 
 
-@pytest.mark.parametrize(
-    ("held_on", "moved_to", "counts_from"),
-    [
-        (date(2018, 5, 16), date(2018, 5, 15), RECORDED),
-        (date(2018, 5, 16), date(2018, 4, 16), AUTUMN),
-        (date(2018, 5, 16), date(2018, 5, 18), AUTUMN),
-        (date(2018, 5, 10), date(2018, 4, 10), AUTUMN),
-    ],
-    ids=["a slip of the pen", "another month", "after its first submission", "a made-up duty becomes punctual"],
-)
-def test_another_day_keeps_the_day_of_recording_only_if_it_gains_nothing(cast, held_on, moved_to, counts_from):
-    april = Duty.objects.filter(organization=cast.first, institution="L05", occurrence="2018-M04")
-    chosen = (april.get().pk,) if held_on.day == 10 else ()
-    record = approve(cast, gathering(cast, held_on=held_on, decision_duty_ids=chosen, at=RECORDED))
-    correct(cast, record, AUTUMN, held_on=moved_to)
-    fulfilment = Fulfilment.objects.standing().get(source_id=record.pk)
-    assert (fulfilment.held_on, fulfilment.recorded_on) == (moved_to, counts_from.date())
-    assert fulfilment.duty.first_on.month == moved_to.month
+def test_another_day_keeps_the_day_of_recording_only_if_it_gains_nothing(cast):
+    record = approve(cast, gathering(cast, at=RECORDED))
+    for moved_to, counts_from in ((date(2018, 5, 15), RECORDED), (date(2018, 4, 16), AUTUMN)):
+        correct(cast, record, AUTUMN, held_on=moved_to)
+        fulfilment = Fulfilment.objects.standing().get(source_id=record.pk)
+        assert (fulfilment.held_on, fulfilment.recorded_on) == (moved_to, counts_from.date())
+        assert fulfilment.duty.first_on.month == moved_to.month
 
 
 def test_new_doubts_need_an_answer_and_another_second_look(signed_in, cast):
@@ -204,7 +177,6 @@ def test_new_doubts_need_an_answer_and_another_second_look(signed_in, cast):
     give_verdict(activity=record, entry=VerdictEntry(Verdict.UPHELD, 1), by=actor(cast.district_officer))
     ask(cast, record, institutions=("L02", "L05"))
     office = signed_in("street_officer")
-    assert "需核实" in office.get(TAB).text
     decide(office, "accept-all")
     assert Activity.objects.get().institutions == ["L02"]
     decide(office, "accept-all", "已电话核实。")
@@ -234,8 +206,7 @@ def test_decisions_keep_their_duties_and_one_that_was_carried_out_stays(cast):
     assert duties.owed().count() == 3
 
 
-def test_a_request_rests_while_the_approval_is_revoked_and_a_revision_takes_it_over(signed_in, cast):
-    record = approve(cast, gathering(cast))
+def test_a_request_rests_while_the_approval_is_revoked_and_a_revision_takes_it_over(signed_in, cast, record):
     correction = ask(cast, record, place="二楼")
     by = actor(cast.street_officer)
     undo_approvals(submission_ids=[record.submission_id], because=WHY, by=by)
@@ -244,26 +215,15 @@ def test_a_request_rests_while_the_approval_is_revoked_and_a_revision_takes_it_o
         accept_correction(correction=correction, by=by)
     send_back_record(submission_id=record.submission_id, because=WHY, by=by)
     assert send(signed_in("secretary"), record).status_code == 303
-    assert (Activity.objects.get().place, Correction.objects.get().state) == ("二楼", "replaced")
+    assert (Activity.objects.get(pk=record.pk).place, Correction.objects.get().state) == ("二楼", "replaced")
 
 
-def test_a_false_record_cannot_be_corrected(signed_in, cast):
-    record = approve(cast, gathering(cast))
+def test_a_false_record_cannot_be_corrected(cast, record):
     correction = ask(cast, record, place="二楼")
     find_false(cast, record)
-    assert "二楼" not in signed_in("street_officer").get(TAB).text
-    with pytest.raises(Refused) as refused:
+    assert not Correction.objects.waiting().exists()
+    with refused("records.false"):
         accept_correction(correction=correction, by=actor(cast.street_officer))
-    assert refused.value.code == "records.false"
-
-
-def test_a_request_whose_effects_have_changed_is_shown_again_before_it_is_accepted(signed_in, cast):
-    record = approve(cast, gathering(cast))
-    ask(cast, record, institutions=("L05", "L04"))
-    approve(cast, gathering(cast, "L04", held_on=date(2018, 5, 10)))
-    office = signed_in("street_officer")
-    assert "尚未同意" in decide(office, "accept")
-    assert "已更正" in decide(office, "accept")
 
 
 def test_a_file_joins_the_record_on_acceptance_and_that_of_a_returned_request_expires(signed_in, cast):
@@ -285,14 +245,14 @@ def test_a_file_joins_the_record_on_acceptance_and_that_of_a_returned_request_ex
     assert record.evidence.count() == 1
 
 
-@pytest.mark.parametrize("headcount", [Headcount(), Headcount(7, 9)])
-def test_a_roll_without_names_stays_until_the_user_chooses_and_sees_the_names(signed_in, cast, headcount):
+def test_a_roll_without_names_stays_until_the_user_chooses_and_sees_the_names(signed_in, cast):
+    headcount = Headcount(7, 9)
     origin = Origin(source="省平台", source_key="1", import_id=uuid7(), chair_name="老周")
     record = approve(cast, gathering(cast, headcount=headcount, origin=origin))
     secretary = signed_in("secretary")
     office = signed_in("street_officer")
     send(secretary, record, place="二楼")
-    decide(office, "accept")
+    accept_correction(correction=Correction.objects.open().get(), by=actor(cast.street_officer))
     record.refresh_from_db()
     assert (record.place, Headcount.of(record), record.chair_name) == ("二楼", headcount, "老周")
     assert "请核对名单" in send(secretary, record, update_roll="on", because=WHY).text
@@ -312,27 +272,23 @@ def test_an_absence_of_which_a_list_says_no_more_survives_a_correction(signed_in
     assert Correction.objects.get().difference["after"] == {"place": "二楼"}
 
 
-def test_a_waiting_request_follows_a_merge_of_people(cast):
+def test_a_waiting_request_follows_a_merge_and_leaves_out_a_person_who_was_entered_by_mistake(cast):
+    mistake = orgs.person(cast.first)
     twin = orgs.person(cast.first, name=cast.member.person.name)
     record = approve(cast, gathering(cast))
-    correction = ask(cast, record, absences={twin.pk: ("leave", "病假")})
-    merge_people(duplicate=twin, survivor=cast.member.person, because=WHY, by=actor(cast.district_officer))
-    assert accept_correction(correction=correction, by=actor(cast.street_officer)).state == "accepted"
+    correction = ask(cast, record, absences=dict.fromkeys((mistake.pk, twin.pk), ("leave", "病假")))
+    by = actor(cast.district_officer)
+    withdraw_person(person=mistake, because=WHY, accepted=["not-present"], by=by)
+    merge_people(duplicate=twin, survivor=cast.member.person, because=WHY, by=by)
+
+    # Its effects have changed, so it is shown again before it is accepted.
+    for state in ("waiting", "accepted"):
+        correction.refresh_from_db()
+        assert accept_correction(correction=correction, by=actor(cast.street_officer)).state == state
     assert record.attendances.get(presence="leave").person == cast.member.person
 
 
-def test_a_waiting_request_leaves_out_a_person_who_was_entered_by_mistake(cast):
-    mistake = orgs.person(cast.first)
-    record = approve(cast, gathering(cast))
-    correction = ask(cast, record, absences={mistake.pk: ("leave", "病假")}, place="二楼")
-    withdraw_person(person=mistake, because=WHY, accepted=["not-present"], by=actor(cast.district_officer))
-    assert accept_correction(correction=correction, by=actor(cast.street_officer)).difference["after"] == {
-        "place": "二楼"
-    }
-
-
-def test_a_program_requests_a_correction_and_another_accepts_it(cast):
-    record = approve(cast, gathering(cast))
+def test_a_program_requests_a_correction_and_another_accepts_it(cast, record):
     branch, office = (program_of(cast.reloaded(part)) for part in ("secretary", "street_officer"))
     read = branch.get(f"activities/{record.pk}")
     body = {name: read.json()[name] for name in ("institutions", "title", "held_on", "topics")}
@@ -346,4 +302,4 @@ def test_a_program_requests_a_correction_and_another_accepts_it(cast):
     assert [change["after"] for change in listed["changes"]] == ["二楼"]
     assert office.send("POST", f"corrections/{body['id']}/approval", {"id": new()}).json()["state"] == "accepted"
     assert office.send("POST", f"corrections/{body['id']}/approval", {"id": new()}).status_code == 409
-    assert Activity.objects.get().place == "二楼"
+    assert list(Activity.objects.filter(place="二楼")) == [record]

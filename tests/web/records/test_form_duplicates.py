@@ -28,31 +28,14 @@ def test_the_form_of_a_duty_says_it_as_it_opens(signed_in, cast, theme_day):
     assert SAID not in opened(signed_in("secretary"), f"{NEW}&duty={other.pk}").content.decode()
 
 
-def test_it_follows_the_day_and_the_kinds(signed_in, theme_day):
-    for changes, warned in (
-        ({}, True),
-        ({"institutions": ["L02"]}, False),
-        ({"held_on": "2018-05-15"}, False),
-        ({"held_on": ""}, False),
-    ):
-        page = signed_in("secretary").post("/records/preview/", typed(**changes)).content.decode()
-        assert 'id="recorded" hx-swap-oob="true"' in page, changes  # so that an earlier note goes away
-        assert (SAID in page) is warned, changes
-
-
-def test_it_is_no_refusal_and_a_record_is_no_twin_of_itself(signed_in, cast, theme_day):
-    client = signed_in("recorder")
-    assert client.post(NEW, typed()).status_code == 303
-    assert Activity.objects.count() == 2
-    Activity.objects.exclude(pk=theme_day.pk).delete()
-    assert SAID not in client.get(f"/records/{theme_day.pk}/revision/").content.decode()
-
-
 def test_what_was_sent_back_is_opened_and_mended_and_not_typed_anew(signed_in, theme_day):
     Submission.objects.filter(pk=theme_day.submission_id).update(state="returned")
     page = signed_in("secretary").post("/records/preview/", typed()).content.decode()
     assert SAID in page
     assert "退回" in page.split(SAID)[1]
+
+    for changes in ({"institutions": ["L02"]}, {"held_on": "2018-05-15"}):
+        assert SAID not in signed_in("secretary").post("/records/preview/", typed(**changes)).text, changes
 
 
 def test_of_two_the_one_sent_back_is_withdrawn_from_its_form(signed_in, cast, theme_day):

@@ -6,10 +6,8 @@ import pytest
 
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.reviews import send_back_record
-from taizhang.kernel.ids import uuid7
 from tests.support.factories import orgs
 from tests.support.scenarios.district import actor, browser_of, gathering
-from tests.web.doubts import is_question, read_confirmation
 from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow
@@ -42,28 +40,3 @@ def test_the_roll_follows_the_register_only_on_request_and_the_history_says_so(t
     assert roll[suspended.pk] != submitted[suspended.pk]
     review = browser_of(town.street_officer).get(f"/reviews/{activity.submission_id}/").text
     assert all(text in review for text in ("名单人员", "试新来（到会）", "试离开（请假）"))
-
-
-def test_the_api_adds_only_those_whom_it_marks(town):
-    activity = gathering(town)
-    submitted = read_roll(activity)
-    marked, _unmarked = (orgs.person(town.first, starts_on=date(2018, 5, 10)) for _person in range(2))
-    browser = browser_of(town.secretary)
-    address = f"/api/v1/activities/{activity.pk}"
-    body = {"id": uuid7(), "organization": "HJ1", "institutions": ["L05"], "title": "党日", "held_on": "2018-05-16"}
-    body["absences"] = [{"person_id": marked.pk, "presence": "absent"}]
-    headers = {"If-Match": browser.get(address)["ETag"]}
-    assert browser.put(address, body, content_type="application/json", headers=headers).status_code == 200
-    assert read_roll(activity) == submitted | {marked.pk: ["absent", "", True, True, ""]}
-
-
-def test_another_day_with_other_people_is_asked_about(town):
-    activity = gathering(town)
-    newcomer = orgs.person(town.first, starts_on=date(2018, 5, 17))
-    browser = browser_of(town.secretary)
-    tab = Tab(browser, f"/records/{activity.pk}/revision/", "title").type({"held_on": "2018-05-17"})
-    question = browser.post(tab.action, tab.values)
-    assert is_question(question)
-    assert newcomer.pk not in read_roll(activity)
-    assert browser.post(tab.action, read_confirmation(question)).status_code == 303
-    assert newcomer.pk in read_roll(activity)

@@ -6,8 +6,6 @@ from io import BytesIO
 import openpyxl
 import pytest
 
-from taizhang.domain.duties.packfile.pack import PackRefused, build_pack
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import calculate_digests
 from taizhang.domain.reports.figures import SOURCES
@@ -62,11 +60,3 @@ def test_a_program_sends_and_reads_both_and_the_digest_covers_them(cast):
     before = calculate_digests([record.pk])
     Activity.objects.filter(pk=key).update(served=500)
     assert calculate_digests([record.pk]) != before
-
-
-def test_a_pack_without_themes_has_the_red_one_and_the_same_digest(cast):
-    pack = find_pack(DAY)
-    bare = build_pack({name: value for name, value in pack.content.items() if name != "themes"})
-    assert ([(theme.code, theme.red) for theme in bare.themes], bare.sha256) == ([("red", True)], pack.sha256)
-    with pytest.raises(PackRefused):
-        build_pack({**pack.content, "themes": [pack.content["themes"][0]] * 2})

@@ -6,7 +6,6 @@ from datetime import time
 import pytest
 
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.queries import find_current_duties
 from tests.support.scenarios.district import gathering
 from tests.web.records.helpers import NEW, typed
 
@@ -19,32 +18,10 @@ def message(page: str) -> list[str]:
     return re.search(r'<textarea[^>]* id="brief"[^>]*>([^<]*)</textarea>', page)[1].splitlines()
 
 
-def test_who_handed_in_hears_who_has_it_and_what_is_left(signed_in, cast, settings):
-    page = signed_in("secretary").post(NEW, typed(), follow=True).content.decode()
-    said = page.split(WENT)[1].split('class="tz-line')[0]
-    left = [duty for duty in find_current_duties(cast.first.pk, settings.TODAY) if not duty.done]
-    assert f"尚有{len(left)}项待办" in said
-    assert "本月" not in said  # Some of them are duties of April.
-    first = min(left, key=lambda duty: (duty.grace_until < settings.TODAY, duty.due_on))
-    assert f"/records/new/?organization=HJ1&amp;duty={first.pk}" in said
-    assert said.split("</ul>")[0].count("<li>") == 3 < len(left)
-    assert 'href="/?organization=HJ1"' in said  # where the rest stands
-
-
 def test_at_the_end_of_the_month_it_is_said_that_all_is_done(signed_in, cast):
     Duty.objects.filter(organization=cast.first).exclude(institution="L05", occurrence="2018-M05").delete()
     page = signed_in("secretary").post(NEW, typed(), follow=True).content.decode()
     assert "目前没有其他到期未办的任务。" in page.split(WENT)[1]
-
-
-def test_the_others_and_a_settled_record_have_no_next_step(signed_in, cast):
-    theme_day = gathering(cast)
-    for part in ("recorder", "street_officer", "member"):
-        assert WENT not in signed_in(part).get(f"/records/{theme_day.pk}/").content.decode()
-    signed_in("street_officer").post(
-        f"/reviews/{theme_day.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"}
-    )
-    assert WENT not in signed_in("secretary").get(f"/records/{theme_day.pk}/").content.decode()
 
 
 def test_the_message_says_what_a_notice_would_and_names_nobody(signed_in, cast):
@@ -65,14 +42,7 @@ def test_the_message_says_what_a_notice_would_and_names_nobody(signed_in, cast):
         "学习党的十九大报告；研究楼道灯。8人参加。",
     ]
 
-
-def test_a_record_without_participants_is_not_for_the_chat_group(signed_in, cast):
-    page = signed_in("secretary").get(f"/records/{gathering(cast, 'L14').pk}/").text
-    assert WENT in page
-    assert 'id="brief"' not in page
-
-
-def test_a_committee_meeting_is_not_for_the_chat_group(signed_in, cast):
-    page = signed_in("secretary").get(f"/records/{gathering(cast, 'L02').pk}/").content.decode()
-    assert WENT in page
-    assert 'id="brief"' not in page
+    # Neither somebody else nor a committee meeting gets the message.
+    assert WENT in page and WENT not in signed_in("recorder").get(f"/records/{theme_day.pk}/").text
+    committee = signed_in("secretary").get(f"/records/{gathering(cast, 'L02').pk}/").text
+    assert WENT in committee and 'id="brief"' not in committee

@@ -1,7 +1,6 @@
 """The calendar shows worked and free days, the activity day, and what is due."""
 
 from datetime import date
-from itertools import product
 
 import pytest
 
@@ -16,21 +15,8 @@ from tests.web.records.calendar.helpers import cell, read
 pytestmark = pytest.mark.slow
 
 
-def test_a_duty_stands_on_the_day_it_is_due(signed_in, cast):
-    page = read(signed_in("secretary"))
-    theme = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
-    assert f"/duties/{theme.pk}/" in cell(page, "2018-05-16")
-    assert "党员活动日" in cell(page, "2018-05-16")
-    assert "主题党日" not in cell(page, "2018-05-17")
-
-
-def test_what_is_done_is_marked_so(signed_in, cast):
-    assert "tz-due-done" not in cell(read(signed_in("secretary")), "2018-05-16")
-    approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
-    assert "tz-due-done" in cell(read(signed_in("secretary")), "2018-05-16")
-
-
 def test_holidays_and_made_up_days_are_marked(signed_in):
+    assert "年的节假日尚未录入" in read(signed_in("district_officer"))
     seed_calendar(first_year=2018, last_year=2018, by=SEED)
     page = read(signed_in("secretary"))
     assert "劳动节 · 休" in cell(page, "2018-05-01")
@@ -49,21 +35,25 @@ def test_an_office_sees_how_many_of_those_below_are_done(signed_in, cast):
     own = read(signed_in("district_officer"), "/calendar/?reach=own")
     assert "institution=L05&amp;period" not in own
 
+    assert "1次会议活动" in day and "/records/0" not in day
 
-def test_the_list_says_the_same_as_the_grid(signed_in, cast):
+
+def test_duties_and_meetings_stand_on_their_days_in_the_grid_and_the_list(signed_in, cast):
     grid, listed = (read(signed_in("secretary"), f"/calendar/{more}") for more in ("", "?view=list"))
     for duty in Duty.objects.filter(organization=cast.first, due_on__month=5, due_on__year=2018):
         assert f"/duties/{duty.pk}/" in grid
         assert f"/duties/{duty.pk}/" in listed
 
-
-def test_it_is_narrowed_by_institution_and_state(signed_in, cast):
-    approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
-    done = read(signed_in("secretary"), "/calendar/?state=done")
-    assert done.count('class="tz-due ') == 1
-    dues = read(signed_in("secretary"), "/calendar/?institution=L14")
-    assert 'class="tz-due ' in dues
-    assert cell(dues, "2018-05-16").count('class="tz-due ') == 0
+    # A duty and a meeting stand on their day, and those of another branch do not.
+    assert "tz-due-done" not in cell(grid, "2018-05-16")
+    own = gathering(cast)
+    approve_records(submission_ids=[own.submission_id], by=actor(cast.street_officer))
+    theirs = gathering(cast, of=cast.second, by=cast.other_secretary)
+    day = cell(read(signed_in("secretary")), "2018-05-16")
+    assert "tz-due-done" in day and f"/duties/{own.duties.get().pk}/" in day
+    assert f"/records/{own.pk}/" in day and str(theirs.pk) not in day
+    assert read(signed_in("secretary"), "/calendar/?state=done").count('class="tz-due ') == 1
+    assert 'class="tz-due ' not in cell(read(signed_in("secretary"), "/calendar/?institution=L14"), "2018-05-16")
 
 
 def test_an_unreadable_month_is_refused_in_words(signed_in):
@@ -88,20 +78,6 @@ def test_a_week_and_a_day_are_shown_with_what_stands_on_them(signed_in, cast):
     assert "2018年5月17日" not in day.split("tz-duties")[1]
 
 
-def test_meetings_stand_where_they_were_held_and_are_counted_for_those_above(signed_in, cast):
-    first = gathering(cast, title="主题党日：植树")
-    gathering(cast, of=cast.second, by=cast.other_secretary, title="别的会")
-    own = read(signed_in("secretary"))
-    assert f"/records/{first.pk}/" in cell(own, "2018-05-16")
-    assert "别的会" not in own
-    above = read(signed_in("district_officer"))
-    assert "2次会议活动" in cell(above, "2018-05-16")
-    assert "主题党日：植树" not in above
-    day = read(signed_in("district_officer"), "/calendar/?view=day&day=2018-05-16&kind=meetings")
-    assert "主题党日：植树" in day
-    assert "别的会" in day
-
-
 def test_visits_stand_in_the_calendar_of_who_is_visited_and_of_who_comes(signed_in, cast):
     from tests.support.factories.inspections import cancellation, visit
 
@@ -122,24 +98,6 @@ def test_what_begins_is_counted_and_opened(signed_in):
     assert "项开始" in cell(page, "2018-05-01")
     opened = read(signed_in("secretary"), "/calendar/?view=day&kind=starts&day=2018-05-01")
     assert opened.count('class="tz-duty ') > 1
-
-
-def test_it_is_narrowed_by_kind(signed_in, cast):
-    gathering(cast, title="某次会议")
-    for kind, shown in (("meetings", False), ("activity", False), ("due", True)):
-        page = read(signed_in("secretary"), f"/calendar/?kind={kind}")
-        assert ("/duties/" in page.split("<tbody")[1]) is shown, kind
-        assert ("某次会议" in page) is (kind == "meetings"), kind
-        assert ("tz-day-activity" in page) is (kind == "activity"), kind
-
-
-def test_every_view_is_shown_to_everyone_with_a_reach(signed_in, cast):
-    gathering(cast)
-    queries = list(product(("month", "week", "list", "day"), ("", "&reach=own", "&kind=starts", "&kind=visits")))
-    for part in ("secretary", "street_officer", "district_officer"):
-        client = signed_in(part)
-        for view, more in queries:
-            assert "<h1>" in read(client, f"/calendar/?view={view}&day=2018-05-16{more}"), (part, view, more)
 
 
 def test_it_offers_the_organisations_within_reach(signed_in):

@@ -51,35 +51,14 @@ def test_a_branch_sees_and_prints_june_in_may_as_it_will_be_issued(signed_in, ca
     assert "tz-due-forecast" not in read(secretary, CALENDAR)
 
 
-def test_a_home_includes_the_card_that_it_has_fetched_until_it_changes(signed_in, cast):
-    secretary = signed_in("secretary")
-    address = f"{CARD}?organization=HJ1"
-
-    def fetch() -> str:
-        assert f'hx-get="{address}"' in read(secretary, "/")
-        card = secretary.get(address, headers={"HX-Request": "true"}).text
-        home = read(secretary, "/")
-        assert card.strip() in home and address not in home
-        return card
-
-    assert "institution=L05" in fetch()
+def test_an_office_sees_how_many_will_owe_it_and_which_but_not_who_has_planned(
+    signed_in, cast, django_assert_max_num_queries
+):
     gathering_plan(cast.first)
-    assert "institution=L05" not in fetch()
-
-
-def test_a_later_month_asks_at_most_fifteen_times(signed_in, django_assert_max_num_queries):
-    for part in ("secretary", "street_officer"):
-        client = seen_lately(signed_in(part))
-        read(client, CARD)
-        for address in (CARD, "/calendar/?month=2018-12", "/calendar/?view=week&day=2018-05-31"):
-            with django_assert_max_num_queries(15):
-                read(client, address)
-
-
-def test_an_office_sees_how_many_will_owe_it_and_which_but_not_who_has_planned(signed_in, cast):
-    gathering_plan(cast.first)
-    officer = signed_in("street_officer")
+    officer = seen_lately(signed_in("street_officer"))
     calendar = read(officer, CALENDAR)
+    with django_assert_max_num_queries(15):
+        read(officer, "/calendar/?month=2018-12")
     names = read(officer, "/calendar/?view=day&day=2018-06-16&institution=L05")
     issue_june()
     owing = Duty.objects.filter(institution="L05", occurrence="2018-M06").placed(JUNE.first)

@@ -34,10 +34,11 @@ def test_a_plan_is_announced_changed_called_off_and_restored(signed_in, cast):
     secretary = signed_in("secretary")
     member = signed_in("member")
     sent = {**TYPED, "id": uuid7()}
+    theirs = gathering_plan(cast.second, day=date(2018, 6, 15), place="别处", theme="别的支部")
     assert 'value="2018-06-16"' in read(secretary, NEW)
     for _twice in range(2):
         assert secretary.post(NEW, sent).status_code == 303
-    plan = GatheringPlan.objects.get()
+    plan = GatheringPlan.objects.exclude(pk=theirs.pk).get()
     address = f"/calendar/plans/{plan.pk}/"
     assert re.fullmatch(
         "【通知】汇金社区第一支部：主题党日\n时间：2018年6月15日.*09:00\n地点：社区二楼\n主题：<i>誓词</i>\n.*/me/",
@@ -46,7 +47,8 @@ def test_a_plan_is_announced_changed_called_off_and_restored(signed_in, cast):
     assert 'value="2018-07-16"' in read(secretary, NEW)
     assert "institution=L05&amp;day" not in read(secretary, "/calendar/?month=2018-06&view=list")
     assert address in cell(read(secretary, "/calendar/?month=2018-06"), "2018-06-15")
-    assert address in read(secretary, "/calendar/next-month/")
+    card = read(secretary, "/calendar/next-month/")
+    assert address in card and str(theirs.pk) not in card
     assert "<td>09:00</td>" in read(secretary, "/paper/sheets/?organization=HJ1&period=2018-M06")
     own = read(member, "/me/")
     assert "&lt;i&gt;誓词" in own and "6月15日" in own and "6月16日" not in own
@@ -94,8 +96,7 @@ def test_a_meeting_of_the_committee_is_shown_to_its_members_only(signed_in, cast
     assert "研究发展对象" not in own and "别的支部" not in own and "6月16日" in own
 
 
-@pytest.mark.parametrize("way", ["plan", "duty"])
-def test_on_its_day_it_becomes_the_record_once_with_the_leave_on_the_roll(signed_in, cast, settings, way):
+def test_on_its_day_it_becomes_the_record_once_with_the_leave_on_the_roll(signed_in, cast, settings):
     plan = gathering_plan(cast.first, day=date(2018, 5, 25))
     member = signed_in("member")
     for day in ("2018-05-26", "2018-05-25"):
@@ -106,9 +107,12 @@ def test_on_its_day_it_becomes_the_record_once_with_the_leave_on_the_roll(signed
     assert f"plan={plan.pk}" not in read(secretary, "/")
 
     settings.TODAY = plan.day
-    assert f"plan={plan.pk}" in read(secretary, "/")
-    key = plan.pk if way == "plan" else duties.duty(cast.first.placements.get()).pk
-    form = secretary.get(f"/records/new/?organization=HJ1&{way}={key}", follow=True).text
+    theirs = gathering_plan(cast.second, day=plan.day, theme="别的支部")
+    home = read(secretary, "/")
+    assert f"plan={plan.pk}" in home and str(theirs.pk) not in home
+    duty = duties.duty(cast.first.placements.get())
+    assert plan.theme in secretary.get(f"/records/new/?organization=HJ1&duty={duty.pk}", follow=True).text
+    form = secretary.get(f"/records/new/?organization=HJ1&plan={plan.pk}", follow=True).text
     for name, value in (("title", plan.theme), ("held_on", plan.day), ("starts_at", "09:00"), ("place", plan.place)):
         assert re.search(f'<input(?=[^>]*name="{name}")[^>]*value="{value}"', form), name
     assert re.findall(r'name="absent" value="([^"]+)"[^>]* checked', form) == [str(cast.member.person_id)]
@@ -119,7 +123,7 @@ def test_on_its_day_it_becomes_the_record_once_with_the_leave_on_the_roll(signed
     assert second.redirect_chain[-1][0] == f"/records/{Activity.objects.get().pk}/"
     assert f"plan={plan.pk}" not in read(secretary, "/")
     secretary.post(f"/calendar/plans/{plan.pk}/cancellation/")
-    assert GatheringPlan.objects.standing().exists()
+    assert GatheringPlan.objects.standing().count() == 2
 
 
 def test_a_record_entered_in_another_way_settles_the_plan_but_that_of_another_plan_does_not(cast):

@@ -25,7 +25,15 @@ def officer(signed_in):
     return signed_in("district_officer")
 
 
-def test_a_year_is_listed_with_words_and_sources(signed_in):
+def test_a_year_is_listed_with_its_sources_for_those_who_cannot_change_it(signed_in):
+
+    # Only the district office changes them.
+    for part in ("secretary", "street_officer", "leader", "member"):
+        browser = signed_in(part)
+        for address in (CHANGES, "/calendar/workdays/loading/"):
+            assert browser.post(address, {**GIVEN, "lines": "2018-06-18 休 端午节"}).status_code == 403
+        assert not CalendarDay.objects.exists(), part
+
     seed_calendar(first_year=2018, last_year=2018, by=SEED)
     page = said(signed_in("secretary").get("/calendar/workdays/?year=2018"))
     assert "劳动节" in page
@@ -95,23 +103,3 @@ def test_a_file_that_is_no_workbook_is_refused_in_words(officer):
         answer = officer.post(CHANGES, {**GIVEN, "lines": "", "file": SimpleUploadedFile("假日.xlsx", content)})
         assert answer.status_code == 422, content
         assert not CalendarDay.objects.exists(), content
-
-
-def test_nobody_else_changes_them(signed_in):
-    for part in ("secretary", "street_officer", "leader", "member"):
-        browser = signed_in(part)
-        for address in (CHANGES, "/calendar/workdays/loading/"):
-            assert browser.post(address, {**GIVEN, "lines": "2018-06-18 休 端午节"}).status_code == 403
-        assert not CalendarDay.objects.exists(), part
-
-
-def test_whoever_may_enter_holidays_is_told_that_they_are_missing(signed_in, settings):
-    def told(who: str, page: str) -> bool:
-        return "年的节假日尚未录入" in said(signed_in(who).get(page))
-
-    assert told("district_officer", "/calendar/")
-    assert not told("secretary", "/calendar/")
-    seed_calendar(first_year=2018, last_year=2018, by=SEED)
-    assert not told("district_officer", "/calendar/")
-    settings.TODAY = date(2018, 11, 5)
-    assert told("district_officer", "/")

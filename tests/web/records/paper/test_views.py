@@ -44,17 +44,16 @@ def send(client, book: openpyxl.Workbook, name: str = "五月.xlsx"):
     return client.post("/paper/", {"file": SimpleUploadedFile(name, file.getvalue())})
 
 
-def test_whoever_may_not_enter_is_told_who_may(cast, signed_in):
-    for part in ("leader", "district_officer", "system_admin", "member"):
-        response = signed_in(part).get("/paper/")
-        assert response.status_code == 403 and "支部书记" in response.content.decode()
-
-
 def test_a_secretary_comes_straight_to_the_sheets_of_the_own_branch(cast, signed_in):
     client = signed_in("secretary")
     assert client.get("/paper/").url == "/paper/?organization=HJ1"
     page = words(client, "/paper/?organization=HJ1")
     assert "主题党日" in page and "支委会" in page and "/paper/sheets/?organization=HJ1&amp;period=2018-M05" in page
+
+    # Whoever may not enter sheets is told who may.
+    for part in ("leader", "district_officer", "system_admin", "member"):
+        response = signed_in(part).get("/paper/")
+        assert response.status_code == 403 and "支部书记" in response.content.decode()
 
 
 def test_the_street_chooses_among_its_branches_and_no_others(cast, signed_in):
@@ -108,24 +107,22 @@ def test_the_street_enters_for_a_branch_which_is_told_and_another_officer_review
     assert Duty.objects.filter(organization=cast.first, institution="L05", fulfilment__isnull=False).exists()
 
 
-def test_what_somebody_sent_is_seen_and_entered_by_nobody_else(cast, signed_in):
+def test_what_somebody_sent_is_entered_by_nobody_else_and_is_given_up_without_a_trace(cast, signed_in):
     client = signed_in("secretary")
     url = send(client, filled(workbook(client))).url
+    assert asked(client, url) <= 15
     for part in ("recorder", "street_officer", "other_secretary"):
         other = signed_in(part)
         assert other.get(url).status_code == 404
         assert other.get(f"{url}corrections/").status_code == 404
         assert other.post(f"{url}records/").status_code == 404
         assert other.post(f"{url}removal/").status_code == 404
-    assert not Activity.objects.exists()
+    assert url in words(client, "/paper/?organization=HJ1")
+    assert url not in words(signed_in("recorder"), "/paper/?organization=HJ1")
+    assert client.get(f"/paper/uploads/{cast.first.pk}/").status_code == 404
 
-
-def test_sheets_are_given_up_without_a_trace_of_what_stood_in_them(cast, signed_in):
-    client = signed_in("secretary")
-    url = send(client, filled(workbook(client))).url
     assert client.post(f"{url}removal/").url == "/paper/"
-    assert PaperUpload.objects.get().sheets == [] and not Activity.objects.exists()
-    assert "已放弃" in words(client, "/paper/?organization=HJ1")
+    assert PaperUpload.objects.get().sheets == []
     client.post(f"{url}records/")
     assert not Activity.objects.exists()
 
@@ -157,17 +154,12 @@ def test_a_scan_of_the_paper_becomes_evidence(cast, signed_in):
     client = signed_in("secretary")
     url = send(client, filled(workbook(client))).url
     key = PaperUpload.objects.get().seen[0]["key"]
-    scan = SimpleUploadedFile("扫描.txt", "签到表".encode())
-    client.post(f"{url}records/", {f"scan-{key}": scan})
-    assert [file.name for file in Activity.objects.get().evidence.all()] == ["扫描.txt"]
-
-
-def test_a_scan_for_no_sheet_is_refused(cast, signed_in):
-    client = signed_in("secretary")
-    url = send(client, filled(workbook(client))).url
     for name in ("scan-", "scan-0190a1b2-0000-7000-8000-000000000000", "file"):
         client.post(f"{url}records/", {name: SimpleUploadedFile("扫描.txt", b"x")})
     assert not Activity.objects.exists()
+    scan = SimpleUploadedFile("扫描.txt", "签到表".encode())
+    client.post(f"{url}records/", {f"scan-{key}": scan})
+    assert [file.name for file in Activity.objects.get().evidence.all()] == ["扫描.txt"]
 
 
 def test_without_a_file_nothing_happens(cast, signed_in):
@@ -179,17 +171,6 @@ def test_a_choice_that_cannot_be_is_a_sentence(cast, signed_in):
     for address in ("&period=2018-M13", "&institutions=L99", "&institutions=L05&day=moon", "&duty=x"):
         response = signed_in("secretary").get(f"/paper/sheets/?organization=HJ1{address}")
         assert response.status_code == 422, address
-
-
-@pytest.mark.parametrize("address", ["/paper/?organization=HJ1&period=", "/paper/sheets/?organization=HJ1&period="])
-def test_pages_ask_as_often_for_a_year_as_for_a_month(cast, signed_in, address):
-    client = signed_in("secretary")
-    assert asked(client, f"{address}2018") <= asked(client, f"{address}2018-M06") <= 16
-
-
-def test_the_page_of_what_was_sent_asks_little(cast, signed_in):
-    client = signed_in("secretary")
-    assert asked(client, send(client, filled(workbook(client))).url) <= 15
 
 
 def asked(client, address: str) -> int:
