@@ -11,7 +11,7 @@ TODAY = date(2018, 5, 31)
 
 
 @pytest.fixture
-def town(db, settings):
+def detailed_town(db, settings):
     """The street has 9, 4 and 3 members in its branches, and the unit 3. Only three people have any details."""
     settings.TODAY = TODAY
     cast = district()

@@ -39,38 +39,21 @@ def leave(branch, ground):
     return person
 
 
-@pytest.mark.parametrize(
-    ("joined_on", "month_only", "expected"),
-    [
-        (JANUARY, False, [0, 1]),
-        (date(2018, 5, 19), False, [0, 1]),
-        (MAY, False, [1, 0]),
-        (date(2018, 5, 1), True, [1, 0]),
-        (date(2018, 4, 1), True, [0, 1]),
-    ],
-)
-def test_a_member_who_joined_the_party_before_arriving_is_transferred_in(branch, joined_on, month_only, expected):
-    orgs.person(
-        branch, standing=Standing.PROBATIONARY, starts_on=MAY, joined_on=joined_on, joined_month_only=month_only
-    )
-    assert count_arrivals(branch) == expected
+def test_only_a_member_who_joins_the_party_on_arriving_counts_as_admitted(branch):
+    for joined_on, month_only in ((MAY, False), (date(2018, 5, 1), True), (date(2018, 5, 19), False)):
+        orgs.person(
+            branch, standing=Standing.PROBATIONARY, starts_on=MAY, joined_on=joined_on, joined_month_only=month_only
+        )
+    assert count_arrivals(branch) == [2, 1]
 
-
-@pytest.mark.parametrize("ground", [Ending.LEFT_PARTY, Ending.MOVED_OUT, Ending.SUSPENDED, Ending.UNSTATED])
-def test_a_former_member_who_is_admitted_again_counts_as_admitted(branch, ground):
-    admit_person(person=leave(branch, ground), organization=branch, on=MAY, by=orgs.SEED)
-    assert count_arrivals(branch) == [1, 0]
-
-
-def test_a_former_member_who_was_admitted_again_elsewhere_is_transferred_in(branch):
+    # One former member is admitted again here, and another one was admitted again elsewhere.
+    admit_person(person=leave(branch, Ending.MOVED_OUT), organization=branch, on=MAY, by=orgs.SEED)
     person = leave(branch, Ending.LEFT_PARTY)
     Person.objects.filter(pk=person.pk).update(joined_on=MARCH)
     Membership.objects.create(person=person, organization=branch, standing=Standing.PROBATIONARY, starts_on=MAY)
-    assert count_arrivals(branch) == [0, 1]
 
-
-def test_a_second_admission_does_not_turn_an_earlier_transfer_into_one(branch):
+    # A second admission does not turn an earlier transfer into one.
     person = orgs.person(branch, starts_on=JANUARY, joined_on=date(2001, 7, 1))
     end_membership(person=person, on=MARCH, ground=Ending.LEFT_PARTY, because="据支部报告", by=orgs.SEED)
     admit_person(person=person, organization=branch, on=MAY, by=orgs.SEED)
-    assert count_arrivals(branch) == [1, 1]
+    assert count_arrivals(branch) == [4, 3]

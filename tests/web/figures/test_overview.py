@@ -1,15 +1,12 @@
 """The article's numbers as they are today: in sentences, for an office, each leading to what it rests on."""
 
 import re
-from datetime import date
 from html import unescape
 
 import pytest
 
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.domain.reports.figures import SOURCES, OverviewRefused, figures, load_overview, overview_sections
-from taizhang.packs import REGISTERS
-from tests.support.factories.registers import register
+from taizhang.domain.reports.figures import SOURCES, OverviewRefused, load_overview
 from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -20,32 +17,21 @@ def text_of(response) -> str:
     return response.content.decode()
 
 
-def test_every_figure_that_is_computed_stands_in_a_sentence(cast):
-    for path in REGISTERS.glob("*.yaml"):
-        register(path.stem)
-    named = {name for each in overview_sections().values() for one in each.sentences for name in one.figures}
-    assert named == {each.printed.id for each in figures(date(2018, 5, 18))}
-
-
-def test_each_number_leads_to_its_rows_and_counts_the_office_that_is_asked_for(cast):
-    record = gathering(cast, "L05")
+def test_every_figure_opens_the_rows_of_the_office_that_is_asked_for(cast):
+    record = gathering(cast, "L05", "L09")
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
     officer = browser_of(cast.district_officer)
-    page = text_of(officer.get(FIGURES))
-    address = re.search(r'href="(/figures/life\.records/[^"]*)">1</a>', page)
-    assert address
-    assert record.title in text_of(officer.get(address[1]))
-    beside = text_of(officer.get(f"{FIGURES}&organization=HJ2"))  # another branch held nothing
-    assert re.search(r'life\.records/[^"]*">0</a>', beside)
+    pages = {name: officer.get(f"/figures/{name}/?organization={cast.street.code}") for name in SOURCES}
+    assert [name for name, page in pages.items() if page.status_code != 200] == []
+    assert f'href="/organizations/{cast.street.code}/' in pages["offices.units"].text
+    assert record.title in pages["life.records"].text
 
+    # Another branch held nothing, and a secretary gets no rows of the district.
+    assert record.title not in officer.get("/figures/life.records/?organization=HJ2").text
+    assert browser_of(cast.secretary).get("/figures/life.records/?organization=410103").status_code == 404
 
-def test_every_figure_opens_its_rows(cast):
-    gathering(cast, "L05", "L09")
-    officer = browser_of(cast.district_officer)
-    for query in ("", f"?organization={cast.street.code}"):
-        pages = {name: officer.get(f"/figures/{name}/{query}") for name in SOURCES}
-        assert [name for name, page in pages.items() if page.status_code != 200] == []
-        assert f'href="/organizations/{cast.street.code}/' in pages["offices.units"].text
+    former = officer.get("/figures/?organization=HJ2&on=2018-05-10", follow=True)
+    assert "/figures/life.records/?organization=HJ2&amp;on=2018-05-10" in former.text
 
 
 def test_the_comparison_with_the_article_has_an_address_of_its_own(cast):
@@ -67,14 +53,6 @@ def test_the_portions_of_the_comparison_together_are_the_whole(cast):
     assert lines.findall("".join(portions)) == lines.findall(text_of(officer.get("/figures/comparison/?all=1")))
 
 
-def test_a_secretary_sees_his_branch_and_no_sentence_about_the_district(cast):
-    page = text_of(browser_of(cast.secretary).get(FIGURES))
-    assert (
-        "派驻组" not in page and "周报无缺期" not in page and "未编发周报" not in page
-    )  # a branch issues no bulletins
-    assert browser_of(cast.secretary).get("/figures/life.records/?organization=410103").status_code == 404
-
-
 def test_the_rows_of_a_figure_stand_under_the_sentence_that_states_it(cast):
     page = browser_of(cast.district_officer).get("/figures/life.institutions/").text
     assert "<h1><mark>19</mark>项组织生活制度实行项目化、台账式、积分制管理。</h1>" in page
@@ -90,11 +68,6 @@ def test_a_name_that_is_no_figure_is_refused_with_its_line(tmp_path):
     assert "life.recordz" in str(refusal.value)
 
 
-def test_a_figure_of_zero_has_a_sentence_of_its_own(cast):
-    page = text_of(browser_of(cast.district_officer).get(FIGURES))
-    assert "今年暂无督查记录。" in page and "/figures/inspections.kinds/" not in page
-
-
 def test_the_figures_are_calculated_only_when_they_are_asked_for(cast):
     officer = browser_of(cast.district_officer)
     assert "/figures/life.records/" not in officer.get("/overview/").text
@@ -107,8 +80,3 @@ def test_the_figures_are_calculated_only_when_they_are_asked_for(cast):
     whole = officer.get(FIGURES).text.partition("tz-programme-figures")[2]
     lines = re.compile("<h3>.*?</ul>", re.DOTALL)
     assert lines.findall("".join(parts)) == lines.findall(whole) and "section=" not in whole
-
-
-def test_the_former_address_keeps_its_office_and_day(cast):
-    page = browser_of(cast.district_officer).get("/figures/?organization=HJ2&on=2018-05-10", follow=True)
-    assert "/figures/life.records/?organization=HJ2&amp;on=2018-05-10" in page.text

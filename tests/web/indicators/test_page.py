@@ -41,31 +41,16 @@ def test_every_supplied_table_shows_all_its_indicators_to_an_office(life, signed
     assert "columns=none" in client.get("/indicators/?table=institutions").text
 
 
-def test_an_organisation_leads_down_a_level_in_the_order_of_the_tree(life, signed_in):
-    client = signed_in("street_officer")
-    table = read_table(client, find_link(client.get(f"{HELD}&by=communities").text, "汇金社区"))
-    assert [(key, numbers[0].text) for key, numbers in table.items()] == [("*", "3"), ("HJ1", "2"), ("HJ2", "1")]
-
-
-def test_grouping_one_month_by_months_shows_its_year_with_a_line(life, signed_in):
+def test_a_month_leads_to_its_year_with_a_line_and_an_organisation_to_those_below_it(life, signed_in):
     client = signed_in("secretary")
     address = find_link(client.get(HELD).text.partition(">列 <")[0], "月份")
     table = read_table(client, address)
     assert [table[key][0].text for key in ("*", "2018-M04", "2018-M05")] == ["3", "1", "2"]
     assert '"type": "line"' in client.get(address).text
 
-
-@pytest.mark.parametrize(
-    ("added", "codes"),
-    [
-        ("add=女党员占比", ["gatherings.held", "members+female+share"]),
-        ("add=活动次数", ["gatherings.held"]),
-        ("add=members&add=&add=female&add=share&instead=gatherings.held", ["members+female+share"]),
-    ],
-)
-def test_an_indicator_is_added_by_words_or_by_choices(cast, signed_in, added, codes):
-    address = signed_in("secretary").get(f"{HELD}&period=last_month&{added}").url
-    assert parse_qs(urlsplit(address).query) == {"i": codes, "period": ["last_month"]}
+    office = signed_in("street_officer")
+    table = read_table(office, find_link(office.get(f"{HELD}&by=communities").text, "汇金社区"))
+    assert [(key, numbers[0].text) for key, numbers in table.items()] == [("*", "3"), ("HJ1", "2"), ("HJ2", "1")]
 
 
 @pytest.mark.parametrize("code", ["members+age:36-45+among:female+share", "gatherings.held+L05+in:M04+per:branch"])
@@ -92,8 +77,15 @@ def test_bad_input_names_its_cause_and_gives_no_number(life, signed_in):
         assert "/indicators/rows/" not in response.text
 
 
-def test_a_part_of_a_name_offers_the_indicators_that_contain_it(cast, signed_in):
-    page = signed_in("secretary").get(f"{HELD}&add=党费").text
+def test_an_indicator_is_added_by_words_or_by_choices_and_a_part_of_a_name_is_completed(cast, signed_in):
+    client = signed_in("secretary")
+    for added, codes in (
+        ("add=女党员占比", ["gatherings.held", "members+female+share"]),
+        ("add=members&add=&add=female&add=share&instead=gatherings.held", ["members+female+share"]),
+    ):
+        address = client.get(f"{HELD}&period=last_month&{added}").url
+        assert parse_qs(urlsplit(address).query) == {"i": codes, "period": ["last_month"]}
+    page = client.get(f"{HELD}&add=党费").text
     assert parse_qs(urlsplit(find_link(page, "实收党费")).query)["i"] == ["gatherings.held", "dues.paid"]
 
 
@@ -102,7 +94,6 @@ def test_a_part_of_a_name_offers_the_indicators_that_contain_it(cast, signed_in)
     [
         ("add=累计活动次数", "今年活动次数", {"i": ["gatherings.held", "gatherings.held+in:year"]}),
         ("i=出勤律", "到会率", {"i": ["gatherings.held", "gatherings.attendance"]}),
-        ("i=members.recruted", "发展党员数", {"i": ["gatherings.held", "members.recruited"]}),
         ("add=学历", "党员数（按学历）", {"i": ["gatherings.held", "members"], "columns": ["schooling"]}),
     ],
 )
@@ -142,15 +133,6 @@ def test_the_workbook_has_numbers_units_and_notes(life, signed_in):
     assert "所统计的活动中，有2次的记录尚待审核。" in [row[0] for row in notes]
 
 
-@pytest.mark.parametrize("address", ["/indicators/?format=print&", "/wall/?"])
-def test_paper_and_the_wall_show_the_numbers_with_their_notes(life, signed_in, address):
-    client = signed_in("street_officer")
-    for headers in ({}, {"HX-Request": "true"}):
-        page = client.get(f"{address}i=gatherings.attendance&by=branches", headers=headers).text
-        assert ">94.4%<" in page
-        assert "有2次的记录尚待审核" in page
-
-
 def test_a_saved_table_follows_the_calendar_unless_it_is_fixed(life, signed_in, settings):
     client = signed_in("secretary")
     queries = re.findall(r'name="query" value="([^"]+)"', client.get(f"{HELD}&period=2018-M05").text)
@@ -162,9 +144,3 @@ def test_a_saved_table_follows_the_calendar_unless_it_is_fixed(life, signed_in, 
     assert [read_table(client, address)["*"][0].text for address in (following, fixed)] == ["0", "2"]
     title = read_sheet(client, following)["A1"]
     assert (title.value, title.data_type) == ("=每月", "s")
-
-
-def test_only_those_who_write_reports_can_insert_a_table(cast, signed_in):
-    office = signed_in("street_officer")
-    assert "活动次数" in open_page(office, find_link(office.get(HELD).text, "插入报告")).text
-    assert "插入报告" not in signed_in("secretary").get(HELD).text

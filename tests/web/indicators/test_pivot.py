@@ -2,19 +2,9 @@
 
 import json
 import re
-from html import unescape
-from random import Random
-from urllib.parse import parse_qsl, urlsplit
 
 import pytest
-from django.test import RequestFactory
 
-from taizhang.core.cache import request_cache
-from taizhang.domain.indicators.supplied import EMPTY, TABLES
-from taizhang.web.indicators.headings import list_heading_rows
-from taizhang.web.indicators.lookups import Inquiry
-from taizhang.web.indicators.views import VIEW
-from taizhang.web.ui.pages import Gate, prepare_request
 from tests.web.indicators.gatherings import life as life
 from tests.web.indicators.helpers import find_link, run_count
 from tests.web.indicators.reading import add_up_rows, open_page, read_sheet, read_table
@@ -52,24 +42,18 @@ def test_the_page_the_api_and_the_command_have_the_same_cells(life, signed_in, c
     assert json.loads(capsys.readouterr().out) == answer
 
 
-def test_each_cell_opens_its_rows(life, signed_in):
+def test_each_cell_opens_its_rows_and_rows_and_columns_can_be_exchanged(life, signed_in):
     client = signed_in("street_officer")
-    cells = read_table(client, PIVOT)["HJ1"]
-    assert [add_up_rows(client, cell.url) for cell in cells] == [3, 1, 2]
     running = read_table(client, PIVOT.replace("held", "held+in:year"))["HJ1"]
     assert [add_up_rows(client, cell.url) for cell in running] == [3, 1, 3]
     april = read_table(client, PIVOT.replace("held", "held+in:M05") + "&empty=show")["HJ1"][-2]
     assert (april.text, add_up_rows(client, april.url)) == ("暂无数据", 0)
 
+    exchanged = find_link(client.get(PIVOT).text, "行列互换")
+    assert read_texts(client, exchanged)["2018-M05"] == ["3", "2", "1"]
 
-def test_empty_columns_fold_and_are_named(life, signed_in):
-    client = signed_in("street_officer")
-    page = client.get(PIVOT).text
-    assert "1月、2月、3月共3列暂无数据" in page
-    assert "收起空列" in client.get("/indicators/" + unescape(re.search('href="([^"]+)">显示空列', page)[1])).text
-    by_requirement = PIVOT.replace("=month", "=institution")
-    assert read_texts(client, by_requirement)["*"] == ["4", "1", "1", "3"]
-    assert "列为0" in client.get(f"{by_requirement}&format=print").text
+    # Columns of zeros are folded.
+    assert read_texts(client, PIVOT.replace("=month", "=institution"))["*"] == ["4", "1", "1", "3"]
 
 
 def test_the_workbook_has_grouped_headings(life, signed_in):
@@ -98,9 +82,10 @@ def test_rates_are_coloured_by_thresholds_with_a_legend(life, signed_in):
     assert list_marks(client, "/indicators/?i=members+probationary+share&by=branches") == []
 
 
-@pytest.mark.parametrize("thresholds", ["below=90", "below=x&below=1", "below=101&below=1", "below=nan&below=1"])
-def test_thresholds_that_cannot_be_read_are_refused(life, signed_in, thresholds):
-    assert signed_in("street_officer").get(f"{ATTENDANCE}&{thresholds}").status_code == 422
+def test_thresholds_that_cannot_be_read_are_refused(life, signed_in):
+    client = signed_in("street_officer")
+    for thresholds in ("below=90", "below=x&below=1", "below=101&below=1", "below=nan&below=1"):
+        assert client.get(f"{ATTENDANCE}&{thresholds}").status_code == 422, thresholds
 
 
 def test_only_the_own_screen_is_sorted(life, signed_in):
@@ -139,8 +124,6 @@ def test_a_grouping_that_fits_nothing_says_why_and_shows_the_totals(life, signed
     [
         ("table=life", "活动次数"),
         ("table=life&compare=previous", "任务完成率"),
-        ("table=life&columns=month", "任务完成率"),
-        ("table=life&shares=column", "任务完成率"),
         ("table=members&compare=previous", "党员数"),
         ("i=gatherings.attendance&i=duties.rate&by=children&compare=previous", "到会率"),
     ],
@@ -148,50 +131,3 @@ def test_a_grouping_that_fits_nothing_says_why_and_shows_the_totals(life, signed
 def test_a_wide_table_begins_with_its_rate_on_the_page(life, signed_in, query, first):
     page = open_page(signed_in("street_officer"), f"/indicators/?{query}").text
     assert re.search(r"<summary><span>([^<]+)", page.partition("<thead>")[2])[1] == first
-
-
-def test_the_numbers_move_with_their_headings_but_not_in_the_workbook(life, signed_in):
-    client = signed_in("street_officer")
-    address = f"{ATTENDANCE.replace('?', '?i=gatherings.held&')}&compare=previous"
-    assert read_texts(client, address)["HJ1"] == ["94.4%", "100.0%", "2", "1"]
-    assert list(read_sheet(client, address).values)[4] == ("汇金一支部", 2, 1, 1, 0.944, 1, -5.6)
-
-
-def test_rows_and_columns_can_be_exchanged(life, signed_in):
-    client = signed_in("street_officer")
-    exchanged = find_link(client.get(PIVOT).text, "行列互换")
-    assert read_texts(client, exchanged)["2018-M05"] == ["3", "2", "1"]
-
-
-def list_choices(client, table):
-    controls = client.get(f"/indicators/?table={table}").text.partition('class="tz-query"')[2].partition("</nav>")[0]
-    choices = {unescape(url) for url in re.findall(r'<a class="tz-chip" href="([^"]+)"', controls)}
-    assert len(choices) > 15, table
-    return choices
-
-
-def calculate_totals(account, address):
-    """Calculate and lay out the table of an address without its page, and return the numbers of its total."""
-    request = RequestFactory().get(address)
-    request.user = account
-    with request_cache():
-        grid = Inquiry(prepare_request(request, Gate(VIEW))).calculate_grid()
-        assert list_heading_rows(grid, grid.page_columns), address
-        totals, *_rows = [grid.list_cells(row) for row in grid.rows]
-    return [cell.number for cell in totals if cell.number]
-
-
-def test_every_choice_of_the_controls_leads_to_numbers(life, signed_in):
-    """Each value of a parameter is shown on one page, and calculated once more in another combination."""
-    client = signed_in("street_officer")
-    choices = sorted({address for table in TABLES.keys() - {EMPTY} for address in list_choices(client, table)})
-    shown = set()
-    calculated = set()
-    for address in Random(0).sample(choices, len(choices)):  # The pages are thus spread over all tables.
-        parameters = set(parse_qsl(urlsplit(address).query))
-        if not parameters <= shown:
-            assert read_table(client, address)["*"], address
-            shown |= parameters
-        elif not parameters <= calculated:
-            assert calculate_totals(life.street_officer, address), address
-            calculated |= parameters

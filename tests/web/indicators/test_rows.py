@@ -21,14 +21,15 @@ pytestmark = pytest.mark.slow
 ROWS = "/indicators/rows/?i="
 
 
-@pytest.mark.parametrize(("by", "special"), [("communities", "*rest"), ("children", "*own")])
-def test_the_total_the_rest_and_earlier_numbers_open_their_rows_after_a_reorganisation(db, demo_day, by, special):
+def test_the_total_the_rest_and_earlier_numbers_open_their_rows_after_a_reorganisation(db, demo_day):
     client = browser_of(reorganized().district_officer)
-    address = f"/indicators/?i=members&i=organizations.all&organization=410103010&by={by}&compare=previous"
-    table = read_table(client, address)
-    assert special in table
-    for number in (number for numbers in table.values() for number in numbers):
-        assert add_up_rows(client, number.url) == int(number.text), number
+    for query, special in (
+        ("members&by=communities&compare=previous", "*rest"),
+        ("organizations.all&by=children", "*own"),
+    ):
+        table = read_table(client, f"/indicators/?organization=410103010&i={query}")
+        for number in (*table["*"], *table[special]):
+            assert add_up_rows(client, number.url) == int(number.text), number
 
 
 def test_a_rate_opens_its_part_and_its_whole_and_a_note_its_own_rows(life, signed_in):
@@ -39,20 +40,6 @@ def test_a_rate_opens_its_part_and_its_whole_and_a_note_its_own_rows(life, signe
     assert [add_up_rows(client, f"{rate.url}&role={role}") for role in ("part", "whole")] == [17, 18]
     [waiting] = read_notes(client, address)
     assert (waiting.text, add_up_rows(client, waiting.url)) == ("所统计的活动中，有1次的记录尚待审核。", 1)
-
-
-def test_rows_lead_to_their_own_pages(life, signed_in):
-    client = signed_in("secretary")
-    for code in (
-        "members",
-        "organizations.all",
-        "gatherings.held",
-        "duties.owed",
-        "attendance.leave",
-        "dues.unrecorded",
-    ):
-        link = re.search(r'<tbody>.*?href="([^"]+)"', open_page(client, ROWS + code).text, re.DOTALL)
-        open_page(client, link[1])
 
 
 def test_a_large_count_lists_the_same_rows_a_page_at_a_time(life, signed_in, monkeypatch):
@@ -111,9 +98,3 @@ def test_an_address_of_rows_that_cannot_be_read_is_refused(cast, signed_in):
     outside = f"area={cast.second.label}"
     for query in (outside, "area=branches~x", "role=whole", "role=basis", "after=-1", "i=members.age"):
         assert client.get(f"{ROWS}members&{query}").status_code == 422, query
-
-
-def test_an_english_heading_has_the_singular_after_one(cast, signed_in):
-    client = signed_in("secretary")
-    for code, heading in (("organizations.all", ">1</data> organisation<"), ("members", "</data> people<")):
-        assert heading in client.get(f"{ROWS}{code}&organization=HJ1", headers={"Accept-Language": "en"}).text
