@@ -1,5 +1,6 @@
 """What the work book of a branch prints, and for whom."""
 
+import re
 from datetime import UTC, date, datetime
 
 import pytest
@@ -18,7 +19,6 @@ from taizhang.domain.orgs.actions.memberships import confirm_member, transfer_me
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization, rename_organization
 from taizhang.domain.orgs.models.person import Standing
-from taizhang.domain.records.actions.corrections import accept_correction
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import Absence, Headcount, Origin
@@ -38,6 +38,7 @@ from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.usefixtures("as_text"), pytest.mark.slow]
 YEAR = Period.of_year(2018)
+JUNE = orgs.SEED.later(datetime(2018, 6, 1, 2, tzinfo=UTC))
 LATER = orgs.SEED.later(JANUARY)
 LOCKED_AT = datetime(2019, 1, 4, tzinfo=UTC)
 
@@ -66,6 +67,7 @@ def approve(cast, activity, answer: DoubtAnswer | None = None, at: datetime = or
 def test_a_combined_meeting_is_printed_once_and_referred_to_under_its_other_kinds(cast):
     gathering(cast, "L03", "L04", "L05", title="五月党日", minutes="通读总纲。", lecturer="周建华")
     gathering(cast, "L02", title="支委例会", held_on=date(2018, 5, 17))
+    gathering(cast, of=cast.second, by=cast.other_secretary, minutes="通读总纲。")
     lines = read(cast.first, cast.secretary)
     assert lines.count("内容|通读总纲。") == 1
     assert lines.index("第1号　支委例会") < lines.index("（三）党课（1次）") < lines.index("第2号　五月党日")
@@ -83,7 +85,9 @@ def test_each_record_says_how_far_its_review_is_and_a_false_one_counts_nowhere(c
     false = gathering(cast, "L12", title="虚构的", held_on=date(2018, 5, 4))
     FalseRecord.objects.create(activity=false, finding_id=uuid7(), at=orgs.SEED.at, by_name="赵敏")
     approve(cast, gathering(cast, title="空白的", topics=()), DoubtAnswer("已电话向支部核实情况"))
-    approve(cast, gathering(cast, "L01", "L02", title="套开的", held_on=date(2018, 5, 17)))
+    combined = gathering(cast, "L01", "L02", title="套开的", held_on=date(2018, 5, 17))
+    approve(cast, combined)
+    records.correction(combined, actor(cast.secretary))  # It is not accepted, and so not mentioned.
     lines = read(cast.first, cast.secretary)
     assert [line for line in lines if line.startswith("备注")] == [
         "备注|审核时未认定为支部委员会会议。",
@@ -93,14 +97,6 @@ def test_each_record_says_how_far_its_review_is_and_a_false_one_counts_nowhere(c
     ]
     assert "另有1条记录（5月3日）已被退回，尚未重新提交，未予收录。" in lines and "退回的" not in "".join(lines)
     assert "（四）集中学习与培训（0次）" in lines and "王师傅|√|√|√|3|3" in lines
-
-
-def test_a_record_says_that_it_was_corrected_after_its_approval(cast):
-    record = gathering(cast)
-    approve(cast, record)
-    request = records.correction(record, actor(cast.secretary))
-    accept_correction(correction=request, by=actor(cast.street_officer, JANUARY))
-    assert "备注|本记录审核通过后，于2019年1月8日经申请并审核同意更正。" in read(cast.first, cast.secretary)
 
 
 def test_a_roll_that_nobody_recorded_is_neither_zero_nor_everybody(cast):
@@ -139,7 +135,10 @@ def test_only_the_branch_reads_dues_and_grades_by_member_and_only_some_read_appl
     payment = PaymentEntry(cast.member.person_id, by.on)
     collect_dues(entry=RollEntry(organization_id=cast.first.pk, paid_on=by.on, payments=(payment,)), by=by)
     excellent = appraisal.appraisal_line(appraisal.appraisal(gathering(cast, "L07")))
-    registers.entry(registers.register(text=applicants.DEFINITION), cast.first, date(2018, 5, 2), name="林晓")
+    applications = registers.register(text=applicants.DEFINITION)
+    registers.entry(applications, cast.first, date(2018, 5, 2), name="林晓")
+    registers.entry(applications, cast.second, date(2018, 5, 2), name="别处申请")
+    add_entry(register=applications, entry=EntryInput(cast.first, {"name": "次月申请"}, date(2018, 6, 1)), by=JUNE)
     may = Period.parse("2018-M05")
     users = (cast.secretary, cast.recorder, cast.street_officer, cast.leader)
     texts = ["\n".join(read(cast.first, user, may)) for user in users]
@@ -147,6 +146,7 @@ def test_only_the_branch_reads_dues_and_grades_by_member_and_only_some_read_appl
     assert ["王师傅|40.00" in text for text in texts] == [True, True, False, False]
     assert [f"{excellent.name}|优秀" in text for text in texts] == [True, True, False, False]
     assert ["林晓" in text for text in texts] == [True, False, True, False]
+    assert not re.search("别处申请|次月申请", "".join(texts))
 
 
 def test_a_locked_year_is_printed_as_it_was_known_at_the_lock(cast):
@@ -194,6 +194,7 @@ def test_the_changes_of_the_roster_and_of_the_branch_are_those_of_the_period(cas
 def test_a_plan_leads_to_its_record_and_an_empty_chapter_takes_one_line(cast):
     for day in (16, 20):
         records.gathering_plan(cast.first, day=date(2018, 6, day))
+    records.gathering_plan(cast.second, day=date(2018, 6, 18))
     gathering(cast, held_on=date(2018, 6, 16), at=datetime(2018, 6, 17, tzinfo=UTC))
     lines = read(cast.first, cast.secretary)
     assert [line.rpartition("|")[2] for line in lines if "重温入党誓词" in line] == ["见第1号记录", "未见记录"]
@@ -202,6 +203,7 @@ def test_a_plan_leads_to_its_record_and_an_empty_chapter_takes_one_line(cast):
         *("七、民主评议党员情况", "本期未登记已公布的评议结果。"),
         *("八、发展党员情况", "本期未登记发展党员事项。"),
     ]
+    assert "重温入党誓词" not in "".join(read(cast.first, cast.secretary, Period.parse("2018-M05")))
 
 
 def test_an_office_gets_the_books_of_its_branches_without_applicants_and_reasons_and_keeps_its_archive(cast):

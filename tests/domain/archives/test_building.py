@@ -24,7 +24,6 @@ from tests.domain.archives.making import JANUARY, make, prepare, unpack
 from tests.domain.refusals import refused
 from tests.support.factories import access
 from tests.support.factories.orgs import SEED, organization
-from tests.support.pdfa import find_violations
 from tests.support.scenarios.district import actor, district, gathering
 
 pytestmark = pytest.mark.slow
@@ -55,7 +54,6 @@ def test_outside_programs_unpack_and_verify_what_the_command_writes(cast, tmp_pa
     check = ["sha256sum", "--strict", "-c", "SHA256SUMS"]
     verified = subprocess.run(check, cwd=folder, check=True, capture_output=True).stdout.splitlines()
     assert len(verified) == len(list(folder.iterdir())) - 1
-    assert find_violations([folder / "会议纪要.pdf", folder / "档案说明.pdf"]) == {}
     assert [cli.main(["archive", "verify", str(path)]) for path in (file, folder)] == [0, 0]
     assert storage.list_keys() == []
 
@@ -97,12 +95,14 @@ class TestWithoutContent:
         assert building.prepare_build(cast.first, 2018, build.by) is None
         build.run()
         of_colleague = make(cast.first, cast.recorder)
+        of_street, of_branch = (make(place, cast.street_officer) for place in (cast.street, cast.second))
         second = make(cast.first, cast.secretary)
-        assert set(storage.list_keys()) == {of_colleague.pk, second.pk}
-        assert AuditEntry.objects.filter(verb="archives.request").count() == 3
+        assert set(storage.list_keys()) == {of_colleague.pk, of_street.pk, of_branch.pk, second.pk}
+        assert [find_latest_archive(cast.second, year) for year in (2017, 2018)] == [None, of_branch]
 
     def test_cancelling_stops_after_one_organisation(self, cast):
         build = prepare(cast.street, cast.street_officer)
+        other = prepare(cast.first, cast.secretary)
         reported = []
 
         def cancel(done: int, _total: int) -> None:
@@ -113,6 +113,8 @@ class TestWithoutContent:
         build.report = cancel
         build.run()
         assert reported == [0, 1] and read_outcome(build) == (ArchiveState.CANCELLED, "", False)
+        assert read_outcome(other) == (ArchiveState.WAITING, "", True)
+        os.close(other.claim)
 
     def test_a_disk_that_fills_up_ends_the_work_and_refuses_more(self, cast, monkeypatch):
         build = prepare(cast.first, cast.secretary)

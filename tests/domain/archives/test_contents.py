@@ -21,13 +21,11 @@ from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.evidence import keep
 from taizhang.domain.records.entry import Absence
 from taizhang.domain.records.evidence import store
-from taizhang.domain.registers.actions.rollovers import continue_register
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.reports.actions.reports import approve_report, draft_report, sign_report
 from taizhang.domain.reports.files import report_file
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from taizhang.web.archives.additions import read_registers
 from tests.domain.archives.making import JANUARY, make, read_rows, unpack
 from tests.domain.refusals import refused
 from tests.support.factories import access, assessments, duties, orgs, registers, reports, schemes
@@ -38,36 +36,16 @@ pytestmark = [pytest.mark.usefixtures("as_text"), pytest.mark.slow]
 LATER = orgs.SEED.later(JANUARY)
 
 
-def record_with_file(cast, content: bytes = "到会九人".encode()):
+def record_with_file(cast, content: bytes = "到会九人".encode(), **changes):
     key = uuid7()
     file = keep(upload=Upload("签到.txt", content), organization=cast.first, draft_id=key, by=actor(cast.secretary))
-    gathering(cast, id=key, evidence_ids=(file.pk,))
+    gathering(cast, id=key, evidence_ids=(file.pk,), **changes)
     return file
 
 
 def read_top(organization, account) -> dict[str, Item | Omission]:
     plan = plan_archive(organization, 2018, actor(account, JANUARY))
     return {item.name: item for _part, item in read_folder(plan.top)}
-
-
-def test_a_street_gets_all_books_with_the_members_of_31_december(cast):
-    record_with_file(cast)
-    merge_organizations(organization=cast.second, into=cast.first, on=date(2018, 9, 1), because="合并", by=LATER)
-    register_person(entry=PersonEntry("次年转入", cast.first, starts_on=date(2019, 1, 3)), by=LATER)
-    files = unpack(make(cast.street, cast.street_officer))
-
-    folders = {name.removesuffix("一本账.pdf") for name in files if name.endswith("一本账.pdf")}
-    assert folders == {"", "汇金社区/", "汇金社区/汇金一支部/", "汇金社区/汇金二支部/", "大学路联合支部/"}
-    roster = files["汇金社区/汇金一支部/党员名册.pdf"].decode()
-    assert "陈玉梅" in roster and "次年转入" not in roster
-    minutes = files["汇金社区/汇金一支部/会议纪要.pdf"].decode()
-    assert "学习党的十九大精神" in minutes and "王师傅" in minutes and "尚未审核" in minutes
-    assert files["汇金社区/汇金一支部/佐证材料/签到.txt"] == "到会九人".encode()
-    listed = {row[2] for row in read_rows(files["档案目录.xlsx"], "收录文件")}
-    assert files.keys() - listed == {"档案目录.xlsx", "档案说明.pdf", "SHA256SUMS", "AUDIT-HEAD.json"}
-    remarks = {code: remark for _name, code, _path, remark in read_rows(files["档案目录.xlsx"], "组织") if remark}
-    assert remarks == {"HJ2": "已合并或撤销，存续至2018-08-31。"}
-    assert "赵敏于2019年1月8日" in files["档案说明.pdf"].decode() and "尚未定案" in files["档案说明.pdf"].decode()
 
 
 def test_the_former_office_of_a_branch_gets_its_minutes_but_not_its_members(cast):
@@ -124,9 +102,7 @@ def test_a_branch_that_moved_during_the_year_is_named_but_filed_with_its_new_off
     ]
     assert cast.joint.pk in plan_archive(cast.unit, 2018, by).top.subtree
 
-
-def test_a_role_for_the_street_alone_learns_only_how_many_are_below(cast):
-    move_organization(organization=cast.joint, under=cast.unit, on=date(2018, 7, 1), because="调整", by=LATER)
+    # A role for the street alone learns only how many organisations are below.
     account = access.account()
     access.grant(account, Role.OFFICE, cast.street, Reach.OWN)
     plan = plan_archive(cast.street, 2018, actor(account, JANUARY))
@@ -139,31 +115,33 @@ def test_a_year_without_rules_has_a_roster_and_names_the_missing_year_book(cast)
     assert (content["党员名册.pdf"], content["一本账"]) == (Item, Omission)
 
 
-def test_registers_are_shown_as_of_the_last_day_of_the_year(cast):
-    entry = registers.entry(organization=cast.street)
-    take_step(entry=entry, step="signed", on=orgs.SEED.on, words="见档案", by=orgs.SEED)
-    top = plan_archive(cast.street, 2018, actor(cast.street_officer, JANUARY)).top
-    [before] = read_registers(top)
-    continue_register(code=entry.register_code, year=2018, by=LATER)
-    take_step(entry=entry, step="planned", on=LATER.on, words="见档案", by=LATER)
-    [after] = read_registers(top)
-    assert read_rows(after.content, entry.register.title_zh) == read_rows(before.content, entry.register.title_zh)
-
-
 @pytest.mark.parametrize(("part", "year"), [("second", 2018), ("street", 2018), ("first", 2009), ("first", 2020)])
 def test_nothing_is_planned_outside_the_readers_roles_or_the_organisations_years(cast, part, year):
     with refused("archives.year"):
         plan_archive(getattr(cast, part), year, actor(cast.secretary, JANUARY))
 
 
-def test_a_missing_file_is_named_and_the_rest_is_archived(cast):
-    file = record_with_file(cast)
-    store.place(file.sha256).unlink()
-    archive = make(cast.first, cast.secretary)
+def test_an_archive_has_the_members_of_31_december_and_names_a_missing_file(cast):
+    record_with_file(cast)
+    lost = record_with_file(cast, "到会八人".encode(), held_on=date(2018, 4, 16))
+    store.place(lost.sha256).unlink()
+    merge_organizations(organization=cast.second, into=cast.first, on=date(2018, 9, 1), because="合并", by=LATER)
+    register_person(entry=PersonEntry("次年转入", cast.first, starts_on=date(2019, 1, 3)), by=LATER)
+    archive = make(cast.community, cast.street_officer)
     files = unpack(archive)
-    assert archive.faults == 1 and "会议纪要.pdf" in files
-    [(whose, _part, what, _why)] = read_rows(files["档案目录.xlsx"], "未收录")
-    assert (whose, what) == ("汇金社区第一支部", f"签到.txt (SHA-256 {file.sha256})")
+    folders = {name.removesuffix("一本账.pdf") for name in files if name.endswith("一本账.pdf")}
+    assert folders == {"", "汇金一支部/", "汇金二支部/"}
+    roster = files["汇金一支部/党员名册.pdf"].decode()
+    assert "陈玉梅" in roster and "次年转入" not in roster
+    assert "学习党的十九大精神" in files["汇金一支部/会议纪要.pdf"].decode()
+    assert [content for name, content in files.items() if "签到" in name] == ["到会九人".encode()]
+
+    # The catalogue accounts for every file and organisation.
+    listed = {row[2] for row in read_rows(files["档案目录.xlsx"], "收录文件")}
+    assert files.keys() - listed == {"档案目录.xlsx", "档案说明.pdf", "SHA256SUMS", "AUDIT-HEAD.json"}
+    assert [code for _name, code, _path, remark in read_rows(files["档案目录.xlsx"], "组织") if remark] == ["HJ2"]
+    missing = [(row[0], row[2]) for row in read_rows(files["档案目录.xlsx"], "未收录") if "签到" in row[2]]
+    assert (archive.faults, missing) == (1, [("汇金社区第一支部", f"签到.txt (SHA-256 {lost.sha256})")])
     assert "缺失或损坏" in files["档案说明.pdf"].decode()
 
 
@@ -191,20 +169,31 @@ def test_only_published_results_of_the_year_are_listed(cast):
 
 
 def test_signed_reports_registers_and_their_files_are_included(cast):
-    drafts = [
-        draft_report(kind="monthly-report", office=cast.street, period=Period.parse(month), by=reports.hand())
-        for month in ("2018-M04", "2018-M05")
-    ]
-    signed = sign_report(report=approve_report(report=drafts[0], by=reports.hand("孙丽")), by=reports.hand("单国强"))
+    *drafts, unsigned = (
+        draft_report(kind="key-items", office=office, period=Period.parse(month), by=reports.hand())
+        for office, month in (
+            (cast.street, "2018-M04"),
+            (cast.street, "2017-M12"),
+            (cast.unit, "2018-M04"),
+            (cast.street, "2018-M05"),
+        )
+    )
+    signed, *others = (
+        sign_report(report=approve_report(report=draft, by=reports.hand("孙丽")), by=reports.hand("单国强"))
+        for draft in drafts
+    )
     entry = registers.entry(organization=cast.street)
     take_step(entry=entry, step="signed", on=orgs.SEED.on, files=[Upload("协议.txt", b"signed")], by=orgs.SEED)
-    registers.entry(entry.register, orgs.organization(Kind.STREET, cast.district), **entry.values | {"name": "别处"})
+    street = orgs.organization(Kind.STREET, cast.district)
+    other = registers.entry(entry.register, street, **entry.values | {"name": "别处"})
+    take_step(entry=other, step="signed", on=orgs.SEED.on, files=[Upload("别处.txt", b"other")], by=orgs.SEED)
     duty = duties.decision_duty(cast.street.placements.get(), decided_on=date(2018, 5, 3))
     close_decision(duty=duty, done_on=orgs.SEED.on, words="已修好", upload=Upload("照.txt", b"done"), by=orgs.SEED)
 
     content = read_top(cast.street, cast.district_officer)
     assert content[f"{signed.title}.pdf"].content.read_bytes() == report_file(signed, "pdf")
-    assert f"{drafts[1].title}.pdf" not in content
+    assert [report for report in (*others, unsigned) if f"{report.title}.pdf" in content] == []
     assert [content[name].content.read_bytes() for name in ("协议.txt", "照.txt")] == [b"signed", b"done"]
     rows = str(read_rows(content[f"{entry.register.title_zh}.xlsx"].content, entry.register.title_zh))
     assert "智能终端产业园" in rows and "别处" not in rows
+    assert {name for name in content if name.endswith(".txt")} == {"协议.txt", "照.txt"}

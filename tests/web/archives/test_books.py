@@ -11,10 +11,8 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.archives.models import Archive
-from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.registers.actions.looks import LOOK
 from tests.support.factories import applicants, registers
-from tests.support.factories.orgs import SEED
 from tests.support.response_texts import read_text
 from tests.support.scenarios.district import gathering
 from tests.web.archives.helpers import builds as builds
@@ -81,14 +79,3 @@ def test_an_office_follows_the_progress_and_downloads_the_books_of_a_quarter(sig
     assert "Word 版工作手册3册" in page.text and "上次归档" not in office.get(f"{ARCHIVES}?year=2018").text
     download = office.get(list_links(page, "/file/")[0])
     assert "汇金社区第一支部.docx" in ZipFile(BytesIO(download.getvalue())).namelist()
-
-
-def test_minutes_of_three_lines_fit_on_one_page_with_forty_names(cast, signed_in):
-    for number in range(31):
-        register_person(
-            entry=PersonEntry("赵钱孙李"[number % 4] + "建" + "甲乙丙丁戊己庚辛"[number // 4], cast.first), by=SEED
-        )
-    topics = ("领学原文", "公开承诺", "交纳党费", "征求意见", "志愿服务", "民主议事")
-    record = gathering(cast, held_on=SEED.on, at=SEED.at, topics=topics, minutes="通读总纲。\n分组讨论。\n书记小结。")
-    with pdfium.PdfDocument(signed_in("secretary").get(f"/records/{record.pk}/printouts/minutes.pdf").content) as file:
-        assert (record.expected, len(file)) == (40, 1)

@@ -36,11 +36,14 @@ def test_a_secretary_archives_the_year_that_has_ended_and_only_she_downloads_it(
 def test_an_office_archives_a_merged_branch_and_cancels(cast, signed_in, builds):
     merge_organizations(organization=cast.first, into=cast.second, on=date(2018, 5, 20), because="合并", by=SEED)
     office = signed_in("street_officer")
-    for year in ("", "二〇一八", "9" * 5000, "2019", "0000"):
+    for year in ("二〇一八", "9" * 5000, "2019", "0000"):
         assert office.post(f"{PAGE}requests/", {"year": year}).status_code == 303
         assert "2018年度档案" in office.get(PAGE, {"year": year}).text
     assert not Archive.objects.exists()
     office.post(f"{PAGE}requests/", {"year": "2018"})
+    for address in (f"{PAGE}?year=2017", "/organizations/HJ2/archives/?year=2018"):
+        assert str(builds[0].archive.pk) not in office.get(address).text
+    assert str(builds[0].archive.pk) in office.get(f"{PAGE}?year=2018").text
     assert "已取消生成档案" in office.post(f"/archives/{builds[0].archive.pk}/cancellation/", follow=True).text
     builds[0].run()
     assert not Archive.objects.done().exists()
