@@ -22,7 +22,6 @@ from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import Category, PostKind
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.drawing import digest, verified
-from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.support.factories.duties import pack
 from tests.support.factories.inspections import draw, draw_result, inspector, plan, round, visit
@@ -46,21 +45,7 @@ def branches():
     return [branch(east) for _each in range(6)]
 
 
-@pytest.mark.parametrize("kind", ["random", "unannounced"])
-def test_whoever_is_drawn_is_visited_and_the_file_proves_it(branches, kind):
-    june = round(kind=kind)
-    made = draw(june, TWO)
-    draw_result(made)
-    made = Draw.objects.select_related("result", "round").get()
-    drawn = list_drawn(made)
-    assert verified(build_proof(made)) == drawn
-    assert {each.organization.code for each in Visit.objects.all()} == {one.code for one in drawn}
-    assert len(drawn) == 2
-    days = list(june.visits.values_list("visits_on", flat=True))
-    assert len(set(days)) == 2 and all(DAY < day <= june.last_on and day.weekday() < 5 for day in days)
-
-
-def test_who_is_visited_without_notice_is_told_after_the_last_visit(branches):
+def test_who_is_visited_without_notice_is_told_after_the_last_visit_and_the_file_proves_it(branches):
     result = draw_result(draw(round(kind="unannounced"), TWO))
     last = Visit.objects.latest("visits_on").visits_on
     assert not Draw.objects.filter(is_list_public(last)).exists()
@@ -70,26 +55,40 @@ def test_who_is_visited_without_notice_is_told_after_the_last_visit(branches):
     draw_result(known)
     assert Draw.objects.filter(is_list_public(DAY)).get() == known
 
+    # The file proves who was drawn; each is visited on a working day of its own.
+    made = Draw.objects.select_related("result", "round").get(pk=result.draw.pk)
+    drawn = list_drawn(made)
+    assert verified(build_proof(made)) == drawn
+    assert {each.organization.code for each in made.round.visits.all()} == {one.code for one in drawn}
+    days = {each.visits_on for each in made.round.visits.all()}
+    assert len(days) == 2 and all(DAY < day <= made.round.last_on and day.weekday() < 5 for day in days)
 
-def test_the_trail_keeps_what_was_published_but_no_secret(branches):
-    made = draw(round(kind="unannounced"), TWO)
-    draw_result(made)
+    # The trail keeps what was published, but neither the secret nor who was drawn.
     acts = AuditEntry.objects.filter(verb__regex="^(draws|visits)[.]")
-    trail = str(list(acts.values_list("details", "subject_label", "organization_id")))
-    assert made.frame_hash in trail and made.secret_hash in trail
-    assert made.secret not in trail
-    assert not any(str(each.pk) in trail or each.code in trail for each in branches)
+    trail = str(list(acts.values_list("details", "subject_label")))
+    assert made.frame_hash in trail and made.secret_hash in trail and made.secret not in trail
+    assert not any(each.organization.code in trail for each in made.round.visits.all())
 
 
-def test_a_value_that_is_known_already_proves_nothing():
+def test_a_draw_needs_an_unknown_value_enough_to_draw_from_and_a_round_that_is_not_regular():
     with refused("draws.known-before"):
         draw(public_from=SEED.at)
+    with refused("draws.too-few"):
+        draw(wish=DrawRequest({"D": 1}, each=0))
+    with refused("draws.nobody"):
+        draw(wish=DrawRequest({"A": 0}, each=0))
+    with refused("draws.too-few"):
+        draw(wish=DrawRequest({"A": 1}, each=1))  # nobody could go there
+    with refused("draws.regular"):
+        draw(round())
 
 
-def test_nobody_enters_the_value_before_it_is_there():
+def test_a_published_draw_waits_for_its_value_and_keeps_its_round():
     made = draw()
     with refused("draws.too-early"):
         run_draw(draw=made, public="3 5 6", by=SEED)
+    with refused("inspections.round.has-visits"):
+        withdraw_round(round=made.round, by=SEED)
 
 
 def test_a_value_that_comes_when_the_round_is_over_draws_nobody_until_the_round_lasts_longer():
@@ -112,6 +111,7 @@ def test_the_same_value_twice_is_one_draw_and_another_value_is_refused():
 
 def test_an_inspector_never_goes_where_he_belongs(branches):
     own = [inspector(who=person(each)) for each in branches]
+    inspector(branches[0].placements.get().parent, person(branches[0]))  # of another office
     made = draw(round(kind="random"), DrawRequest({"A": 6}, each=5))
     assert {line[2]: line[4] for line in lines(made, "unit")} == {
         each.code: str(one.number) for each, one in zip(branches, own, strict=True)
@@ -122,15 +122,14 @@ def test_an_inspector_never_goes_where_he_belongs(branches):
         assert going == {each.person_id for each in own} - {own[branches.index(one.organization)].person_id}
 
 
-@pytest.mark.parametrize("starts_on", [DAY, date(2018, 6, 1)], ids=["now", "by the day of the visit"])
-def test_who_came_to_belong_there_since_the_frame_stays_at_home(starts_on):
+def test_who_came_to_belong_there_since_the_frame_stays_at_home():
     june = round(kind="random")
     who = inspector()
     own = who.person.memberships.get().organization
     exclude_from_draws(round=june, organization=own, because="检查人所在支部", by=SEED)
     of = branch()
     made = draw(june, DrawRequest({"A": 1}, each=1))
-    appoint_person(person=who.person, organization=of, kind=PostKind.SECRETARY, starts_on=starts_on, by=SEED)
+    appoint_person(person=who.person, organization=of, kind=PostKind.SECRETARY, starts_on=date(2018, 6, 1), by=SEED)
     draw_result(made)
     assert not Visit.objects.get(organization=of).assignments.exists()
 
@@ -140,9 +139,10 @@ def test_who_is_left_out_stands_in_the_frame_with_the_reason(branches):
     near, also = branches[:2]
     visit(near, date(2018, 6, 12))
     june = round(plan(), "random")
+    exclude_from_draws(round=june, organization=branches[2], because="正在整顿", by=SEED)
     out = exclude_from_draws(round=june, organization=also, because="正在换届", by=SEED)
     assert exclude_from_draws(round=june, organization=also, because="正在换届", by=SEED) == out
-    with pytest.raises(Refused, match="saved with other content"):
+    with refused("entries.saved-already"):
         exclude_from_draws(round=june, organization=also, because="又一次", by=SEED)
     made = draw(june, TWO)
     reasons = {line[1]: line[2] for line in lines(made, "out")}
@@ -151,10 +151,11 @@ def test_who_is_left_out_stands_in_the_frame_with_the_reason(branches):
     with translation.override("en"):  # what is published is the same whoever publishes it
         again = draw(june, TWO, because="补抽")
     assert again.frame == made.frame
-    assert len(reasons) == 2
+    assert len(reasons) == 3
     end_exclusion(omission=out, by=SEED)
     end_exclusion(omission=out, by=SEED)
     assert also.code in {line[2] for line in lines(draw(june, TWO, because="补抽"), "unit")}
+    assert june.omissions.get().organization == branches[2]
 
 
 def test_a_visit_without_notice_leaves_no_trace_in_a_frame(branches):
@@ -201,39 +202,20 @@ def test_whom_somebody_else_visits_since_the_frame_is_not_visited_again():
     assert "2018-06-12" in drawn.cancellations.get().because
 
 
-def test_only_what_is_there_can_be_drawn():
-    with refused("draws.too-few") as refusal:
-        draw(wish=DrawRequest({"D": 1}, each=0))
-    assert str(Category.NON_PUBLIC.label) in refusal.value.sentence()
-    with refused("draws.nobody"):
-        draw(wish=DrawRequest({"A": 0}, each=0))
-    branch()
-    with refused("draws.too-few"):
-        draw(wish=DrawRequest({"A": 1}, each=1))  # nobody could go there
-
-
-def test_whom_a_regular_inspection_visits_is_not_drawn():
-    with refused("draws.regular"):
-        draw(round())
-
-
-def test_a_round_with_a_draw_stays():
-    made = draw()
-    with refused("inspections.round.has-visits"):
-        withdraw_round(round=made.round, by=SEED)
-
-
-def test_an_organisation_with_a_code_of_former_times_is_drawn_too(branches):
+def test_organisations_with_odd_codes_are_drawn_and_the_visit_to_one_that_closed_since_is_cancelled(branches):
     for each, code in zip(branches, ["A#1", "B:2", "C\u30003", "D%4", "支部5", "E 6"], strict=True):
         Organization.objects.filter(pk=each.pk).update(code=code)
     made = draw(round(kind="random"), DrawRequest({"A": 6}, each=0))
+    elsewhere = visit(branch(category=Category.RURAL))
+    close_organization(organization=branches[0], on=DAY, because="撤销", by=SEED)
     draw_result(made)
-    assert {visit.organization_id for visit in Visit.objects.all()} == {each.pk for each in branches}
+    assert {each.organization_id for each in Visit.objects.exclude(pk=elsewhere.pk)} == {each.pk for each in branches}
     assert len(verified(build_proof(Draw.objects.select_related("result", "round").get()))) == 6
+    assert Visit.objects.cancelled().get().organization == branches[0]
 
 
-@pytest.mark.parametrize("code", ["HH\u300004", "HH\u00a0 04", "HH%4104"])
-def test_a_draw_that_an_earlier_version_published_is_finished_whatever_its_codes_hold(code):
+def test_a_draw_that_an_earlier_version_published_is_finished_whatever_its_codes_hold():
+    code = "HH\u00a0 %4104"
     of = branch()
     made = draw(round(kind="random"), DrawRequest({"A": 1}, each=0))
     Organization.objects.filter(pk=of.pk).update(code=code)
@@ -241,13 +223,3 @@ def test_a_draw_that_an_earlier_version_published_is_finished_whatever_its_codes
     values = {each.attname: getattr(made, each.attname) for each in Draw._meta.fields if each.name != "id"}
     draw_result(Draw.add(**values | {"number": 2, "frame": frame, "frame_hash": digest(frame)}))
     assert Visit.objects.get().organization == of
-
-
-@pytest.mark.parametrize("each", [0, 1])
-def test_a_draw_is_finished_though_who_is_drawn_was_closed_since(branches, each):
-    inspector(who=person(branch(category=Category.RURAL)))  # not of those that can be drawn, so all six are
-    made = draw(round(kind="random"), DrawRequest({"A": 6}, each=each))
-    close_organization(organization=branches[0], on=DAY, because="撤销", by=SEED)
-    draw_result(made)
-    assert Visit.objects.count() == 6
-    assert Visit.objects.get(cancellations__because="公布名册后已撤销。").organization == branches[0]

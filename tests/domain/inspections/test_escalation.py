@@ -41,21 +41,26 @@ def sent(cast, finding: Finding, rung: int, on: date, demand: str = "逐次补�
     return issue_letter(finding=finding, entry=entry, by=by(cast.district_officer, on))
 
 
-def test_a_letter_is_a_document_with_number_addressee_signer_and_last_day(ruled):
-    letter = sent(ruled, raised(ruled), 1, AFTER)
-    assert (letter.title, letter.year, letter.serial, letter.signer_name) == ("督办通知书", 2018, 1, "单国强")
-    assert letter.addressee == "汇金社区第一支部"
-    assert "2018年4月11日检查发现" in letter.text and "2018年7月6日前完成" in letter.text
-    assert Notice.objects.filter(kind="letter-issued", person=ruled.secretary.person_id).exists()
-
-
-def test_no_letter_is_sent_while_there_is_time(ruled):
+def test_a_letter_waits_for_the_last_day_and_is_a_numbered_document_that_another_signs(ruled):
     finding = raised(ruled)
     with refused("letters.early"):
         sent(ruled, finding, 1, LAST)
-    sent(ruled, finding, 1, AFTER)
+    for signer, code in ((ruled.district_officer, "letters.own"), (ruled.secretary, "letters.signer")):
+        with refused(code):
+            sent(ruled, finding, 1, AFTER, signer=signer.person)
+    with refused("notices.demand-pictures"):
+        sent(ruled, finding, 1, AFTER, demand="上传整改照片")
+
+    letter = sent(ruled, finding, 1, AFTER)
+    assert (letter.year, letter.serial, letter.signer_name) == (2018, 1, "单国强")
+    assert letter.addressee == "汇金社区第一支部"
+    assert "2018年4月11日" in letter.text and "2018年7月6日" in letter.text
+    assert Notice.objects.filter(kind="letter-issued", person=ruled.secretary.person_id).exists()
     with refused("letters.early"):
         sent(ruled, finding, 2, AFTER + timedelta(days=15))
+
+    # Each year counts its letters from one.
+    assert sent(ruled, finding, 2, date(2019, 1, 7)).serial == 1
 
 
 def test_no_rung_is_skipped_and_there_are_five(ruled):
@@ -100,48 +105,22 @@ def test_help_is_offered_by_the_nightly_job(ruled, red, settings):
     jobs.offer_help(timestamp=0)
     assert Case.objects.filter(kind="support", organization=red.organization_id).count() == 1
 
-
-def test_help_is_offered_by_name_without_waiting_for_the_night_and_once(ruled, red):
+    # Whoever offers help by name finds that offer, and not the one to another branch.
     case = offer_help(organization=red.organization_id, by=by(ruled.district_officer, AFTER))
-    assert (case.kind, case.office_id, case.contact_id) == ("support", ruled.street.pk, ruled.street_officer.person_id)
-    assert offer_help(organization=red.organization_id, by=by(ruled.district_officer, AFTER)) == case
-    assert sent(ruled, red, 1, AFTER)
+    assert (case.organization, case.office, case.contact) == (ruled.first, ruled.street, ruled.street_officer.person)
+    assert Case.objects.get(organization=ruled.first) == case
 
 
-def test_nobody_signs_what_he_wrote_and_who_signs_is_of_the_office(ruled):
-    finding = raised(ruled)
-    for signer, code in ((ruled.district_officer, "letters.own"), (ruled.secretary, "letters.signer")):
-        with refused(code):
-            sent(ruled, finding, 1, AFTER, signer=signer.person)
-
-
-def test_a_letter_demands_no_photos_and_no_reports(ruled):
-    with refused("notices.demand-pictures"):
-        sent(ruled, raised(ruled), 1, AFTER, demand="上传整改照片")
-    assert not Letter.objects.exists()
-
-
-def test_no_letter_asks_for_what_lies_with_the_office(ruled):
+def test_no_letter_asks_for_what_lies_with_the_office_and_what_was_put_right_costs_no_points(ruled):
+    finding = handed_in(ruled)
     with refused("letters.waits"):
-        sent(ruled, handed_in(ruled), 1, AFTER)
+        sent(ruled, finding, 1, AFTER)
+    accept_rectification(finding=finding, by=by(ruled.district_officer))
+    with refused("findings.no-rectification"):
+        deduct_points(finding=finding, clause="finding", by=by(ruled.district_officer, AFTER))
 
 
-def test_a_branch_answers_a_letter_and_the_office_recalls_the_latest_first(ruled):
-    finding = raised(ruled)
-    first = sent(ruled, finding, 1, AFTER)
-    second = sent(ruled, finding, 2, AFTER + timedelta(days=16))
-    assert answer_letter(letter=first, words="人手不够，请派人来", by=by(ruled.secretary, AFTER)).answer
-    later = by(ruled.district_officer, AFTER + timedelta(days=17))
-    with refused("letters.not-latest"):
-        recall_letter(letter=first, because="发错了", by=later)
-    recall_letter(letter=second, because="发错了", by=later)
-    with refused("letters.recalled"):
-        answer_letter(letter=second, words="收到", by=by(ruled.secretary, AFTER))
-    again = sent(ruled, finding, 2, AFTER + timedelta(days=18))
-    assert (again.serial, Letter.objects.count()) == (3, 3)  # a number is never given twice
-
-
-def test_who_read_a_letter_first_is_said_by_himself_and_an_answer_says_so_too(ruled):
+def test_letters_are_received_answered_and_recalled(ruled):
     finding = raised(ruled)
     first = sent(ruled, finding, 1, AFTER)
     second = sent(ruled, finding, 2, AFTER + timedelta(days=16))
@@ -151,14 +130,23 @@ def test_who_read_a_letter_first_is_said_by_himself_and_an_answer_says_so_too(ru
     answered = answer_letter(letter=second, words="正在补", by=by(ruled.recorder, AFTER + timedelta(days=17)))
     assert answered.receipt_by_name == ruled.recorder.person.name
 
+    # The latest letter is recalled first, and its number is never given again.
+    later = by(ruled.district_officer, AFTER + timedelta(days=17))
+    with refused("letters.not-latest"):
+        recall_letter(letter=first, because="发错了", by=later)
+    recall_letter(letter=second, because="发错了", by=later)
+    assert list(Letter.objects.standing()) == [first]
+    with refused("letters.recalled"):
+        answer_letter(letter=second, words="收到", by=by(ruled.secretary, AFTER))
+    assert sent(ruled, finding, 2, AFTER + timedelta(days=18)).serial == 3
+    assert Finding.objects.escalated().get() == finding
 
-def test_points_are_not_taken_off_for_what_somebody_saw_alone(ruled):
+
+def test_points_are_taken_off_once_by_a_clause_and_come_back_when_the_district_withdraws_the_finding(ruled):
+    other = inspections.finding(inspections.visited(ruled.second), due_on=LAST)
     with refused("findings.no-rectification"):
-        deduct_points(finding=raised(ruled), clause="finding", by=by(ruled.district_officer))
-    assert not PointEntry.objects.exists()
-
-
-def test_points_are_taken_off_once_by_a_clause_while_it_is_put_right(ruled):
+        deduct_points(finding=other, clause="finding", by=by(ruled.district_officer))
+    stays = deduct_points(finding=other, clause="finding", by=by(ruled.district_officer, AFTER))
     finding = undertaken(ruled)
     with refused("findings.points-clause"):
         deduct_points(finding=finding, clause="missed_meeting", by=by(ruled.district_officer))
@@ -167,31 +155,18 @@ def test_points_are_taken_off_once_by_a_clause_while_it_is_put_right(ruled):
     assert (entry.amount, entry.source_kind, entry.source_id) == (-1, "finding", finding.pk)
     assert Notice.objects.get(kind="points-deducted", person=ruled.secretary.person_id).values["amount"] == 1
 
-
-def test_whoever_lets_the_last_day_pass_may_lose_points_and_whoever_put_it_right_does_not(ruled):
-    finding = handed_in(ruled)
-    accept_rectification(finding=finding, by=by(ruled.district_officer))
-    with refused("findings.no-rectification"):
-        deduct_points(finding=finding, clause="finding", by=by(ruled.district_officer, AFTER))
-
-
-def test_a_finding_that_is_taken_back_gives_the_points_back_and_its_letters_hold_no_longer(ruled):
-    finding = raised(ruled)
-    deduct_points(finding=finding, clause="finding", by=by(ruled.district_officer, AFTER))
-    sent(ruled, finding, 1, AFTER)
-    withdraw_finding(finding=finding, because="看错了支部", by=by(ruled.district_officer, AFTER))
-    assert not PointEntry.objects.standing().exists()
-    assert not organization_balance(ruled.first.pk, 2018).parts
-    assert not Letter.objects.standing().exists()
-
-
-def test_a_street_undoes_neither_a_deduction_nor_a_letter_of_the_district(ruled):
-    finding = inspections.finding(inspections.visited(ruled.first), due_on=LAST)
-    inspections.undertaken(finding, ruled.secretary.person)
+    # A street undoes neither a deduction nor a letter of the district.
     street = by(ruled.street_officer, AFTER)
-    deduct_points(finding=finding, clause="finding", by=by(ruled.district_officer))
     with refused("access.decided-above"):
         withdraw_finding(finding=finding, because="不属实", by=street)
     letter = sent(ruled, finding, 1, AFTER)
     with refused("access.decided-above"):
         recall_letter(letter=letter, because="不属实", by=street)
+
+    # When the district withdraws the finding, the points come back and the letter ends.
+    withdraw_finding(finding=finding, because="看错了支部", by=by(ruled.district_officer, AFTER))
+    assert list(PointEntry.objects.standing()) == [stays]
+    assert not organization_balance(ruled.first.pk, 2018).parts
+    assert not Letter.objects.standing().exists()
+    assert not Finding.objects.escalated().exists()
+    assert list(Finding.objects.past_due(AFTER)) == [other]

@@ -6,24 +6,30 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.inspections.models import Conclusion
 from taizhang.domain.inspections.visits.actions.observations import conclude_visit, reopen_visit
+from taizhang.domain.inspections.visits.actions.visits import cancel_visit, restore_visit
 from taizhang.domain.inspections.visits.observations import load_concluded_observations, load_observations
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories import duties
-from tests.support.factories.inspections import JUNE, assignment, cancellation, observation, visit
+from tests.support.factories.inspections import JUNE, assignment, cancellation, conclusion, observation, visit
 from tests.support.factories.orgs import SEED, person
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AFTERWARDS = Actor("检查组", SEED.at.replace(year=2018, month=6, day=13), None, Channel.SEED)
 
 
 @pytest.fixture(autouse=True)
-def pack():
-    return duties.pack()
+@built_once
+def earlier():
+    """The conclusion of a visit to another branch, which counts for no other visit."""
+    duties.pack()
+    return conclusion(observation(item="K2.1", seen="unmet").visit)
 
 
 @pytest.fixture
+@built_once
 def made():
     """A visit with two inspectors who saw three things."""
     found = visit()
@@ -42,11 +48,17 @@ def refused(code: str, act, **values) -> Refused:
 
 
 def test_it_comes_to_what_was_seen(made):
+    refused("inspections.to-come", conclude_visit, visit=made, by=SEED)
+    cancellation(made)
+    refused("inspections.cancelled", conclude_visit, visit=made)
+    restore_visit(visit=made, by=SEED)
+
     found = conclude_visit(visit=made, words="记录规范，决议落实情况再跟一跟", by=AFTERWARDS)
     assert (found.earned, found.possible, found.held_on) == (600 + 200, 600 + 400, JUNE)
     assert len(found.rests_on) == 3
     assert conclude_visit(visit=made, words=found.words, by=AFTERWARDS) == found
     refused("entries.saved-already", conclude_visit, visit=made, words="再送一次")
+    refused("inspections.concluded", cancel_visit, visit=made, because="没去")
 
 
 def test_what_comes_later_counts_only_when_it_is_concluded_anew(made):
@@ -69,15 +81,6 @@ def test_inspectors_who_differ_settle_it_first(made):
     assert conclude_visit(visit=made, by=AFTERWARDS).earned == 300 + 200
 
 
-def test_nothing_is_concluded_before_its_day_nor_after_it_was_cancelled(made):
-    early = Actor("检查组", SEED.at, None, Channel.SEED)
-    assert early.on < JUNE
-    refused("inspections.to-come", conclude_visit, visit=made, by=early)
-    cancellation(made)
-    refused("inspections.cancelled", conclude_visit, visit=made)
-    assert not Conclusion.objects.exists()
-
-
 def test_a_visit_without_answers_is_concluded_in_words_and_marks_nothing():
     only = visit()
     refused("inspections.nothing-seen", conclude_visit, visit=only)
@@ -93,7 +96,7 @@ def test_nobody_of_the_visited_organisation_concludes_or_takes_back(made):
     refused("inspections.own", reopen_visit, conclusion=found, by=by)
 
 
-def test_a_conclusion_on_which_locked_results_rest_is_not_taken_back(made):
+def test_a_conclusion_on_which_locked_results_rest_is_not_taken_back(made, earlier):
     found = conclude_visit(visit=made, by=AFTERWARDS)
     values = {"office": made.plan.organization, "label": "季度考核（2018年第二季度）", "source_id": uuid7()}
     lock = seal_duties(**values, period=Period.parse("2018-Q2"), judged=JudgedScope(visits="ABCD"), by=AFTERWARDS)
@@ -102,4 +105,4 @@ def test_a_conclusion_on_which_locked_results_rest_is_not_taken_back(made):
     lock.visited = ""
     lock.save()
     reopen_visit(conclusion=found, by=AFTERWARDS)  # duties were judged, visits were not
-    assert not Conclusion.objects.exists()
+    assert Conclusion.objects.get() == earlier

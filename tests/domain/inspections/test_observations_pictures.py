@@ -17,6 +17,7 @@ from tests.domain.records.helpers import lying, picture
 from tests.domain.refusals import refused
 from tests.support.factories import duties, inspections
 from tests.support.factories.records import Upload, discard
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -29,6 +30,7 @@ def files(settings, tmp_path):
 
 
 @pytest.fixture
+@built_once
 def visit() -> Visit:
     duties.pack()
     return inspections.visit()
@@ -42,17 +44,6 @@ def entry(**more) -> PictureEntry:
 def taken(visit, by, of: PictureEntry, content: bytes | None = None) -> str:
     upload = Upload("照片.jpg", content if content is not None else picture())
     return store_picture(visit=visit, entry=of, upload=upload, by=by).received
-
-
-def test_a_photo_is_kept_once_and_without_place_and_device(visit, files):
-    by = goes(visit)
-    photo = entry()
-    assert [taken(visit, by, photo), taken(visit, by, photo, b"")] == ["kept", "known"]
-    kept = visit.pictures.get()
-    content = served(kept).read_bytes()
-    assert b"Fictional" not in content
-    assert len(Image.open(BytesIO(content)).getexif()) == 0
-    assert lying(files) == [served(kept)]  # what the camera noted is on no disk
 
 
 def test_only_who_goes_there_sends_a_picture_and_only_pictures_are_taken(visit, files):
@@ -71,32 +62,35 @@ def test_only_who_goes_there_sends_a_picture_and_only_pictures_are_taken(visit, 
 
 def test_a_picture_of_an_item_that_is_none_is_of_the_visit_as_a_whole(visit):
     by = goes(visit)
-    taken(visit, by, entry(item="K9.9"))
+    wrong = datetime(1970, 1, 1, tzinfo=UTC)
+    taken(visit, goes(visit, "孙丽", leads=False), entry(item="K9.9", device_at=wrong, sent_at=wrong))
+    kept = visit.pictures.get()
+    assert (kept.made_at, kept.received_at, kept.skew_seconds) == (wrong, THERE, (wrong - THERE).total_seconds())
     taken(visit, by, entry(kind="signature", item="", signer="周建华"))
     assert [(row.item, row.signer) for row in visit.pictures.all()] == [("", ""), ("", "周建华")]
 
 
-def test_what_is_taken_back_goes_and_does_not_come_again(visit, files, django_capture_on_commit_callbacks):
+def test_a_photo_is_kept_once_without_place_and_device_until_whoever_took_it_takes_it_back(
+    visit, files, django_capture_on_commit_callbacks
+):
     by = goes(visit)
     photo = entry()
     late = entry()
-    taken(visit, by, photo)
+    assert [taken(visit, by, photo), taken(visit, by, photo, b"")] == ["kept", "known"]
+    kept = served(visit.pictures.get())
+    assert b"Fictional" not in kept.read_bytes()
+    assert len(Image.open(BytesIO(kept.read_bytes())).getexif()) == 0
+    other = goes(visit, "孙丽", leads=False)
+    with refused("inspections.identifier"):
+        withdraw_picture(visit=visit, id=photo.id, by=other)
+    assert lying(files) == [kept]  # what the camera noted is on no disk
+
     with django_capture_on_commit_callbacks(execute=True):
         told = [withdraw_picture(visit=visit, id=one.id, by=by).received for one in (photo, photo, late)]
     assert told == ["kept", "known", "kept"]
     assert lying(files) == []
     assert [taken(visit, by, photo), taken(visit, by, late)] == ["known", "known"]  # they were still on their way
     assert lying(files) == []
-
-
-def test_nobody_takes_back_the_picture_of_another(visit):
-    by = goes(visit)
-    other = goes(visit, "孙丽", leads=False)
-    photo = entry()
-    taken(visit, by, photo)
-    with refused("inspections.identifier"):
-        withdraw_picture(visit=visit, id=photo.id, by=other)
-    assert served(visit.pictures.get()).exists()
 
 
 def test_a_content_that_a_record_and_a_visit_share_stays_until_neither_has_it(
@@ -114,18 +108,10 @@ def test_a_content_that_a_record_and_a_visit_share_stays_until_neither_has_it(
     assert there.exists()
 
 
-def test_the_hour_of_a_phone_is_kept_beside_that_of_the_server(visit):
-    by = goes(visit)
-    wrong = datetime(1970, 1, 1, tzinfo=UTC)
-    taken(visit, by, entry(device_at=wrong, sent_at=wrong))
-    kept = visit.pictures.get()
-    assert (kept.made_at, kept.received_at) == (wrong, THERE)
-    assert kept.skew_seconds == int((wrong - THERE).total_seconds())
-
-
 def test_pictures_go_after_a_year_and_what_was_seen_stays(visit, files, django_capture_on_commit_callbacks):
     by = goes(visit)
     taken(visit, by, entry())
+    withdraw_picture(visit=visit, id=uuid7(), by=by)
     sent(visit, by, saw())
     with django_capture_on_commit_callbacks(execute=True):
         cleared = [clear_expired(by=system_actor(THERE + timedelta(days=days))) for days in (366, 367)]

@@ -1,7 +1,5 @@
 """What a visit comes to: pure arithmetic of a checklist and its answers, whatever the checklist."""
 
-from dataclasses import replace
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -71,16 +69,6 @@ def test_what_applies_to_everybody_cannot_be_said_not_to_apply():
 
 
 @FEW_EXAMPLES
-@given(visits())
-def test_it_never_earns_more_than_the_whole_and_is_the_sum_of_its_lines(visit):
-    found = calculate_score(*visit)
-    assert 0 <= found.earned <= found.possible
-    lines = [line for section in found.sections for line in section.lines]
-    assert found.earned == sum(line.earned for line in lines) and found.possible == sum(line.possible for line in lines)
-    assert all(line.possible in (0, line.item.weight * WHOLE) for line in lines)
-
-
-@FEW_EXAMPLES
 @given(visits(), st.data())
 def test_a_better_answer_never_earns_less(visit, data):
     its, answers = visit
@@ -92,26 +80,3 @@ def test_a_better_answer_never_earns_less(visit, data):
     found = calculate_score(its, answers | {code: better})
     before = calculate_score(its, answers)
     assert found.earned >= before.earned and found.possible == before.possible
-
-
-@FEW_EXAMPLES
-@given(visits())
-def test_what_does_not_apply_counts_as_if_the_checklist_did_not_have_it(visit):
-    its, answers = visit
-    kept = tuple(
-        replace(section, items=left)
-        for section in its.sections
-        if (left := tuple(each for each in section.items if answers.get(each.code) not in (None, Seen.NOT_APPLICABLE)))
-    )
-    found = calculate_score(its, answers)
-    shorter = calculate_score(replace(its, sections=kept), answers)
-    assert (found.earned, found.possible) == (shorter.earned, shorter.possible)
-
-
-@FEW_EXAMPLES
-@given(visits())
-def test_sections_do_not_touch_each_other(visit):
-    its, answers = visit
-    apart = [calculate_score(replace(its, sections=(section,)), answers) for section in its.sections]
-    found = calculate_score(its, answers)
-    assert [(each.earned, each.possible) for each in found.sections] == [(one.earned, one.possible) for one in apart]

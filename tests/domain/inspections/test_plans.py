@@ -37,7 +37,7 @@ def test_a_second_plan_of_an_office_in_a_year_is_refused_with_the_first_and_the_
 
 
 def test_another_year_and_another_office_have_plans_of_their_own():
-    plan(), plan(year=2019), plan(street())
+    plan(), plan(year=2019, subject="党费收缴"), plan(street())
     assert Plan.objects.count() == 3
 
 
@@ -46,19 +46,14 @@ def test_sending_the_same_plan_twice_is_once():
     assert AuditEntry.objects.filter(verb="visits.plan").count() == 1
 
 
-@pytest.mark.parametrize("year", [2017, 2020, -1])
-def test_other_years_than_this_and_the_next_are_refused(year):
-    refused("inspections.year", create_plan, office=district(), year=year, **WORDS)
-
-
-def test_a_branch_has_no_office_that_inspects():
+def test_a_plan_needs_an_office_this_year_or_the_next_and_a_subject_and_a_ground_of_one_sentence():
+    office = district()
+    for year in (2017, 2020, -1):
+        refused("inspections.year", create_plan, office=office, year=year, **WORDS)
     refused("inspections.no-office", create_plan, office=branch(), year=2018, **WORDS)
-
-
-@pytest.mark.parametrize("name", ["subject", "basis"])
-@pytest.mark.parametrize("text", ["", "  ", "长" * 301])
-def test_a_plan_needs_a_subject_and_a_ground_of_one_sentence(name, text):
-    refused("inspections.text", create_plan, office=district(), year=2018, **{**WORDS, name: text})
+    for name in WORDS:
+        for text in ("", "  ", "长" * 301):
+            refused("inspections.text", create_plan, office=office, year=2018, **{**WORDS, name: text})
 
 
 def test_a_further_subject_is_merged_and_what_it_said_before_is_kept():
@@ -85,6 +80,7 @@ def test_the_latest_widening_is_undone_and_no_earlier_one():
 
 
 def test_a_plan_is_withdrawn_only_while_no_visit_stands_in_it():
+    plan()
     empty = plan(organization(Kind.UNIT, under=district()))
     withdraw_plan(plan=empty, by=SEED)
     refused("inspections.plan.unknown", withdraw_plan, plan=empty)

@@ -32,20 +32,6 @@ def refused(code: str, act, **values) -> str:
     return refusal.value.sentence()
 
 
-def test_what_was_reported_is_kept_beside_what_was_found_and_why_they_may_differ():
-    made = recount(found=7, words=WHY)
-    assert (made.reported, made.found, made.words) == (9, 7, WHY)
-    assert not made.agrees
-    assert sum_recounts(Recount.objects.standing()).present == Measure(7, 9)
-
-
-def test_a_difference_without_words_accuses_and_is_refused():
-    where = records.branch()
-    for found, held in ((7, True), (0, False)):
-        refused("recounts.words", recount, where=where, found=found, held=held)
-    assert recount(where, found=9).agrees
-
-
 def test_people_found_beyond_a_report_make_up_for_nobody_missing_elsewhere():
     where = records.branch()
     one = where.submit()
@@ -70,6 +56,8 @@ def test_the_same_sent_twice_is_one_and_another_under_its_identifier_is_refused(
 
 def test_of_two_inspectors_the_second_sees_what_the_first_found_before_correcting_it():
     first = recount(found=7, words=WHY)
+    assert (first.reported, first.found, first.words, first.agrees) == (9, 7, WHY, False)
+    Activity.objects.update(present=7)  # the record is revised after the visit
     entry = RecountEntry(first.activity_id, 8, words="又找到一份签到")
     said = refused("recounts.recounted", store_recount, visit=first.visit, entry=entry, by=recounter())
     assert first.person.name in said
@@ -78,6 +66,10 @@ def test_of_two_inspectors_the_second_sees_what_the_first_found_before_correctin
     second = store_recount(visit=first.visit, entry=known, by=recounter())
     assert list(Recount.objects.standing()) == [second]
     assert Recount.objects.count() == 2  # the first stays beside it
+    assert second.reported == 9
+    assert Recount.objects.in_period(MAY).count() == 2
+    assert not Recount.objects.in_period(MAY.previous).exists()
+    assert not Recount.objects.in_period(Period.parse("2018-M06")).exists()
 
 
 def test_taking_back_lets_stand_what_was_said_before():
@@ -91,14 +83,8 @@ def test_taking_back_lets_stand_what_was_said_before():
     alone = withdraw_recount(made=recount(records.branch(code="B2", street=where.street), by=by), by=by)
     assert alone.found is None
     assert list(Recount.objects.standing()) == [back]
-
-
-def test_a_record_revised_after_the_visit_does_not_change_what_had_been_reported():
-    where = records.branch()
-    first = recount(where, found=7, words=WHY)
-    Activity.objects.filter(pk=first.activity_id).update(present=7)
-    entry = RecountEntry(first.activity_id, 8, words=WHY, replaces=first.pk)
-    assert store_recount(visit=first.visit, entry=entry, by=recounter()).reported == 9
+    assert not Recount.objects.standing(DAY - timedelta(days=1)).exists()
+    assert list(Recount.objects.standing(DAY)) == [back]
 
 
 def test_nobody_recounts_his_own_organisation():
@@ -112,6 +98,7 @@ def test_a_visit_that_is_to_come_or_was_cancelled_recounts_nothing():
     where = records.branch()
     activity = where.submit()
     entry = RecountEntry(where.organization.activities.get().pk, 9)
+    visit()  # to another branch, and not cancelled
     coming = visit(where.organization, DAY + timedelta(days=1))
     refused("recounts.no-visit", store_recount, visit=coming, entry=entry, by=recounter())
     cancel_visit(visit=coming, because="防汛值守", by=SEED)
@@ -120,9 +107,14 @@ def test_a_visit_that_is_to_come_or_was_cancelled_recounts_nothing():
     assert not activity.recounts.exists()
 
 
-@pytest.mark.parametrize(("found", "held"), [(-1, True), (10_000, True), (3, False)])
-def test_impossible_numbers_are_refused(found, held):
-    refused("recounts.count", recount, found=found, held=held, words=WHY)
+def test_impossible_numbers_and_differences_without_words_are_refused():
+    where = records.branch()
+    by = recounter()
+    for found, held in ((-1, True), (10_000, True), (3, False)):
+        refused("recounts.count", recount, where=where, found=found, held=held, words=WHY, by=by)
+    for found, held in ((7, True), (0, False)):
+        refused("recounts.words", recount, where=where, found=found, held=held, by=by)
+    assert recount(where, found=9, by=by).agrees
 
 
 def test_a_record_of_others_or_of_years_ago_is_not_there():
@@ -132,14 +124,18 @@ def test_a_record_of_others_or_of_years_ago_is_not_there():
     theirs = other.submit()
     old = where.submit()
     Activity.objects.filter(pk=old.pk).update(held_on=date(2016, 5, 1))
-    for activity in (theirs, old):
+    future = where.submit(held_on=date(2018, 5, 15))
+    Activity.objects.filter(pk=future.pk).update(held_on=DAY + timedelta(days=1))
+    for activity in (theirs, old, future):
         entry = RecountEntry(activity.pk, 9)
         refused("recounts.record.unknown", store_recount, visit=of, entry=entry, by=recounter())
 
 
 def test_three_records_are_drawn_by_a_seed_that_nobody_knows_before_the_day():
     where = records.branch()
-    made = [where.submit(held_on=date(2018, 5, day)) for day in range(7, 13)]
+    made = [where.submit(held_on=date(2018, 5, day)) for day in range(7, 11)]
+    late = where.submit(held_on=date(2018, 5, 14))
+    Activity.objects.filter(pk=late.pk).update(recorded_at=SEED.at)  # entered on the day of the visit
     of = visit(where.organization, DAY)
     seed = find_visit_seed(of)
     drawn = [each.pk for each in draw_records(of)]

@@ -3,7 +3,7 @@
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
-from django.db import IntegrityError
+from django.db import IntegrityError, transaction
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import Charge, Coverage, SupervisionGroup
@@ -24,7 +24,6 @@ from taizhang.domain.inspections.supervision.actions import (
     withdraw_group,
 )
 from taizhang.domain.inspections.supervision.queries import (
-    find_places_to_cover,
     find_supervisor,
 )
 from taizhang.domain.orgs.actions.placements import close_organization
@@ -35,12 +34,14 @@ from tests.modules.indicator_steps import count, read_figure
 from tests.support.factories import duties
 from tests.support.factories.inspections import charge, coverage, supervision_group
 from tests.support.factories.orgs import DAY, SEED, branch, district, organization, street
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)
 
 
 @pytest.fixture
+@built_once
 def units():
     """Three units of a district whose pack asks that each has one group."""
     duties.pack()
@@ -65,29 +66,35 @@ def whole(*units, starts_on: date = DAY) -> Coverage:
     return publish_coverage(draft=draft, by=SEED)
 
 
-def test_a_unit_left_out_is_named_and_nothing_is_published(units):
-    draft = coverage()
-    given(draft, supervision_group(), *units[:2])
-    said = refused("supervision.not-whole", publish_coverage, draft=draft)
-    assert "区档案局" in said
-    assert "区教育局" not in said
-    assert Coverage.objects.in_force(DAY) is None
-    assert read_figure("supervision.coverage_gaps", DAY) == 3
-
-
-def test_two_groups_that_claim_one_unit_both_keep_it_until_a_person_decides(units):
+def test_nothing_is_published_until_each_unit_has_exactly_one_group(units):
     draft = coverage()
     first = supervision_group()
     second = supervision_group("派驻民政局纪检组")
-    given(draft, first, *units)
+    assert given(draft, first, *units[:2], street()) == 2
+    said = refused("supervision.not-whole", publish_coverage, draft=draft)
+    assert "区档案局" in said and "区教育局" not in said
+    assert read_figure("supervision.coverage_gaps", DAY) == 3
+
+    given(draft, first, units[2])
     given(draft, second, units[1])
     said = refused("supervision.not-whole", publish_coverage, draft=draft)
     assert "区民政局" in said
     assert "区档案局" not in said
     claimed = draft.charges.get(group=first, organization=units[1])
-    end_charges(draft=draft, charges=[claimed.pk], by=SEED)
+    assert [end_charges(draft=draft, charges=[claimed.pk], by=SEED) for _twice in range(2)] == [1, 0]
     publish_coverage(draft=draft, by=SEED)
     assert (read_figure("supervision.coverage_gaps", DAY), read_figure("supervision.groups", DAY)) == (0, 2)
+    assert Charge.objects.on(DAY).count() == 3
+    assert AuditEntry.objects.telling(units[0].pk).get(verb="supervision.publish").subject_id == draft.pk
+
+    # A unit founded later is a gap, and a group counts only while one of its units exists.
+    organization(Kind.UNIT, under=district(), name="区大数据局", founded_on=DAY)
+    close_organization(
+        organization=units[1], on=JULY, because="机构改革", by=SEED.later(datetime(2018, 7, 2, tzinfo=UTC))
+    )
+    later = date(2018, 8, 1)
+    counts = [count("supervision", "groups uncovered", district(), month, later) for month in ("2018-M06", "2018-M07")]
+    assert counts == [["2", "1"], ["1", "1"]]
 
 
 def test_who_supervises_an_organisation_is_told_of_any_day(units):
@@ -105,62 +112,16 @@ def test_who_supervises_an_organisation_is_told_of_any_day(units):
     assert find_supervisor(placement(school, DAY), DAY - timedelta(days=1)) is None
     old.refresh_from_db()
     assert old.charges.count() == 3  # the version stays
-
-
-def test_a_unit_founded_later_is_a_gap_until_the_next_version(units):
-    whole(*units)
-    later = organization(Kind.UNIT, under=district(), name="区大数据局", founded_on=DAY)
-    assert list(find_places_to_cover(Charge.objects.on(DAY), DAY).filter(groups=0)) == [placement(later, DAY)]
-    assert read_figure("supervision.coverage_gaps", DAY) == 1
+    assert [Coverage.objects.in_force(day) for day in (DAY, JULY)] == [old, draft]
 
 
 def test_a_group_that_ends_leaves_gaps_from_that_day_on_and_not_before(units):
     group = whole(*units).charges.first().group
     dissolve_group(group=group, on=JULY, by=SEED)
     assert (read_figure("supervision.coverage_gaps", DAY), read_figure("supervision.coverage_gaps", JULY)) == (0, 3)
+    assert not Charge.objects.of(Coverage.objects.get(), JULY).exists()
     reinstate_group(group=group, by=SEED)
     assert read_figure("supervision.coverage_gaps", JULY) == 0
-
-
-def test_a_group_counts_once_and_only_while_one_of_its_units_exists(units):
-    draft = coverage()
-    given(draft, supervision_group(), *units[:2])
-    given(draft, supervision_group("派驻档案局纪检组"), units[2])
-    publish_coverage(draft=draft, by=SEED)
-    organization(Kind.UNIT, under=district(), name="区大数据局", founded_on=DAY)
-    close_organization(
-        organization=units[2], on=JULY, because="机构改革", by=SEED.later(datetime(2018, 7, 2, tzinfo=UTC))
-    )
-    later = date(2018, 8, 1)
-    counts = [count("supervision", "groups uncovered", district(), month, later) for month in ("2018-M06", "2018-M07")]
-    assert counts == [["2", "1"], ["1", "1"]]
-    assert count("supervision", "groups uncovered", units[0], today=later) == ["1", "0"]
-    assert read_figure("supervision.groups", later) == 1
-
-
-def test_only_who_must_have_a_group_is_put_in_the_charge_of_one(units):
-    draft = coverage()
-    assert given(draft, supervision_group(), units[0], street(), branch(units[0])) == 1
-    assert draft.charges.get().organization == units[0]
-
-
-def test_what_the_pack_does_not_ask_is_not_published():
-    duties.pack(supervision=None)
-    refused("supervision.no-rule", publish_coverage, draft=coverage())
-
-
-def test_putting_in_charge_and_taking_out_are_undone_as_a_whole(units):
-    draft = coverage()
-    group = supervision_group()
-    at = SEED.at + timedelta(minutes=1)
-    assign_organizations(draft=draft, group=group, organizations=[one.pk for one in units], by=SEED.later(at))
-    taken = at + timedelta(minutes=1)
-    keys = list(draft.charges.values_list("pk", flat=True))
-    assert end_charges(draft=draft, charges=keys, by=SEED.later(taken)) == 3
-    assert undo_charges(draft=draft, at=taken, by=SEED) == 3
-    assert Charge.objects.of(draft, DAY).count() == 3
-    assert undo_charges(draft=draft, at=at, by=SEED) == 3
-    assert not Charge.objects.of(draft, DAY).exists()
 
 
 def test_the_copy_that_a_draft_begins_with_is_not_undone_by_a_forged_moment(units):
@@ -168,6 +129,13 @@ def test_the_copy_that_a_draft_begins_with_is_not_undone_by_a_forged_moment(unit
     draft = coverage(JULY)
     assert undo_charges(draft=draft, at=draft.drafted_at, by=SEED) == 0
     assert Charge.objects.of(draft, JULY).count() == 3
+    assert Coverage.objects.in_force(JULY) != draft
+
+    # What was taken out at one moment comes back as a whole.
+    at = SEED.at + timedelta(minutes=1)
+    assert end_charges(draft=draft, charges=list(draft.charges.values_list("pk", flat=True)), by=SEED.later(at)) == 3
+    assert not Charge.objects.of(draft, JULY).exists()
+    assert undo_charges(draft=draft, at=at, by=SEED) == Charge.objects.of(draft, JULY).count() == 3
 
 
 def test_the_next_version_begins_with_what_holds_and_after_it(units):
@@ -197,22 +165,10 @@ def test_a_draft_that_was_given_up_is_taken_up_again_unless_there_is_another(uni
     refused("supervision.no-draft", publish_coverage, draft=draft)
     other = coverage(JULY)
     refused("supervision.second-draft", resume_coverage, draft=draft)
+    with pytest.raises(IntegrityError, match="one_coverage_is_prepared_at_a_time"), transaction.atomic():
+        Coverage.objects.filter(pk=draft.pk).update(dropped_at=None)
     discard_coverage(draft=other, by=SEED)
     assert resume_coverage(draft=draft, by=SEED) == Coverage.objects.draft()
-
-
-def test_the_database_refuses_a_second_draft_on_every_version_of_postgresql(units):
-    discarded = coverage()
-    discard_coverage(draft=discarded, by=SEED)
-    coverage(JULY)
-    with pytest.raises(IntegrityError, match="one_coverage_is_prepared_at_a_time"):
-        Coverage.objects.filter(pk=discarded.pk).update(dropped_at=None)
-
-
-def test_the_histories_of_the_units_tell_whose_charge_they_came_into(units):
-    version = whole(*units)
-    told = AuditEntry.objects.telling(units[0].pk).get(verb="supervision.publish")
-    assert told.subject_id == version.pk
 
 
 def test_groups_share_no_name_on_a_day_and_stay_when_they_were_in_charge(units):

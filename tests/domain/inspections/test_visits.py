@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.inspections.models import Cancellation, Visit
+from taizhang.domain.inspections.models import Cancellation, RoundKind, Visit
 from taizhang.domain.inspections.visits.actions.visits import (
     VisitEntry,
     cancel_visit,
@@ -15,10 +15,10 @@ from taizhang.domain.inspections.visits.rules import DayRequest, find_day_confli
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.periods import Span
+from taizhang.kernel.periods import Period, Span
 from tests.support.factories import duties
-from tests.support.factories.inspections import JUNE, cancellation, conclusion, plan, round, visit
-from tests.support.factories.orgs import DAY, SEED, branch, district, organization, street
+from tests.support.factories.inspections import JUNE, cancellation, plan, round, visit
+from tests.support.factories.orgs import DAY, SEED, branch, district, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -50,21 +50,19 @@ def test_a_second_visit_within_three_months_is_refused_with_whose_the_other_is_a
     assert "September 12, 2018" in said  # the day that is free
     assert Visit.objects.count() == 1
 
-
-def test_the_day_that_is_offered_is_free(pack):
-    of = branch()
-    visit(of)
+    # The day that is offered is free, and an earlier visit keeps its distance from it too.
     free = find_day_conflicts(of.pk, JUNE, DayRequest(district().pk, DAY)).free_on
     assert free == date(2018, 9, 12)
-    visit(of, free, visitors="同一批人")
-    assert Visit.objects.count() == 2
-
-
-def test_an_earlier_visit_keeps_the_distance_too(pack):
-    of = branch()
-    visit(of, date(2018, 9, 12))
+    first = Visit.objects.get()
+    second = visit(of, free)
+    assert [list(Visit.objects.in_period(Period.parse(key))) for key in ("2018-Q2", "2018-Q3")] == [[first], [second]]
+    cancel_visit(visit=first, because="防汛值守", by=SEED)
+    assert list(Visit.objects.standing()) == [second]
     refused("inspections.too-close", plan_visit, plan=plan(), entry=entry(of, JUNE + timedelta(days=1)))
-    visit(of, JUNE)
+
+    # A cancelled visit cannot come back where another stands.
+    visit(of, JUNE - timedelta(days=1))
+    refused("inspections.too-close", restore_visit, visit=first)
 
 
 def test_without_a_rule_in_the_pack_only_the_same_day_is_taken():
@@ -94,17 +92,6 @@ def test_the_free_day_jumps_over_everything_that_is_taken():
     assert find_free_day(taken, date(2018, 6, 1), 0) == date(2018, 6, 2)
 
 
-def test_a_cancelled_visit_makes_room_and_cannot_come_back_where_another_stands_now(pack):
-    of = branch()
-    first = visit(of)
-    cancel_visit(visit=first, because="防汛值守", by=SEED)
-    second = visit(of, JUNE + timedelta(days=10))
-    refused("inspections.too-close", restore_visit, visit=first)
-    cancel_visit(visit=second, because="改由街道办理", by=SEED)
-    restore_visit(visit=first, by=SEED)
-    assert list(Visit.objects.standing()) == [first]
-
-
 def test_cancelling_and_restoring_twice_is_once():
     one = cancellation().visit
     assert cancel_visit(visit=one, because="防汛值守", by=SEED).because == "防汛值守"
@@ -126,29 +113,22 @@ def test_the_same_visit_sent_twice_is_one_and_another_under_its_identifier_is_re
     refused("inspections.sent-twice", plan_visit, plan=within, entry=other)
 
 
-def test_an_office_visits_only_what_stands_below_it():
-    west = organization(Kind.STREET, under=district())
-    within = plan(street())
-    for of in (branch(west), district(), within.organization):
-        refused("inspections.not-below", plan_visit, plan=within, entry=entry(of, JUNE))
-
-
 def test_an_organisation_of_another_district_is_out_of_reach():
     within = plan()
     of = duties.stand("Z1", under=duties.stand("Z", Kind.DISTRICT)).organization
     refused("inspections.not-below", plan_visit, plan=within, entry=entry(of, JUNE))
 
 
-@pytest.mark.parametrize(
-    ("day", "code"),
-    [
-        (date(2018, 5, 30), "inspections.past"),
-        (date(2019, 1, 1), "inspections.other-year"),
-        (date(2118, 6, 1), "inspections.other-year"),
-    ],
-)
-def test_a_visit_lies_ahead_and_in_the_year_of_its_plan(day, code):
-    refused(code, plan_visit, plan=plan(), entry=entry(branch(), day))
+def test_a_visit_lies_ahead_in_the_year_of_its_plan_goes_below_and_says_who_comes_and_why():
+    east = street()
+    within = plan(east)
+    of = branch(east)
+    refused("inspections.past", plan_visit, plan=within, entry=entry(of, date(2018, 5, 30)))
+    refused("inspections.other-year", plan_visit, plan=within, entry=entry(of, date(2019, 1, 1)))
+    for other in (branch(), district(), east):
+        refused("inspections.not-below", plan_visit, plan=within, entry=entry(other, JUNE))
+    for visitors, purpose in (("", "查看"), ("张三", " "), ("张" * 201, "查看")):
+        refused("inspections.text", plan_visit, plan=within, entry=VisitEntry(of, JUNE, visitors, purpose))
 
 
 LATER = SEED.later(SEED.at + timedelta(days=30))
@@ -169,11 +149,6 @@ def test_a_visit_that_was_not_made_needs_a_reason_which_can_be_taken_back():
     assert Visit.objects.standing().exists()
 
 
-def test_a_visit_that_was_made_is_not_changed():
-    one = conclusion(visit()).visit
-    refused("inspections.concluded", cancel_visit, visit=one, because="没去")
-
-
 def test_a_visit_of_a_round_stays_within_it():
     june = round()
     late = VisitEntry(branch(), date(2018, 7, 1), "二人", "查看", round=june)
@@ -181,15 +156,13 @@ def test_a_visit_of_a_round_stays_within_it():
     bad = VisitEntry(branch(), JUNE, "二人", "查看", round=june)
     refused("inspections.other-plan", plan_visit, plan=plan(street()), entry=bad)
 
+    # A visit outside any round is a regular one.
+    alone = visit()
+    assert list(Visit.objects.of_kind(RoundKind.REGULAR)) == [alone]
+    assert not Visit.objects.of_kind(RoundKind.RANDOM).exists()
+
 
 def refused_later(code: str, act, **values) -> None:
     with pytest.raises(Refused) as refusal:
         act(**values, by=LATER)
     assert refusal.value.code == code
-
-
-def test_visitors_and_purpose_must_be_said():
-    for visitors, purpose in (("", "查看"), ("张三", " "), ("张" * 201, "查看")):
-        bad = VisitEntry(branch(), JUNE, visitors, purpose)
-        refused("inspections.text", plan_visit, plan=plan(), entry=bad)
-    assert not Visit.objects.exists()

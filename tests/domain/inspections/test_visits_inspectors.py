@@ -11,7 +11,7 @@ from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.errors import Refused
-from tests.support.factories.inspections import conclusion, inspector, observation, plan, visit
+from tests.support.factories.inspections import assignment, conclusion, inspector, observation, visit, visited
 from tests.support.factories.orgs import FOUNDED, SEED, branch, district, person, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -24,50 +24,33 @@ def refused(code: str, act, **values) -> Refused:
     return refusal.value
 
 
-def test_the_first_of_those_assigned_leads_and_the_visit_says_who_comes():
-    one = visit()
-    first = inspector()
-    second = inspector()
-    assert [
-        each.leads for each in assign_inspectors(visit=one, people=[first.person_id, second.person_id], by=SEED)
-    ] == [1, 0]
-    made = assign_inspectors(visit=one, people=[second.person_id, first.person_id], by=SEED)
-    assert [each.person_id for each in made] == [second.person_id, first.person_id]
-    one.refresh_from_db()
-    assert one.visitors == f"{second.person.name}、{first.person.name}"
-    assert len(assign_inspectors(visit=one, people=[first.person_id], by=SEED)) == 1
-
-
-def test_only_inspectors_of_the_office_go():
-    refused("inspections.no-inspector", assign_inspectors, visit=visit(), people=[person().pk])
-    refused("inspections.no-inspector", assign_inspectors, visit=visit(), people=[inspector(street()).person_id])
-
-
-def test_nobody_inspects_where_he_belongs():
-    of = branch()
-    refusal = refused(
-        "inspections.conflict",
-        assign_inspectors,
-        visit=visit(of),
-        people=[inspector(who=(who := person(of))).person_id],
-    )
-    assert who.name in refusal.sentence()
-
-
-def test_nobody_inspects_where_he_holds_a_post_nor_what_stands_below_that_post():
+def test_only_inspectors_of_the_office_go_and_nobody_to_where_he_belongs_or_holds_a_post():
     east = street()
     of = branch(east)
     one = visit(of)
-    for place in (of, east):
-        who = person()
+    home = branch()
+
+    def secretary_of(place):
+        who = person(home)
         appoint_person(person=who, organization=place, kind=PostKind.SECRETARY, starts_on=FOUNDED, by=SEED)
+        return who
+
+    refused("inspections.no-office", add_inspector, office=of, person=person(home))
+    for who in (person(home), inspector(east, person(home)).person):
+        refused("inspections.no-inspector", assign_inspectors, visit=one, people=[who.pk])
+    for who in (person(of), secretary_of(of), secretary_of(east)):
         refused("inspections.conflict", assign_inspectors, visit=one, people=[inspector(who=who).person_id])
 
+    # A post in the office that comes is no conflict. The first who is named leads.
+    first, second = (inspector(who=who) for who in (secretary_of(district()), person(home)))
+    made = assign_inspectors(visit=one, people=[first.person_id, second.person_id], by=SEED)
+    assert [(each.person, each.leads) for each in made] == [(first.person, True), (second.person, False)]
 
-def test_a_post_in_the_office_that_comes_is_no_conflict():
-    who = person()
-    appoint_person(person=who, organization=district(), kind=PostKind.SECRETARY, starts_on=FOUNDED, by=SEED)
-    assert assign_inspectors(visit=visit(), people=[inspector(who=who).person_id], by=SEED)
+    # Whoever was released still goes on the visits that were planned.
+    remove_inspector(inspector=first, by=SEED.later(SEED.at + timedelta(days=3)))
+    assign_inspectors(visit=one, people=[second.person_id, first.person_id], by=SEED)
+    one.refresh_from_db()
+    assert one.visitors == f"{second.person.name}、{first.person.name}"
 
 
 def test_whoever_saw_something_stays_on_the_visit_and_after_its_end_nobody_changes():
@@ -80,14 +63,14 @@ def test_whoever_saw_something_stays_on_the_visit_and_after_its_end_nobody_chang
 
 
 def test_a_person_is_listed_once_released_and_returns_under_the_number_of_before():
-    first = inspector()
+    first = inspector(who=inspector(street()).person)  # each office has its own list
     second = inspector()
     assert (first.number, second.number) == (1, 2)
     assert add_inspector(office=district(), person=first.person, by=SEED) == first
     june, july = (SEED.later(SEED.at + timedelta(days=days)) for days in (10, 40))
     remove_inspector(inspector=first, by=june)
     remove_inspector(inspector=first, by=june)
-    assert not Inspector.objects.on(june.on).filter(person=first.person).exists()
+    assert not Inspector.objects.on(june.on).filter(person=first.person, organization=district()).exists()
     assert add_inspector(office=district(), person=first.person, by=june) == first  # taken back the same day
     remove_inspector(inspector=first, by=june)
     again = add_inspector(office=district(), person=first.person, by=july)
@@ -99,22 +82,15 @@ def test_a_slip_of_the_same_day_leaves_no_row():
     assert not Inspector.objects.exists()
 
 
-def test_a_branch_has_no_inspectors():
-    refused("inspections.no-office", add_inspector, office=branch(), person=person())
-
-
-def test_whoever_was_released_goes_on_the_visits_that_were_planned():
-    one = visit()
-    who = inspector()
-    assign_inspectors(visit=one, people=[who.person_id], by=SEED)
-    remove_inspector(inspector=who, by=SEED.later(SEED.at + timedelta(days=3)))
-    other = inspector()
-    assert len(assign_inspectors(visit=one, people=[other.person_id, who.person_id], by=SEED)) == 2
-    assert plan() == one.plan
-
-
-def test_an_inspector_who_died_leaves_the_list_from_that_day():
+def test_an_inspector_who_died_leaves_the_list_and_the_coming_visits_from_that_day():
     died = inspector().person
+    past = assignment(visited(), died)
+    coming = visit()
+    assignment(coming, died)
+    others = [assignment(coming, leads=False) for _each in range(2)]
+    observation(coming, who=others[0])
     end_membership(person=died, on=SEED.on, ground=Ending.DIED, by=SEED)
     assert not Inspector.objects.on(SEED.on).exists()
     refused("orgs.ended-already", add_inspector, office=district(), person=died)
+    assert died.visit_assignments.get() == past
+    assert [(each, each.leads) for each in coming.assignments.all()] == [(others[0], True), (others[1], False)]

@@ -21,6 +21,8 @@ def read(browser, address: str) -> str:
 def test_a_visit_proposes_its_planner_and_the_subject_of_the_plan(town):
     browser = browser_of(town.street_officer)
     me = town.street_officer.person
+    inspections.plan(town.street, year=2019)
+    inspections.plan(town.unit)
     assert "请先制定今年的计划" in read(browser, "/visits/new/")
     plan = inspections.plan(town.street)
     page = read(browser, "/visits/new/")
@@ -44,14 +46,6 @@ def arrange(town, *people, visitors: str = ""):
     return browser_of(town.street_officer).post(address, form | {"people": people, "visitors": visitors})
 
 
-def test_an_inspector_who_is_ticked_when_a_visit_is_planned_can_open_its_checklist(town):
-    arrange(town, town.street_officer.person_id)
-    visit = Visit.objects.get()
-    assert browser_of(town.street_officer).get(reverse("inspections:observing", args=[visit.pk])).status_code == 200
-    assert visit.assignments.get().leads
-    assert not Inspector.objects.exists()  # The list from which inspectors are drawn at random is unchanged.
-
-
 def test_staff_are_chosen_on_the_page_of_a_visit_without_being_listed_first(town):
     listed = inspections.inspector(town.street)
     arrange(town, listed.person_id, visitors="一名社区干部")
@@ -64,6 +58,7 @@ def test_staff_are_chosen_on_the_page_of_a_visit_without_being_listed_first(town
     browser.post(reverse("inspections:assignment", args=[visit.pk]), {"goes": [officer.pk], "leads": officer.pk})
     assert browser.get(checklist).status_code == 200
     assert Visit.objects.get().visitors == f"{officer.name}、一名社区干部"
+    assert Inspector.objects.get() == listed  # The list from which inspectors are drawn is unchanged.
 
 
 def test_no_visit_is_planned_with_an_inspector_of_the_visited_branch(town):

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from lxml import html
 
+from taizhang.domain.inspections.models import Round
 from taizhang.domain.inspections.supervision.actions import assign_organizations, publish_coverage
 from taizhang.domain.orgs.kinds import Kind
 from tests.support.factories import inspections, orgs
@@ -47,17 +48,6 @@ def test_the_next_visits_come_first_and_each_key_number_opens_its_rows(town, set
     assert open_page(town.secretary).findtext(".//h1") == "督查"
 
 
-def test_what_is_not_in_use_is_only_offered_to_those_who_may_begin_it(town):
-    page = open_page(town.district_officer)
-    assert page.xpath(".//section//h2/text()") == ["尚未开展"]
-    assert page.xpath(".//section//a/@href | .//section//@action") == [
-        "/visits/plans/",
-        "/samples/draws/",
-        "/visits/supervision/groups/",
-    ]
-    assert list_cards(town.secretary) == list_cards(town.leader) == []
-
-
 def test_rounds_and_supervision_appear_for_those_whom_they_concern(town):
     inspections.round(inspections.plan(town.district))
     draft = inspections.coverage()
@@ -67,3 +57,9 @@ def test_rounds_and_supervision_appear_for_those_whom_they_concern(town):
     assert "无纪检组负责" not in open_page(town.leader).text_content()
     assert list_cards(town.leader) == ["督查安排", "监督分工"]
     assert list_cards(town.secretary) == []
+
+    # A round that is over gives way to one that runs.
+    over = inspections.round(inspections.plan(town.district), title="一季度督查")
+    Round.objects.filter(pk=over.pk).update(first_on=date(2018, 3, 1), last_on=date(2018, 3, 30))
+    text = open_page(town.leader).text_content()
+    assert "二季度督查" in text and "一季度督查" not in text

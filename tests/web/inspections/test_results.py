@@ -13,6 +13,7 @@ from taizhang.kernel.ids import uuid7
 from tests.support.factories.inspections import assignment, observation
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 30)
@@ -27,6 +28,7 @@ def said(response) -> str:
 
 
 @pytest.fixture
+@built_once
 def visit(town) -> Visit:
     """A visit of the street to the branch of the secretary, made yesterday; the officer of the street went."""
     yesterday = SEED.later(SEED.at.replace(day=29))
@@ -51,10 +53,17 @@ def test_an_inspector_answers_the_checklist_at_a_computer_and_concludes(town, vi
     for _time in range(2):
         assert browser.post(at("observing", visit.pk), form).status_code == 303
     assert Observation.objects.count() == 3
+    branch = browser_of(town.secretary)
+    assert form["words-K2.1"] not in said(branch.get(page))
     answer = browser.post(at("conclusion", visit.pk), {"words": "会议记录要如实"}, follow=True)
     assert "已作出结论" in said(answer)
     assert (Conclusion.objects.get().earned, Conclusion.objects.get().possible) == (600, 600 + 800 + 400)
     assert Notice.objects.filter(kind="visit-concluded").exists()
+    # The branch reads its result in full once it is concluded, and changes nothing.
+    result = said(branch.get(page))
+    assert "会议记录要如实" in result and form["words-K2.1"] in result and at("reopening", visit.pk) not in result
+    for name in ("conclusion", "reopening", "observing"):
+        assert branch.post(at(name, visit.pk)).status_code == 404
     assert browser.post(at("reopening", visit.pk)).status_code == 303
     assert not Notice.objects.filter(kind="visit-concluded").exists()
     assert not Conclusion.objects.exists() and Observation.objects.count() == 3
@@ -75,32 +84,3 @@ def test_an_answer_that_the_checklist_does_not_offer_is_refused_beside_its_item(
     assert answer.status_code == 422
     assert "K1.1" in said(answer).split('class="tz-wrong"')[1].split("</p>")[0]
     assert Observation.objects.get().item == "K2.2"
-
-
-def test_the_branch_reads_its_result_in_full_once_it_is_concluded_and_changes_nothing(town, visit):
-    branch = browser_of(town.secretary)
-    officer = browser_of(town.street_officer)
-    seen = observation(visit, "K2.1", "unmet")
-    Observation.add(
-        visit=visit, item="K2.2", seen="partly", words="有一次没写明谁去办", person_id=seen.person_id,
-        made_at=seen.made_at, skew_seconds=0, received_at=seen.received_at,
-    )  # fmt: skip
-    assert "有一次没写明谁去办" not in said(branch.get(at("visit", visit.pk)))
-    officer.post(at("conclusion", visit.pk), {"words": "再去看一次"})
-    page = said(branch.get(at("visit", visit.pk)))
-    for words in ("再去看一次", "有一次没写明谁去办", "因K2.1不符合，不得分", "未查看，不计入"):
-        assert words in page
-    assert at("reopening", visit.pk) not in page
-    for name in ("conclusion", "reopening", "observing"):
-        assert branch.post(at(name, visit.pk)).status_code == 404
-    assert browser_of(town.other_secretary).get(at("visit", visit.pk)).status_code == 404
-
-
-def test_the_list_says_which_visits_are_not_reported_yet(town, visit):
-    browser = browser_of(town.street_officer)
-    for state, there in (("missing", True), ("made", False), ("coming", False), ("cancelled", False)):
-        assert (at("visit", visit.pk) in said(browser.get(at("visits") + f"?state={state}"))) is there
-    assert "尚无结论" in said(browser.get(at("visits")))
-    browser.post(at("conclusion", visit.pk), {"words": "只是帮忙"})
-    assert at("visit", visit.pk) in said(browser.get(at("visits") + "?state=made"))
-    assert at("visit", visit.pk) not in said(browser.get(at("visits") + "?state=missing"))

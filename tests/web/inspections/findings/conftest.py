@@ -23,9 +23,13 @@ def branch(town):
 def visit(town):
     """Of two items one was not met and one was met in part."""
     from tests.support.factories import inspections
+    from tests.support.snapshots import once_built
 
-    visit = inspections.visited(town.first)
-    inspections.assignment(visit, town.street_officer.person)
-    inspections.observation(visit, "K2.1", "unmet")
-    inspections.observation(visit, "K2.2", "partly")
-    return visit
+    def build():
+        visit = inspections.visited(town.first)
+        inspections.assignment(visit, town.street_officer.person)
+        inspections.observation(visit, "K2.1", "unmet")
+        inspections.observation(visit, "K2.2", "partly")
+        return visit
+
+    return once_built("visit with shortfalls", build)

@@ -28,6 +28,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.points.models import PointEntry
+from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, undo_approvals
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
@@ -40,6 +41,7 @@ from tests.support.factories.access import grant
 from tests.support.factories.inspections import closed, untrue_finding
 from tests.support.factories.schemes import FOLDER, OFFICER, published
 from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, program_of
 
 pytestmark = pytest.mark.slow
@@ -50,6 +52,7 @@ WHY = "已走访参会党员"
 
 
 @pytest.fixture
+@built_once
 def record(town):
     activity = gathering(town, topics=("学习党的十九大报告",))
     approve_records(submission_ids=[activity.submission_id], by=actor(town.street_officer))
@@ -108,18 +111,35 @@ def test_a_false_record_is_marked_or_left_out_wherever_it_is_read(town, office, 
     assert "上期扣0.00分，本期扣15.00分" in score
 
 
-def test_revoking_the_approval_first_hides_neither_the_record_nor_its_approver(town, record):
+def test_neither_a_revoked_approval_nor_a_waiver_nor_a_merger_hides_the_record_or_its_approver(town, record):
     district = actor(town.district_officer, FOUND)
     finding = untrue_finding(town.district, record, district, names_it=False)
     undo_approvals(submission_ids=[record.submission_id], because=WHY, by=actor(town.street_officer, FOUND))
     with refused("findings.records"):
         name_false_records(finding=finding, record_ids=[gathering(town, of=town.second).pk], by=district)
+    withdrawn = gathering(town, "L01")
+    withdraw_record(activity=withdrawn, by=actor(town.secretary))
+    with refused("findings.records"):
+        name_false_records(finding=finding, record_ids=[withdrawn.pk], by=district)
     name_false_records(finding=finding, record_ids=[record.pk], by=district)
     assert (read_outcome(record), count(OVERTURNED, town.street)) == (Outcome.FALSE, 1)
     with refused("records.false"):
         gathering(town, id=record.pk, held_on=date(2018, 5, 15))
     with refused("records.false"):
         recall_record(submission_id=record.submission_id, by=district)
+
+    # Neither a waiver nor a merger erases it.
+    street = actor(town.street_officer, FOUND)
+    with pytest.raises(Refused):
+        waive_duty(duty=Duty.objects.get(claims__activity=record), because=WHY, by=street)
+    merger = {"organization": town.first, "into": town.second, "because": WHY, "by": street}
+    with pytest.raises(Refused):
+        merge_organizations(**merger, on=finding.seen_on)
+    merge_organizations(**merger, on=date(2018, 5, 26))
+    assert (read_outcome(record), count(OVERTURNED, town.street)) == (Outcome.FALSE, 1)
+    assert find_false_record_findings("/", YEAR, TODAY).get().record_count == 1
+    assert not find_false_record_findings("/", YEAR, date(2018, 5, 24)).exists()
+    assert not find_false_record_findings("/", YEAR.previous, TODAY).exists()
 
 
 def test_a_record_counts_once_and_not_against_the_township_that_uncovered_it(town, record):
@@ -136,22 +156,7 @@ def test_a_record_counts_once_and_not_against_the_township_that_uncovered_it(tow
     assert [count(FALSE_RECORDS_MARK, branch) for branch in (town.first, town.second)] == [1, 3]
     withdraw_finding(finding=own, because=WHY, by=street)
     assert read_outcome(record) == Outcome.FALSE
-
-
-def test_neither_a_waiver_nor_a_merger_erases_it(town, office, record):
-    street = actor(town.street_officer, FOUND)
-    second = gathering(town, "L01", held_on=date(2018, 5, 10))
-    finding = untrue_finding(town.district, record, actor(town.district_officer, FOUND))
-    with pytest.raises(Refused):
-        waive_duty(duty=record.duties.get(), because=WHY, by=street)
-    merger = {"organization": town.first, "into": town.second, "because": WHY, "by": street}
-    with pytest.raises(Refused):
-        merge_organizations(**merger, on=finding.seen_on)
-    merge_organizations(**merger, on=date(2018, 5, 26))
-    page = office.post(f"/findings/{finding.pk}/records/", {"records": second.pk}, follow=True)
-    assert "失实记录2条" in page.text
-    assert (read_outcome(record), count(OVERTURNED, town.street)) == (Outcome.FALSE, 1)
-    assert find_false_record_findings("/", YEAR, TODAY).get().record_count == 2
+    assert [str(each.pk) for each in find_false_record_findings("/", YEAR, TODAY)] == [str(sent["id"])]
 
 
 @pytest.mark.parametrize(("verdict", "outcome"), [("uphold", Outcome.ON_TIME), ("maintain", Outcome.FALSE)])
@@ -161,6 +166,7 @@ def test_the_district_decides_an_objection_for_good(town, office, branch, record
     address = f"/findings/{finding.pk}/objection/"
     branch.post(address, {"words": "写错了"})
     branch.post(address + "withdrawal/")
+    assert not finding.objections.waiting().exists()
     assert "有签到表为证" in branch.post(address, {"words": "有签到表为证"}, follow=True).text
     assert "有签到表为证" in office.get("/reviews/?kind=finding-objections").text
     office.post(address + "answer/", {"verdict": verdict, "because": WHY})
@@ -182,10 +188,13 @@ def test_a_colleague_upholds_an_objection_in_part(town, office, record):
     assert "须由其他同事答复" in office.get("/reviews/?kind=finding-objections").text
     with refused("findings.own-naming"):
         answer_finding_objection(finding=finding, upheld=False, because=WHY, by=district)
+    other = untrue_finding(town.district, gathering(town, of=town.second), district)
+    withdraw_finding(finding=other, because=WHY, by=district)
     office.post(address + "records/withdrawal/", {"records": record.pk, "because": WHY})
     browser_of(colleague).post(address + "objection/answer/", {"verdict": "maintain", "because": WHY})
     assert "异议部分成立" in office.get(address).text
     assert Notice.objects.filter(kind="finding-reduced", person=town.secretary.person_id).exists()
+    assert finding.objections.get().count_cleared() == 1
 
 
 def test_a_year_is_not_closed_while_a_finding_does_not_say_which_records_are_false(town, record):

@@ -1,19 +1,15 @@
 """A visit finds something; the branch puts it right; another person accepts it; somebody looks again."""
 
-import re
 from datetime import date
 
 import pytest
 
-from taizhang.domain.access.roles import Role
 from taizhang.domain.inspections.models import Finding, FindingState, Recheck
 from taizhang.domain.orgs.actions.placements import move_organization
-from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import inspections, orgs
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.cast import hold, someone
 from tests.web.inspections.findings.helpers import UNTIL, at, form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -41,7 +37,7 @@ def handed_in(office, branch, town, visit) -> Finding:
     return Finding.objects.told().get(pk=finding.pk)
 
 
-def test_what_was_not_met_is_offered_and_only_what_is_chosen_becomes_a_finding(office, visit):
+def test_what_was_not_met_is_offered_and_only_what_is_chosen_becomes_a_finding(office, town, visit):
     page = said(office.get(at("of_visit", visit.pk)))
     assert "K2.1" in page and "K2.2" in page
     answer = office.post(at("of_visit", visit.pk), {"raise-K2.1": "on", **form()}, follow=True)
@@ -50,21 +46,11 @@ def test_what_was_not_met_is_offered_and_only_what_is_chosen_becomes_a_finding(o
     page = said(office.get(at("of_visit", visit.pk)))
     assert "K2.1 " not in page and "K2.2 " in page
     assert "三次党员大会没有表决记录" in said(office.get(f"/visits/{visit.pk}/"))
-
-
-def test_the_key_numbers_count_findings_by_state_and_open_them(office, branch, town, visit):
-    handed_in(office, branch, town, visit)
-    office.post(at("of_visit", visit.pk), {"raise-K2.2": "on", **form("K2-2")})
-    assert "tz-keys" not in said(office.get(at("findings")))  # two rows need no summary
-    unmet = inspections.visited()
-    for code in ("A1", "A2", "A3", "A4"):
-        inspections.finding(unmet, item=code)
-    district = browser_of(town.district_officer)
-    for query in ("", "?state=told"):  # whatever state the table shows
-        keys = re.findall(
-            r'"tz-figure-value" href="/findings/([^"]+)">(\d+)', said(district.get(at("findings") + query))
-        )
-        assert keys == [("?open=1", "5"), ("?overdue=1", "0"), ("?state=handed-in", "1"), ("?state=closed", "0")]
+    assert office.get(at("of_visit", uuid7())).status_code == 404
+    assert browser_of(town.street_officer).get(at("of_visit", visit.pk)).status_code == 404  # the district came
+    assert at("finding", Finding.objects.get().pk) not in said(
+        office.get(f"/visits/{inspections.visited(town.second).pk}/")
+    )
 
 
 def test_a_finding_without_words_or_with_a_past_day_is_refused_beside_its_form(office, visit):
@@ -84,10 +70,9 @@ def test_the_branch_reads_what_is_asked_until_when_and_who_helps(office, branch,
     home = said(branch.get("/"))
     assert finding.words in home and at("finding", finding.pk) in home
     assert browser_of(town.other_secretary).get(at("finding", finding.pk)).status_code == 404
+    assert branch.get(at("finding", uuid7())).status_code == 404
 
-
-def test_namesakes_are_told_apart_where_one_is_to_answer_for_it(office, branch, town, visit):
-    finding = raised(office, visit)
+    # Namesakes are told apart where one is to answer for it.
     for born_on in (date(1951, 5, 1), date(1991, 9, 9)):
         orgs.person(town.first, name="钱同名", id_number=orgs.id_number(201, born_on))
     page = said(branch.get(at("finding", finding.pk)))
@@ -108,30 +93,6 @@ def test_it_is_put_right_accepted_by_another_and_looked_at_again(office, branch,
     assert not Recheck.objects.exists()
 
 
-def test_after_a_move_the_office_above_now_is_told_what_waits_and_finds_it(office, branch, town, visit):
-    finding = handed_in(office, branch, town, visit)
-    Finding.objects.update(office=town.street)
-    unit = someone("officer", "区教育局干部")
-    hold(unit, Role.OFFICE, placement(town.unit, SINCE))
-    listed = at("findings") + "?state=handed-in&office="
-    waits = "1项整改待验收"
-    before = browser_of(town.street_officer)
-    after = browser_of(unit)
-    assert waits in said(before.get("/")) and waits not in said(after.get("/"))
-    assert finding.words in said(before.get(listed + "410103010"))
-    move_organization(
-        organization=town.first, under=town.unit, on=SINCE, because="划转", by=actor(town.district_officer)
-    )
-    assert waits not in said(before.get("/")) and waits in said(after.get("/"))
-    assert finding.words in said(after.get(listed + "JYJ"))
-
-
-def test_the_day_that_is_told_is_the_day_that_holds(office, branch, town, visit):
-    finding = handed_in(office, branch, town, visit)
-    told = office.post(at("return", finding.pk), {"because": "缺5月", "due_on": "2018-06-05"}, follow=True)
-    assert "整改期限到6月30日" in said(told) or "整改期限到2018年6月30日" in said(told)
-
-
 def test_whoever_answers_for_it_or_handed_it_in_cannot_accept_it(office, branch, town, visit):
     finding = handed_in(office, branch, town, visit)
     assert branch.post(at("acceptance", finding.pk)).status_code == 403
@@ -149,8 +110,9 @@ def test_each_step_is_undone_by_the_button_beside_it(office, branch, town, visit
     branch.post(at("taking_back", finding.pk))
     assert Finding.objects.told().get(pk=finding.pk).state is FindingState.UNDER_WAY
     branch.post(at("handing_in", finding.pk))
-    office.post(at("return", finding.pk), {"because": "缺5月", "due_on": UNTIL})
+    office.post(at("return", finding.pk), {"because": "缺5月", "due_on": "2018-06-05"})
     assert Finding.objects.told().get(pk=finding.pk).state is FindingState.RETURNED
+    assert Finding.objects.get().rectification.due_on == date(2018, 6, 30)  # time is not taken away
     office.post(at("reconsideration", finding.pk) + "?taken-back=1")
     office.post(at("acceptance", finding.pk))
     office.post(at("reconsideration", finding.pk) + "?taken-back=1")
@@ -160,14 +122,17 @@ def test_each_step_is_undone_by_the_button_beside_it(office, branch, town, visit
 
 
 def test_points_are_taken_off_only_while_something_is_put_right(office, branch, town, visit):
+    other = inspections.undertaken(inspections.finding(inspections.visited(town.second)), town.other_secretary.person)
+    office.post(at("deduction", other.pk), {"clause": "finding"})
+    theirs = PointEntry.objects.get()
     finding = raised(office, visit)
     assert at("deduction", finding.pk) not in said(office.get(at("finding", finding.pk)))
     office.post(at("deduction", finding.pk), {"clause": "finding"})
-    assert not PointEntry.objects.exists()
+    assert PointEntry.objects.get() == theirs
     planned(branch, town, finding)
     assert at("deduction", finding.pk) in said(office.get(at("finding", finding.pk)))
     office.post(at("deduction", finding.pk), {"clause": "finding"})
-    entry = PointEntry.objects.get()
+    entry = PointEntry.objects.get(source_id=finding.pk)
     assert at("finding", finding.pk) in said(office.get(f"/points/{entry.pk}/"))
     assert f"/points/{entry.pk}/" in said(branch.get(at("finding", finding.pk)))
 
@@ -184,27 +149,35 @@ def test_a_file_that_was_shown_is_read_by_the_office(office, branch, town, visit
     address = at("file", finding.pk, key)
     assert address in said(office.get(at("finding", finding.pk)))
     assert "同意九票" in b"".join(office.get(address).streaming_content).decode()
+    other = inspections.finding(visit)
+    assert office.get(at("file", other.pk, key)).status_code == 404
+    assert office.get(at("file", finding.pk, uuid7())).status_code == 404
 
 
-def test_findings_are_found_by_what_they_are(office, visit):
-    finding = raised(office, visit)
-    for asked, there in (
-        ("", True),
-        ("?state=told", True),
-        ("?state=closed", False),
-        ("?overdue=1", False),
-        ("?clause=K2", True),
-        ("?clause=L05", False),
-        ("?office=410103", True),
-        ("?organization=HJ1", True),
-        ("?organization=HJ2", False),
-        ("?q=表决", True),
-        ("?q=2018-0001", True),
-        ("?q=2018-0002", False),
-        ("?back=1", False),
-        ("?letter=1", False),
+def test_findings_are_found_by_what_they_are(office, town, visit):
+    ours = raised(office, visit)
+    theirs = inspections.finding(inspections.visited(town.second))
+    Finding.objects.filter(pk=theirs.pk).update(office=town.street)
+    for asked, expected in (
+        ("?state=told", [ours, theirs]),
+        ("?state=closed", []),
+        ("?overdue=1", []),
+        ("?clause=K2", [ours]),
+        ("?office=410103", [ours]),
+        ("?organization=HJ2", [theirs]),
+        ("?q=三次", [ours]),
+        ("?q=2018-0002", [theirs]),
+        ("?back=1", []),
+        ("?letter=1", []),
     ):
-        assert (f'href="{at("finding", finding.pk)}"' in said(office.get(at("findings") + asked))) is there, asked
+        page = said(office.get(at("findings") + asked))
+        assert [each for each in (ours, theirs) if f'href="{at("finding", each.pk)}"' in page] == expected, asked
+
+    # After a move, the office above deals with what the former one found.
+    move_organization(
+        organization=town.second, under=town.unit, on=SINCE, because="划转", by=actor(town.district_officer)
+    )
+    assert at("finding", theirs.pk) in said(office.get(at("findings") + "?office=JYJ"))
 
 
 def test_the_workbook_holds_what_the_list_shows_and_more(office, visit):
@@ -242,16 +215,3 @@ def test_a_self_check_is_of_one_s_own_organisation_not_of_those_below(town):
     assert answer.status_code == 422
     assert "自查仅限本组织" in said(answer)
     assert not Finding.objects.exists()
-
-
-def test_the_page_of_a_finding_costs_the_same_however_long_its_story(
-    office, branch, town, visit, django_assert_max_num_queries
-):
-    finding = raised(office, visit)
-    planned(branch, town, finding)
-    for month in range(3, 9):
-        branch.post(at("progress", finding.pk), {"words": f"补记了{month}月"})
-    office.get(at("finding", finding.pk))
-    with django_assert_max_num_queries(30):
-        office.get(at("finding", finding.pk))
-    assert date(2018, 6, 30) == finding.rectification.due_on

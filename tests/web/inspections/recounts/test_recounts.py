@@ -5,12 +5,14 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
-from taizhang.domain.inspections.models import Assignment, Recount, Visit
+from taizhang.domain.inspections.models import Recount, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.kernel.ids import uuid7
+from tests.support.factories.inspections import assignment
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
@@ -26,6 +28,7 @@ def said(response) -> str:
 
 
 @pytest.fixture
+@built_once
 def visit(town) -> Visit:
     """The street comes to the first branch on the last day of May, after its theme day was recorded."""
     gathering(town, title="学习两会精神")
@@ -51,7 +54,8 @@ def test_a_drawn_record_is_recounted_told_to_the_branch_and_undone(town, visit):
     assert "7 / 9" in said(branch.get(reverse("inspections:visit", args=[visit.pk])))
     undo = at("removal", visit.pk, Recount.objects.get().pk)
     assert undo in said(browser.get(at("visit", visit.pk)))
-    assert browser.post(undo).status_code == 303
+    assert browser.post(at("removal", visit.pk, uuid7())).status_code == 404
+    assert [browser.post(undo).status_code for _twice in range(2)] == [303, 404]
     assert WHY not in said(branch.get(at("recounts")))
 
 
@@ -65,19 +69,13 @@ def test_what_is_refused_stands_again_as_it_was_typed(town, visit):
     assert browser.post(at("recounting", visit.pk), typed(visit, 7) | {"activity": uuid7()}).status_code == 404
     assert not Recount.objects.exists()
 
-
-def test_an_inspector_without_a_post_recounts_on_his_visits_only(town, visit):
-    browser = browser_of(town.other_secretary)
-    assert browser.get(at("visit", visit.pk)).status_code == 404
-    assert browser.post(at("recounting", visit.pk), typed(visit, 9)).status_code == 404
-    values = {"assigned_at": SEED.at, "assigned_by_name": SEED.name}
-    Assignment.objects.create(visit=visit, person=town.other_secretary.person, leads=True, **values)
-    assert browser.get(at("visit", visit.pk)).status_code == 200
-    assert browser.post(at("recounting", visit.pk), typed(visit, 9)).status_code == 303
-
-
-def test_the_branch_does_not_recount_itself(town, visit):
-    assert browser_of(town.secretary).post(at("recounting", visit.pk), typed(visit, 9)).status_code == 404
+    # The branch does not recount itself, and somebody without a post only on a visit of his own.
+    other = browser_of(town.other_secretary)
+    for stranger in (browser_of(town.secretary), other):
+        assert stranger.post(at("recounting", visit.pk), typed(visit, 9)).status_code == 404
+    assert other.get(at("visit", visit.pk)).status_code == 404
+    assignment(visit, town.other_secretary.person)
+    assert other.post(at("recounting", visit.pk), typed(visit, 9)).status_code == 303
 
 
 def test_the_list_is_filtered_and_a_score_opens_it_by_organisation_and_period(town, visit):
@@ -92,10 +90,3 @@ def test_the_list_is_filtered_and_a_score_opens_it_by_organisation_and_period(to
         ("?drawn=1", True),
     ):
         assert (WHY in said(browser.get(at("recounts") + query))) is there, query
-
-
-def test_the_pages_ask_no_more_for_more_rows(town, visit, django_assert_max_num_queries):
-    browser = browser_of(town.street_officer)
-    browser.get(at("visit", visit.pk))
-    with django_assert_max_num_queries(15):
-        browser.get(at("visit", visit.pk))

@@ -56,6 +56,8 @@ def test_an_office_opens_a_round_and_publishes_from_whom_it_draws(town):
     june = Round.objects.get()
     page = said(browser.get(at("round", june.pk)))
     assert at("committing", june.pk) in page
+    for name in ("round", "committing"):
+        assert browser.get(at(name, uuid7())).status_code == 404
     assert "可抽" in said(browser.get(at("committing", june.pk)))
     answer = browser.post(at("committing", june.pk), typed())
     assert answer.status_code == 303
@@ -119,6 +121,7 @@ def test_the_list_of_visits_without_notice_is_opened_after_the_last_one(town):
 def test_the_value_is_entered_by_who_plans_for_the_office_and_by_nobody_else(town):
     june = round(plan(town.district), "random")
     made = publish_draw(round=june, entry=DrawEntry(ONE, "骰子", SEED.at + timedelta(minutes=1)), by=SEED)
+    round(plan(town.street), "random")
     assert browser_of(town.street_officer).post(at("casting", made.pk), {"public": "1"}).status_code == 404
     assert browser_of(town.secretary).post(at("casting", made.pk), {"public": "1"}).status_code == 403
     assert Client().post(at("casting", made.pk), {"public": "1"}).status_code in (302, 303, 403)
@@ -137,6 +140,8 @@ def test_who_stays_out_by_hand_is_named_with_the_reason_and_can_come_back(town):
     assert "正在换届" in said(browser.get(at("committing", june.pk)))
     made = publish_draw(round=june, entry=DrawEntry(ONE, "骰子", SEED.at + timedelta(minutes=1)), by=SEED)
     assert "正在换届" in said(Client().get(at("draw", made.pk)))
+    browser.post(at("removal", june.pk, uuid7()))
+    assert june.omissions.exists()
     removal = at("removal", june.pk, june.omissions.get().pk)
     for _twice in range(2):
         assert browser.post(removal).status_code == 303
@@ -152,6 +157,10 @@ def test_every_draw_of_a_round_stays_in_the_list_for_everybody(town):
     assert at("draw", made.pk) in page and at("draw", second.pk) in page
     assert "见证人没有到场" in said(Client().get(at("draw", second.pk)))
 
+    # The page of another round shows neither these draws nor their visit.
+    page = said(browser_of(town.district_officer).get(at("round", round(made.round.plan, "random").pk)))
+    assert at("draw", made.pk) not in page and str(Visit.objects.get().pk) not in page
+
 
 def test_a_round_is_changed_found_and_taken_back(town):
     june = round(plan(town.district), "random", title="六月抽查")
@@ -159,6 +168,7 @@ def test_a_round_is_changed_found_and_taken_back(town):
     form = {"id": june.pk, "kind": "random", "title": "七月抽查", "first_on": "2018-07-02", "last_on": "2018-07-27"}
     assert browser.post(at("changing", june.pk), form).status_code == 303
     assert "七月抽查" in said(browser.get(at("rounds") + "?q=七月"))
+    assert "七月抽查" not in said(browser.get(at("rounds") + "?q=八月")).split('id="list"')[1]
     assert "七月抽查" not in said(browser.get(at("rounds") + "?stage=over")).split('id="list"')[1]
     assert browser.post(at("withdrawal", june.pk)).status_code == 303
     assert not Round.objects.exists()
@@ -169,6 +179,10 @@ def test_a_visit_is_planned_within_a_regular_round(town):
     browser = browser_of(town.district_officer)
     form = {"id": uuid7(), "round": june.pk, "organization": town.first.code, "visits_on": date(2018, 6, 12)}
     address = reverse("inspections:arranging", args=[june.plan_id])
-    assert str(june.pk) in said(browser.get(address))
+    by_lot = round(june.plan, "random")
+    over = round(june.plan)
+    Round.objects.filter(pk=over.pk).update(first_on=date(2018, 5, 2), last_on=date(2018, 5, 30))
+    page = said(browser.get(address))
+    assert [each for each in (june, by_lot, over) if str(each.pk) in page] == [june]
     assert browser.post(address, {**form, "visitors": "二人", "purpose": "查看"}).status_code == 303
     assert june.visits.count() == 1

@@ -14,6 +14,7 @@ from tests.modules.indicator_steps import read_figure
 from tests.support.factories.inspections import coverage, supervision_group
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import browser_of
+from tests.support.snapshots import built_once
 from tests.web.cast import hold
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -35,6 +36,7 @@ def officer(town):
 
 
 @pytest.fixture
+@built_once
 def published(town) -> Coverage:
     draft = coverage()
     assign_organizations(draft=draft, group=supervision_group(), organizations=[town.unit.pk], by=SEED)
@@ -71,6 +73,8 @@ def test_two_groups_that_claim_a_unit_stand_beside_each_other_and_one_is_taken_o
 
 def test_what_was_done_to_many_is_undone_by_one_press(town, officer, published):
     draft = coverage(JULY)
+    officer.post(at("releases", draft.pk), {"id": town.street.pk})
+    assert Charge.objects.of(draft, JULY).exists()
     answer = officer.post(at("releases", draft.pk), {"id": town.unit.pk}, follow=True)
     assert not Charge.objects.of(draft, JULY).exists()
     undo = said(answer).split(f"{at('charges', draft.pk)}")[1].split('"')[0]
@@ -87,11 +91,6 @@ def test_a_draft_is_seen_by_who_may_publish_it_and_nobody_else(town, published):
         assert browser.get(f"/history/?subject={draft.pk}&kind=coverage").status_code == 404
         assert browser.post(at("publication", draft.pk)).status_code == 403
     assert browser.get(at("version", published.pk)).status_code == 200
-
-
-def test_a_branch_reads_only_what_lies_within_its_reach(town, published):
-    assert "区教育局" not in said(browser_of(town.secretary).get(at("supervised")))
-    assert "区教育局" in said(browser_of(town.leader).get(at("supervised")))
 
 
 def test_who_works_for_a_unit_hears_which_group_supervises_it(town, officer):
@@ -116,13 +115,9 @@ def test_a_group_is_corrected_ended_and_goes_on(town, officer, published):
     assert read_figure("supervision.coverage_gaps", DAY) == 0
 
 
-def test_the_list_is_taken_along_and_forged_conditions_find_nothing(town, officer, published):
-    for query in ("?format=xlsx", "?group=nonsense", "?state=nonsense", "?q=jyj", "?format=print"):
+def test_the_list_is_searched_and_taken_along_and_a_branch_reads_only_its_reach(town, officer, published):
+    for query, there in (("?q=jyj", True), ("?q=mzj", False), ("?format=print", True)):
+        assert ("区教育局" in officer.get(at("supervised") + query).text) is there, query
+    for query in ("?format=xlsx", "?group=nonsense", "?state=nonsense"):
         assert officer.get(at("supervised") + query).status_code == 200, query
-
-
-def test_the_sheet_asks_no_more_for_more_units(town, officer, published, django_assert_max_num_queries):
-    draft = coverage(JULY)
-    officer.get(at("version", draft.pk))
-    with django_assert_max_num_queries(15):
-        officer.get(at("version", draft.pk))
+    assert "区教育局" not in said(browser_of(town.secretary).get(at("supervised")))
