@@ -19,13 +19,16 @@ from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.queries import build_anonymous_actor, summarize_cases
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.support.factories import cases, orgs
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = cases.AT + timedelta(days=2)
 
 
 @pytest.fixture
+@built_once
 def filed():
     return cases.case(orgs.person(orgs.branch(orgs.street(name="东街"))))
 
@@ -45,21 +48,22 @@ def test_an_answer_ends_a_case_and_tells_whoever_filed_it(filed, officer):
     assert now(filed).state is CaseState.ANSWERED
     assert now(filed).in_time()
     assert Notice.objects.filter(person=filed.person, kind="case-answered").count() == 1
-
-
-def test_nobody_hears_of_an_anonymous_case_s_answer(officer):
-    filed = cases.anonymous()
-    before = Notice.objects.count()
-    answer_case(case=filed, words="收到。", by=officer)
-    assert Notice.objects.count() == before
-
-
-def test_a_case_is_answered_once(filed, officer):
-    answer_case(case=filed, words="好。", by=officer)
-    with pytest.raises(Refused, match="already"):
+    assert "下月" not in str(list(AuditEntry.objects.values("details", "subject_label")))
+    with refused("cases.ended"):
         answer_case(case=filed, words="好。", by=officer)
-    with pytest.raises(Refused, match="already"):
+    with refused("cases.ended"):
         close_case(case=filed, because="重复", by=officer)
+
+    # Nobody hears of the answer to an anonymous case, and whoever opens it again stays unnamed.
+    unnamed = cases.anonymous()
+    before = Notice.objects.count()
+    answer_case(case=unnamed, words="收到。", by=officer.later(cases.AT + timedelta(minutes=3)))
+    assert Notice.objects.count() == before
+    reopen_case(case=unnamed, words="没说清", by=build_anonymous_actor(cases.AT + timedelta(minutes=5)))
+    assert {step.by_person_id for step in unnamed.steps.exclude(move="answered")} == {None}
+    assert list(Case.objects.standing().in_state(CaseState.OPEN)) == [unnamed]
+    assert not Case.objects.standing().overdue(unnamed.due_on).exists()
+    assert Case.objects.standing().overdue(unnamed.due_on + timedelta(days=1)).get() == unnamed
 
 
 def test_nobody_answers_or_closes_his_own_case(filed):
@@ -72,12 +76,6 @@ def test_nobody_answers_or_closes_his_own_case(filed):
             act()
 
 
-def test_a_forwarded_case_keeps_its_last_day(filed, officer):
-    before = filed.due_on
-    forward_case(case=filed, office=orgs.district().pk, because="属区里职责", by=officer)
-    assert (now(filed).office, now(filed).due_on) == (orgs.district(), before)
-
-
 def test_a_case_about_an_office_is_not_handed_to_it(officer):
     street = orgs.street()
     filed = cases.case(orgs.person(orgs.branch(street)), about=street.pk)
@@ -85,9 +83,12 @@ def test_a_case_about_an_office_is_not_handed_to_it(officer):
         forward_case(case=filed, office=street.pk, because="请办理", by=officer)
 
 
-def test_a_case_is_not_handed_to_a_branch(filed, officer):
+def test_a_case_is_handed_to_an_office_only_and_keeps_its_last_day(filed, officer):
+    due_on = filed.due_on
     with pytest.raises(Refused):
         forward_case(case=filed, office=orgs.branch().pk, because="请办理", by=officer)
+    forward_case(case=filed, office=orgs.district().pk, because="属区里职责", by=officer)
+    assert (now(filed).office, now(filed).due_on) == (orgs.district(), due_on)
 
 
 def test_it_is_opened_again_once_and_its_days_begin_anew(filed, officer):
@@ -105,14 +106,6 @@ def test_it_is_opened_again_once_and_its_days_begin_anew(filed, officer):
         reopen_case(case=filed, words="还是没说清", by=himself.later(LATER + timedelta(days=4)))
 
 
-def test_somebody_unnamed_opens_again_and_stays_unnamed(officer):
-    filed = cases.anonymous()
-    answer_case(case=filed, words="好。", by=officer.later(cases.AT + timedelta(minutes=3)))
-    reopen_case(case=filed, words="没说清", by=build_anonymous_actor(cases.AT + timedelta(minutes=5)))
-    assert now(filed).state is CaseState.OPEN
-    assert {step.by_person_id for step in filed.steps.exclude(move="answered")} == {None}
-
-
 def test_a_slip_is_taken_back_by_whoever_made_it_within_a_day(filed, officer):
     answer_case(case=filed, words="发错了", by=officer)
     with pytest.raises(Refused, match="can withdraw it"):
@@ -125,13 +118,9 @@ def test_a_slip_is_taken_back_by_whoever_made_it_within_a_day(filed, officer):
     assert now(filed).state is CaseState.OPEN
 
 
-def test_overdue_is_asked_of_the_day_and_stored_nowhere(filed):
-    assert not Case.objects.standing().overdue(filed.due_on).exists()
-    assert Case.objects.standing().overdue(filed.due_on + timedelta(days=1)).get() == filed
-
-
 def test_the_public_numbers_count_and_name_nobody(filed, officer):
-    cases.case(at=cases.AT + timedelta(hours=1))
+    for shift in (timedelta(hours=1), timedelta(days=-1), timedelta(days=1)):
+        cases.case(filed.person, at=cases.AT + shift)
     answer_case(case=filed, words="好。", by=officer)
     day = cases.AT.date()
     line = summarize_cases(day, day, day + timedelta(days=10))[0]
@@ -139,8 +128,3 @@ def test_the_public_numbers_count_and_name_nobody(filed, officer):
     assert line.in_time.words("en") == "1/1 (100.0%)"
     late = summarize_cases(day, day, day + timedelta(days=100))[0]
     assert late.in_time.words("en") == "1/2 (50.0%)"
-
-
-def test_the_words_of_an_answer_never_enter_the_audit_trail(filed, officer):
-    answer_case(case=filed, words="张三的名册已补。", by=officer)
-    assert "张三" not in str(list(AuditEntry.objects.values("details", "subject_label")))

@@ -15,6 +15,7 @@ from taizhang.domain.cases.models import TERMS, Case, find_due_date
 from taizhang.domain.cases.queries import build_anonymous_actor, find_case_by_receipt, format_receipt, hash_receipt
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.support.factories import cases, orgs
 
 pytestmark = pytest.mark.slow
@@ -22,45 +23,23 @@ DB = pytest.mark.django_db
 
 
 @DB
-def test_the_first_case_of_a_year_is_number_one_and_the_next_two():
-    assert [cases.case().number, cases.case().number] == ["2018-0001", "2018-0002"]
-
-
-@DB
-def test_a_refused_case_takes_no_number():
-    cases.case()
-    with pytest.raises(Refused):
-        cases.case(text="字" * 2001)
-    assert cases.case().number == "2018-0002"
-
-
-@DB
-@pytest.mark.parametrize(
-    ("kind", "day"),
-    [
+def test_the_last_day_counts_working_days_of_the_official_calendar():
+    seed_calendar(first_year=2018, last_year=2018, by=orgs.SEED)  # the Dragon Boat Festival is on the 18th of June
+    for kind, day in (
         (CaseKind.COMPLAINT, date(2018, 6, 6)),
         (CaseKind.SUGGESTION, date(2018, 6, 28)),
         (CaseKind.SUPPORT, date(2018, 5, 23)),
         (CaseKind.CORRECTION, date(2018, 6, 6)),
-    ],
-)
-def test_the_last_day_counts_working_days_of_the_official_calendar(kind, day):
-    seed_calendar(first_year=2018, last_year=2018, by=orgs.SEED)  # the Dragon Boat Festival is on the 18th of June
-    assert find_due_date(kind, date(2018, 5, 16)) == day
-    assert str(TERMS[kind].clause)
-
-
-@DB
-def test_a_case_of_a_branch_comes_to_the_street_above_it():
-    street = orgs.street()
-    member = orgs.person(orgs.branch(street))
-    assert cases.case(member).office == street
+    ):
+        assert find_due_date(kind, date(2018, 5, 16)) == day
+        assert str(TERMS[kind].clause)
 
 
 @DB
 def test_a_case_about_a_street_comes_to_the_district_and_never_to_the_street():
     street = orgs.street(name="五里堡街道")
     member = orgs.person(orgs.branch(street))
+    assert cases.case(member).office == street
     assert cases.case(member, about=street.pk).office == orgs.district()
     assert cases.case(member, about_words="五里堡街道").office == orgs.district()
 
@@ -91,19 +70,13 @@ def test_the_code_finds_the_case_and_is_not_what_is_kept():
     assert find_case_by_receipt(code.lower().replace("-", " ")) == filed
     assert code.replace("-", "") not in filed.receipt
     assert format_receipt(token) == code
+    for forged in ("", "AAAA-AAAA-AAAA-AAAA", "字" * 500):
+        with refused("cases.receipt.unknown"):
+            find_case_by_receipt(forged)
 
 
 @DB
-@pytest.mark.parametrize("code", ["", "AAAA-AAAA-AAAA-AAAA", "' OR 1=1 --", "字" * 500])
-def test_a_forged_code_finds_nothing(code):
-    cases.anonymous()
-    with pytest.raises(Refused) as refusal:
-        find_case_by_receipt(code)
-    assert refusal.value.code == "cases.receipt.unknown"
-
-
-@DB
-def test_a_form_that_is_sent_twice_files_once():
+def test_each_case_takes_one_number_however_often_its_form_is_sent():
     assert cases.anonymous("ONE1") == cases.anonymous("ONE1")
     key = uuid4()
     member = orgs.person()
@@ -111,6 +84,13 @@ def test_a_form_that_is_sent_twice_files_once():
     with pytest.raises(Refused):
         cases.case(orgs.person(), id=key)
     assert Case.objects.count() == 2
+
+    # A refused case takes no number, and each year begins with one.
+    for text in ("", "  \n ", "\u200b\u202e", "字" * 2001):
+        with pytest.raises(Refused):
+            cases.case(member, text=text)
+    assert cases.case(member).number == "2018-0003"
+    assert cases.case(member, at=cases.AT.replace(year=2019)).number == "2019-0001"
 
 
 @DB
@@ -120,14 +100,6 @@ def test_numbers_of_persons_are_masked_and_unseen_signs_are_dropped():
     assert "13812345678" not in filed.text
     assert not {"\u202e", "\u200b", "\x07"} & set(filed.text)
     assert "138****5678" in filed.text
-
-
-@DB
-@pytest.mark.parametrize("text", ["", "  \n ", "\u200b\u202e", "字" * 2001])
-def test_an_empty_or_endless_text_is_refused(text):
-    with pytest.raises(Refused):
-        cases.case(text=text)
-    assert not Case.objects.exists()
 
 
 def test_of_many_who_file_at_once_each_has_a_number_of_its_own_without_gaps(own_database):

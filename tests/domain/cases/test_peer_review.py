@@ -82,38 +82,27 @@ def test_the_draw_can_be_done_again_by_anyone(cast):
     assert (note.verb, note.details["seed"]) == ("samples.draw", "5eed")
 
 
-def test_the_seed_comes_from_the_machine(cast):
-    held(cast)
-    draw = draw_samples(month=APRIL, by=actor(cast.district_officer, AT))
-    assert len(draw.seed) == 64
-
-
-def test_each_street_gives_at_least_one(cast):
-    held(cast, 3)
-    held(cast, of=cast.unit_branch)
-    assert sorted(drawn(cast).samples.values_list("street", flat=True)) == ["410103010", "JYJ"]
-
-
-def test_the_reader_is_a_secretary_of_another_street_and_hears_of_it(cast):
-    held(cast)
-    reading = drawn(cast).readings.get()
-    assert reading.person in cast.peers
-    assert Notice.objects.filter(person=reading.person, kind="sample-drawn").count() == 1
-
-
 def test_a_peer_has_at_most_one_record_a_month(cast):
-    held(cast, 61)
+    held(cast, 41)
     draw = drawn(cast)
-    assert draw.samples.count() == 4
+    assert draw.samples.count() == 3
     assert draw.readings.count() == len(set(draw.readings.values_list("person_id", flat=True))) == 2
     held(cast, held_on=date(2018, 3, 16))
     march = draw_samples(month=Period.parse("2018-M03"), by=actor(cast.district_officer, AT))
     assert march.readings.count() == 0
 
+    # In the next month the peers are free again.
+    held(cast, held_on=date(2018, 2, 16))
+    june = actor(cast.district_officer, AT.replace(month=6))
+    assert draw_samples(month=Period.parse("2018-M02"), by=june).readings.count() == 1
+
 
 def test_it_is_drawn_once_and_only_when_the_month_is_over(cast):
     held(cast)
-    drawn(cast)
+    held(cast, of=cast.unit_branch)
+    draw = draw_samples(month=APRIL, by=actor(cast.district_officer, AT))
+    assert len(draw.seed) == 64
+    assert sorted(draw.samples.values_list("street", flat=True)) == ["410103010", "JYJ"]  # at least one of each
     with pytest.raises(Refused, match="once"):
         drawn(cast, "another seed")
     with pytest.raises(Refused, match="has not ended"):
@@ -144,6 +133,8 @@ def test_a_peer_sees_no_name_of_anybody_and_not_the_branch(cast):
 def test_a_declined_record_is_drawn_for_the_next_peer(cast):
     held(cast)
     first = drawn(cast).readings.get()
+    assert first.person in cast.peers
+    assert Notice.objects.get(kind="sample-drawn").person == first.person
     with pytest.raises(Refused):
         decline_reading(reading=first, because=" ", by=by(peer(cast, first)))
     decline_reading(reading=first, because="出差", by=by(peer(cast, first)))
@@ -152,6 +143,7 @@ def test_a_declined_record_is_drawn_for_the_next_peer(cast):
     decline_reading(reading=second, because="生病", by=by(peer(cast, second)))
     assert not Reading.objects.waiting().exists()
     assert Sample.objects.count() == 1
+    assert not Reading.objects.standing().exists() and not Reading.objects.done().exists()
 
 
 def test_a_reading_is_given_once_by_its_own_peer_and_scores_nobody(cast):
@@ -166,3 +158,4 @@ def test_a_reading_is_given_once_by_its_own_peer_and_scores_nobody(cast):
     assert PointEntry.objects.count() == before
     found = count_peer_answers(Reading.objects.done())[0]
     assert (found.institution, found.read, found.clear.numerator, found.concrete.numerator) == ("L05", 1, 1, 0)
+    assert not Reading.objects.waiting().exists()

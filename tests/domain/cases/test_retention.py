@@ -52,16 +52,6 @@ def test_the_audit_trail_stays_a_year_at_least_and_for_good():
         AuditEntry.objects.all().delete()
 
 
-def test_a_draft_goes_after_its_time_and_not_before():
-    branch = records.branch()
-    kept = records.draft(branch)
-    Evidence.objects.filter(pk=records.evidence(branch).pk).update(draft_id=kept.pk)
-    sweep(kept.updated_at + 90 * DAY)
-    assert (Draft.objects.count(), Evidence.objects.count()) == (1, 1)
-    assert sweep(kept.updated_at + 91 * DAY)["drafts"] == 2
-    assert (Draft.objects.count(), Evidence.objects.count()) == (0, 0)
-
-
 def test_the_files_of_a_deleted_draft_go_after_the_same_time_and_those_in_use_stay():
     branch = records.branch()
     deleted = records.draft(branch)
@@ -78,6 +68,18 @@ def test_the_files_of_a_deleted_draft_go_after_the_same_time_and_those_in_use_st
     sweep(file.received_at + 91 * DAY)
     assert {file.name for file in Evidence.objects.all()} == {"edited.txt", "once in a record.txt", "of a closing.txt"}
 
+    # A draft goes with its files, and the night leaves one line; the evidence of a record never goes.
+    lines = AuditEntry.objects.filter(verb="retention.clear")
+    assert Draft.objects.exists()
+    for _twice in range(2):
+        sweep(file.received_at + 93 * DAY)
+    assert not Draft.objects.exists()
+    assert [line.details["drafts"] for line in lines.order_by("number")][1:] == [2]
+    kept = records.evidence(branch)
+    branch.submit(evidence_ids=(kept.pk,), draft_id=kept.draft_id)
+    sweep(cases.AT + 20 * 366 * DAY)
+    assert Evidence.objects.filter(pk=kept.pk).exists()
+
 
 def test_a_draft_of_a_scheme_goes_after_a_year_and_what_judged_stays():
     draft = assessments.scheme_draft()
@@ -91,14 +93,6 @@ def test_a_draft_of_a_scheme_goes_after_a_year_and_what_judged_stays():
     assert all(find_retention_rule(key).days is None for key in ("assessments", "marks", "reviews"))
 
 
-def test_the_evidence_of_a_record_never_goes():
-    branch = records.branch()
-    kept = records.evidence(branch)
-    branch.submit(evidence_ids=(kept.pk,), draft_id=kept.draft_id)
-    sweep(cases.AT + 20 * 366 * DAY)
-    assert Evidence.objects.get() == kept
-
-
 @pytest.mark.parametrize(("named", "days"), [(False, 366), (True, 3 * 366)])
 def test_words_of_a_case_go_after_its_end_and_its_number_stays(named, days):
     filed = cases.case() if named else cases.anonymous()
@@ -109,12 +103,14 @@ def test_words_of_a_case_go_after_its_end_and_its_number_stays(named, days):
     sweep(end + days * DAY)
     assert Case.objects.get().text
     sweep(end + (days + 1) * DAY)
+    sweep(end + (days + 2) * DAY)
     cleared = Case.objects.get()
     assert (cleared.subject, cleared.text, cleared.person, cleared.receipt) == ("", "", None, None)
     assert cleared.number == "2018-0001"
     assert cleared.cleared_on == (end + (days + 1) * DAY).date()
     assert set(cleared.steps.values_list("words", flat=True)) == {""}
     assert {step.by_name for step in cleared.steps.filter(move="filed")} == {""}
+    assert cleared.steps.get(move="answered").by_name == "赵敏"
 
 
 def test_the_right_value_of_a_correction_goes_a_month_after_the_answer():
@@ -125,12 +121,6 @@ def test_the_right_value_of_a_correction_goes_a_month_after_the_answer():
     assert Case.objects.get().value
     assert sweep(cases.AT + 32 * DAY)["corrections"] == 1
     assert Case.objects.get().value == ""
-
-
-def test_who_read_a_sample_goes_after_a_year_and_the_answers_stay():
-    kept = cases.reading()
-    assert sweep(kept.assigned_at + 367 * DAY)["readings"] == 1
-    assert Reading.objects.get(pk=kept.pk).person is None
 
 
 @pytest.mark.real_clock
@@ -170,22 +160,16 @@ def tmp_file(folder):
     return path.open("rb")
 
 
-def test_a_night_leaves_one_line_and_a_night_without_work_none():
-    records.draft()
-    at = cases.AT + 400 * DAY
-    sweep(at)
-    line = AuditEntry.objects.get(verb="retention.clear")
-    assert line.details == {"drafts": 1}
-    sweep(at)
-    assert AuditEntry.objects.filter(verb="retention.clear").count() == 1
-
-
-def test_what_programs_sent_and_what_was_removed_goes_too():
+def test_what_programs_sent_what_was_removed_and_who_read_a_sample_go_after_their_time():
+    reading = cases.reading()
     sent = access.instruction()
-    assert sweep(sent.at + 91 * DAY)["instructions"] == 1
-    kept = preferences.saved_filter()
-    type(kept).objects.filter(pk=kept.pk).update(removed_at=kept.saved_at)
-    assert sweep(kept.saved_at + 31 * DAY)["filters-removed"] == 1
-    feed = feeds.feed()
-    type(feed).objects.filter(pk=feed.pk).update(revoked_at=feed.made_at)
-    assert sweep(feed.made_at + 31 * DAY)["feeds-revoked"] == 1
+    saved, kept_filter = (preferences.saved_filter() for _each in range(2))
+    type(saved).objects.filter(pk=saved.pk).update(removed_at=sent.at)
+    feed, kept_feed = (feeds.feed(reading.person) for _each in range(2))
+    type(feed).objects.filter(pk=feed.pk).update(revoked_at=sent.at)
+
+    gone = sweep(sent.at + 91 * DAY)
+    assert (gone["instructions"], gone["filters-removed"], gone["feeds-revoked"], gone["readings"]) == (1, 1, 1, 0)
+    assert (type(saved).objects.get(), type(feed).objects.get()) == (kept_filter, kept_feed)
+    assert [sweep(reading.assigned_at + 367 * DAY)["readings"] for _twice in range(2)] == [1, 0]
+    assert Reading.objects.get(pk=reading.pk).person is None

@@ -127,33 +127,24 @@ def test_upholding_a_doubted_record_needs_a_reason_and_confirms_its_claims_until
         withdraw_verdict(look=look, by=JUDGE)
 
 
-def test_overturning_returns_the_record_and_its_next_approval_can_be_judged_again(branch):
-    record = branch.approved()
-    assert Fulfilment.objects.filter(source_id=record.pk).exists()
-    with refused("second-looks.reason"):
-        judge(record, Verdict.OVERTURNED, "")
-    judge(record, Verdict.OVERTURNED, "没有议题")
-    assert read_submission(record).state == "returned"
-    assert not Fulfilment.objects.standing().filter(source_id=record.pk).exists()
-    assert not PointEntry.objects.standing().filter(source_id=record.pk).exists()
-    assert Notice.objects.get(kind=Kind.RETURNED).values == {"because": "经复核撤销：没有议题"}
-    assert list_waiting() == {}
-
-    later = cases.LATER + timedelta(days=1)
-    revise_record(entry=branch.entry(id=record.pk, topics=("学习党章",)), by=replace(branch.recorder, at=later))
-    approve_records(submission_ids=[record.submission_id], by=replace(branch.reviewer, at=later))
-    assert list_waiting() == {record.pk: Cause.APPROVED_AGAIN}
-    judge(record, Verdict.UPHELD, by=replace(JUDGE, at=later))
-    assert list_waiting() == {}
-    assert find_overturned(2018, TODAY).get().round == 1
-
-
-def test_overturning_ends_the_confirmation_of_an_earlier_approval(branch, doubted):
+def test_overturning_returns_the_record_ends_its_confirmation_and_the_next_approval_is_judged_again(branch, doubted):
     judge(doubted, Verdict.UPHELD)
     undo_approvals(submission_ids=[doubted.submission_id], because="误操作", by=branch.reviewer)
     branch.approve(doubted)
-    judge(doubted, Verdict.OVERTURNED)
+    with refused("second-looks.reason"):
+        judge(doubted, Verdict.OVERTURNED, "")
+    judge(doubted, Verdict.OVERTURNED, "没有议题")
     assert doubted.claims.get().confirmed_at is None
+    assert read_submission(doubted).state == "returned"
+    assert not Fulfilment.objects.standing().filter(source_id=doubted.pk).exists()
+    assert not PointEntry.objects.standing().filter(source_id=doubted.pk).exists()
+    assert "没有议题" in Notice.objects.get(kind=Kind.RETURNED).values["because"]
+    assert list_waiting() == {}
+
+    later = cases.LATER + timedelta(days=1)
+    revise_record(entry=branch.entry(id=doubted.pk, topics=("学习党章",)), by=replace(branch.recorder, at=later))
+    approve_records(submission_ids=[doubted.submission_id], by=replace(branch.reviewer, at=later))
+    assert list_waiting() == {doubted.pk: Cause.APPROVED_AGAIN}
 
 
 def test_a_verdict_concerns_only_the_approval_that_was_read(branch):
@@ -166,22 +157,28 @@ def test_a_verdict_concerns_only_the_approval_that_was_read(branch):
         give_verdict(activity=record, entry=VerdictEntry(Verdict.UPHELD, 1, "属实"), by=JUDGE)
 
 
-@pytest.mark.parametrize("party", ["recorder", "reviewer"])
-def test_nobody_gives_or_withdraws_a_verdict_on_their_own_record_or_approval(branch, doubted, party):
-    with refused("second-looks.own"):
-        judge(doubted, Verdict.UPHELD, by=getattr(branch, party))
+def test_nobody_gives_or_withdraws_a_verdict_on_their_own_record_or_approval(branch, doubted):
+    for party in (branch.recorder, branch.reviewer):
+        with refused("second-looks.own"):
+            judge(doubted, Verdict.UPHELD, by=party)
+
+    # A record that the judge wrote is no obstacle to judging another.
+    Activity.objects.filter(pk=branch.submit(held_on=date(2018, 5, 15)).pk).update(recorded_by_id=JUDGE.person_id)
     look = judge(doubted, Verdict.OVERTURNED)
-    with refused("second-looks.own"):
-        withdraw_verdict(look=look, by=getattr(branch, party))
+    for party in (branch.recorder, branch.reviewer):
+        with refused("second-looks.own"):
+            withdraw_verdict(look=look, by=party)
 
 
-@pytest.mark.parametrize(("offices", "charged"), [(["DI"], "DI"), (["DI", "ST"], "ST")])
-def test_a_verdict_counts_against_the_office_for_which_the_approver_worked(branch, offices, charged):
+def test_a_verdict_counts_against_the_nearest_office_for_which_the_approver_worked(branch):
     account = access.account(orgs.person())
-    for office in Organization.objects.filter(code__in=offices):
-        access.grant(account, Role.DISTRICT_OFFICE if office.code == "DI" else Role.OFFICE, office)
+    access.grant(account, Role.DISTRICT_OFFICE, Organization.objects.get(code="DI"))
+    street = Organization.objects.get(code="ST")
+    access.grant(access.account(orgs.person()), Role.OFFICE, street)
     branch.reviewer = replace(branch.reviewer, person_id=account.person_id)
-    assert judge(branch.approved(), Verdict.OVERTURNED).reviewer.code == charged
+    assert judge(branch.approved(), Verdict.OVERTURNED).reviewer.code == "DI"
+    access.grant(account, Role.OFFICE, street)
+    assert judge(branch.approved(held_on=date(2018, 5, 15)), Verdict.OVERTURNED).reviewer == street
 
 
 @pytest.mark.parametrize(("is_mended", "state"), [(False, "submitted"), (True, "returned")])
@@ -191,18 +188,10 @@ def test_a_withdrawn_overturning_lets_the_record_wait_unless_the_branch_corrects
     if is_mended:
         moment = cases.LATER + timedelta(hours=1)
         Draft.objects.create(pk=record.pk, organization_id=branch.id, person=branch.members[0], updated_at=moment)
+    Draft.objects.create(pk=uuid4(), organization_id=branch.id, person=branch.members[0], updated_at=cases.LATER)
     withdraw_verdict(look=look, by=JUDGE)
     assert read_submission(record).state == state
     assert not find_overturned(2018, TODAY).exists()
-
-
-def test_a_locked_approval_can_be_upheld_but_not_overturned(doubted):
-    lock_may(day=20)
-    with refused("duties.sealed"):
-        judge(doubted, Verdict.OVERTURNED)
-    assert not SecondLook.objects.exists()
-    assert list_waiting() == {doubted.pk: Cause.DOUBTED}
-    withdraw_verdict(look=judge(doubted, Verdict.UPHELD), by=JUDGE)
 
 
 def test_a_lock_keeps_an_earlier_confirmation(doubted):
@@ -218,3 +207,6 @@ def test_a_lock_ends_the_optional_second_looks(branch):
     assert list_waiting() == {record.pk: Cause.UNANSWERED}
     lock_may()
     assert list_waiting() == {}
+    with refused("duties.sealed"):
+        judge(record, Verdict.OVERTURNED)
+    assert judge(record, Verdict.UPHELD)

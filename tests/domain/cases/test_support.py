@@ -18,6 +18,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Light
+from tests.support.factories import cases
 from tests.support.factories.duties import claimed, fulfil, pack, pack_file
 from tests.support.scenarios.district import actor, district
 from tests.support.snapshots import built_once
@@ -56,14 +57,6 @@ def by(account: Account, day: int) -> Actor:
     return actor(account, at(day))
 
 
-def test_each_red_branch_is_offered_help_once_however_often_it_is_swept(cast):
-    red = {key for key, line in calculate_lights(["/"], DAY).items() if line.light is Light.RED}
-    assert cast.first.pk in red
-    assert sweep().opened == len(red)
-    assert sweep().opened == sweep(30).opened == 0
-    assert set(Case.objects.values_list("organization_id", flat=True)) == red
-
-
 def test_a_red_branch_that_has_missed_no_due_day_gets_no_offer(settings):
     settings.TODAY = DAY
     pack(lights={**pack_file().content["lights"], "green_up_to": 0, "yellow_up_to": 1})
@@ -78,10 +71,13 @@ def test_a_red_branch_that_has_missed_no_due_day_gets_no_offer(settings):
 
 
 def test_the_branch_hears_and_sees_it_first_and_the_office_a_day_later(cast):
+    complaint = cases.case(cast.member.person, about=cast.first.pk, at=at(28))
+    answer_case(case=complaint, words="已办。", by=by(cast.street_officer, 28))
+    Notice.objects.all().delete()
     sweep()
-    case = offered(cast.first)
+    case = Case.objects.unsolicited().get(organization=cast.first)
     assert case.shared_on == date(2018, 5, 30)
-    assert not Case.objects.shared(DAY).exists()
+    assert Case.objects.shared(DAY).get() == complaint
     told = set(Notice.objects.values_list("person_id", flat=True))
     assert cast.secretary.person_id in told
     assert cast.street_officer.person_id not in told
@@ -109,25 +105,7 @@ def test_an_offer_ends_by_itself_when_the_light_is_red_no_more(cast):
     assert offered(cast.first).state is CaseState.CLOSED
 
 
-def test_a_branch_that_asks_is_heard_at_once(cast):
-    sweep()
-    request_help(case=offered(cast.first), words="不会填党费", by=by(cast.secretary, 29))
-    assert Case.objects.shared(DAY).get() == offered(cast.first)
-    assert Notice.objects.filter(kind="case-opened", about_id=offered(cast.first).pk).exists()
-    answer_case(case=offered(cast.first), words="已上门讲解。", by=by(cast.street_officer, 30))
-    assert offered(cast.first).state is CaseState.ANSWERED
-
-
-def test_a_branch_may_say_that_no_help_is_needed_and_is_not_asked_again_that_month(cast):
-    sweep()
-    close_case(case=offered(cast.first), because="不需要帮扶。", by=by(cast.secretary, 29))
-    sweep(30)
-    assert offered(cast.first).state is CaseState.CLOSED
-
-
 def test_only_what_was_offered_is_asked_for(cast):
-    from tests.support.factories import cases
-
     with pytest.raises(Refused, match="offered"):
         request_help(case=cases.case(cast.member.person), words="", by=by(cast.secretary, 29))
 
@@ -135,8 +113,20 @@ def test_only_what_was_offered_is_asked_for(cast):
 def test_help_brings_no_points_and_no_duty(cast):
     before = (PointEntry.objects.count(), Duty.objects.count())
     sweep()
+    red = {key for key, line in calculate_lights(["/"], DAY).items() if line.light is Light.RED}
+    assert set(Case.objects.unsolicited().values_list("organization_id", flat=True)) == red
     request_help(case=offered(cast.first), words="", by=by(cast.secretary, 29))
     assert (PointEntry.objects.count(), Duty.objects.count()) == before
+
+    # The branch that asks is heard at once.
+    asked = offered(cast.first)
+    assert Case.objects.shared(DAY).get() == asked
+    assert Case.objects.unsolicited().count() == len(red) - 1
+    assert Notice.objects.filter(kind="case-opened", about_id=asked.pk).exists()
+
+    # Nobody is offered help twice in a month, not even after saying that none is needed.
+    close_case(case=offered(cast.second), because="不需要帮扶。", by=by(cast.other_secretary, 29))
+    assert sweep(30).opened == 0
 
 
 def test_the_public_numbers_count_no_offers(cast):

@@ -28,8 +28,17 @@ def move_under(office, case: Case) -> Case:
 def test_it_stays_after_a_transfer_within_its_office_and_keeps_its_last_day_in_another(correction):
     assert move_under(correction.office, correction).steps.count() == 1
     street = orgs.street()
+    complaint = cases.case(correction.person)
     moved = move_under(street, correction)
     assert (moved.office, moved.due_on) == (street, correction.due_on)
+    assert Case.objects.get(pk=complaint.pk).office == complaint.office != street
+
+    # It follows a merge of two records at once, and returns when that is undone.
+    other = orgs.street()
+    done = merge(correction.person, orgs.person(orgs.branch(other), name=correction.person.name), by=BY)
+    assert Case.objects.get(pk=correction.pk).office == other
+    undo_merge(merge=done, by=BY)
+    assert Case.objects.get(pk=correction.pk).office == street
 
 
 def test_an_answered_one_goes_to_the_new_office_only_when_it_is_reopened(correction):
@@ -38,11 +47,3 @@ def test_an_answered_one_goes_to_the_new_office_only_when_it_is_reopened(correct
     assert move_under(street, correction).office == correction.office
     member = Actor(correction.person.name, cases.LATER, correction.person_id)
     assert reopen_case(case=correction, words="仍未更正", by=member).office == street
-
-
-def test_it_follows_a_merge_of_two_records_at_once_and_returns_when_that_is_undone(correction):
-    street = orgs.street()
-    done = merge(correction.person, orgs.person(orgs.branch(street), name=correction.person.name), by=BY)
-    assert Case.objects.get(pk=correction.pk).office == street
-    undo_merge(merge=done, by=BY)
-    assert Case.objects.get(pk=correction.pk).office == correction.office

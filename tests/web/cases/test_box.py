@@ -40,21 +40,19 @@ def code_of(response) -> str:
     return CODE.search(response.content.decode()).group()
 
 
-@pytest.mark.parametrize("address", ["/", "/me/", "/ledger/", "/organizations/"])
-def test_the_box_stands_at_the_foot_of_every_page(signed_in, address):
-    page = signed_in("secretary").get(address).content.decode()
-    assert f'href="/cases/new/?page={address}"' in page
+def test_the_box_stands_at_the_foot_of_every_page(signed_in):
+    for address in ("/", "/me/", "/ledger/", "/organizations/"):
+        page = signed_in("secretary").get(address).content.decode()
+        assert f'href="/cases/new/?page={address}"' in page
+
+    # The page is named by its kind, and never by its record.
+    assert 'value="/records/…/"' in signed_in("secretary").get(f"/cases/new/?page=/records/{uuid4()}/").text
 
 
 def test_the_box_stands_on_the_sign_in_page_too(cast):
     page = Client().get("/accounts/login/").content.decode()
     assert "/cases/new/" in page
     assert Client().get("/cases/new/").status_code == 200
-
-
-def test_the_page_it_is_about_is_told_by_kind_and_never_by_record(signed_in):
-    page = signed_in("secretary").get(f"/cases/new/?page=/records/{uuid4()}/").content.decode()
-    assert 'value="/records/…/"' in page
 
 
 def test_in_one_s_own_name_it_is_found_under_my_cases(signed_in, cast):
@@ -67,6 +65,7 @@ def test_in_one_s_own_name_it_is_found_under_my_cases(signed_in, cast):
     assert "2018-0001" in page
     assert "同一份材料报了三次。" in page
     assert "2018-0001" in browser.get("/me/cases/").content.decode()
+    assert browser.get(f"/me/cases/{uuid4()}/").status_code == 404
 
 
 def test_without_a_name_nothing_leads_to_the_person_even_when_signed_in(signed_in, cast):
@@ -111,7 +110,8 @@ def test_the_address_is_kept_nowhere_not_even_among_what_is_counted(cast, settin
 
 def test_the_code_shows_where_it_stands_and_what_was_answered(cast):
     browser = Client()
-    code = code_of(browser.post("/cases/new/", typed()))
+    form = typed()
+    [code] = {code_of(browser.post("/cases/new/", form)) for _twice in range(2)}
     case = Case.objects.standing().get()
     assert "待答复" in browser.post("/cases/receipt/", {"code": code}).content.decode()
     answer_case(
@@ -126,37 +126,27 @@ def test_the_code_shows_where_it_stands_and_what_was_answered(cast):
     assert Case.objects.get().satisfied is None
 
 
-def test_a_form_sent_twice_shows_the_same_code_and_files_once(cast):
-    form = typed()
-    codes = {code_of(Client().post("/cases/new/", form)) for _again in range(2)}
-    assert len(codes) == 1
-    assert Case.objects.count() == 1
-
-
-@pytest.mark.parametrize("address", ["/cases/receipt/", "/cases/receipt/rating/", "/cases/receipt/reopening/"])
-@pytest.mark.parametrize("code", ["", "AAAA-BBBB-CCCC-DDDD", "字" * 3000])
-def test_a_forged_code_is_answered_in_a_sentence(cast, address, code):
+def test_a_forged_code_is_answered_in_a_sentence(cast):
     code_of(Client().post("/cases/new/", typed()))
-    response = Client().post(address, {"code": code, "words": "x", "satisfied": "1"})
-    assert response.status_code == 422
-    assert "没有与该查询码对应的诉求" in response.content.decode()
+    for address in ("/cases/receipt/", "/cases/receipt/rating/", "/cases/receipt/reopening/"):
+        for code in ("", "AAAA-BBBB-CCCC-DDDD", "字" * 3000):
+            response = Client().post(address, {"code": code, "words": "x", "satisfied": "1"})
+            assert response.status_code == 422
+            assert "没有与该查询码对应的诉求" in response.text
 
 
-@pytest.mark.parametrize(
-    "change",
-    [
+def test_what_a_program_or_a_slip_sends_is_refused_and_nothing_is_filed(cast):
+    for change in (
         {"website": "http://x"},
         {"text": "字" * 2001},
         {"text": " "},
         {"subject": ""},
         {"kind": "correction"},
         {"token": "x"},
-    ],
-)
-def test_what_a_program_or_a_slip_sends_is_refused_and_nothing_is_filed(cast, change):
-    response = Client().post("/cases/new/", typed(**change))
-    assert response.status_code == 422
-    assert not Case.objects.exists()
+    ):
+        response = Client().post("/cases/new/", typed(**change))
+        assert response.status_code == 422
+        assert not Case.objects.exists()
 
 
 def test_a_flood_from_one_place_is_refused_and_others_still_pass(cast):

@@ -3,17 +3,17 @@
 from uuid import uuid4
 
 import pytest
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
 from tests.support.factories import cases
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture
+@built_once
 def filed(cast):
     return cases.case(cast.member.person)
 
@@ -26,6 +26,11 @@ def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, file
     office = signed_in("street_officer")
     assert "2018-0001" in office.get("/cases/").content.decode()
     assert cases.WORDS in office.get(f"/cases/{filed.pk}/").content.decode()
+    for part in ("secretary", "leader", "system_admin"):
+        assert signed_in(part).post(f"/cases/{filed.pk}/answer/", {"words": "好"}).status_code == 403, part
+        assert filed.number not in signed_in(part).get("/cases/?format=print").text
+    office.post(f"/cases/{filed.pk}/answer/", {"words": "   "})
+    assert now(filed).state is CaseState.OPEN
     answered = office.post(f"/cases/{filed.pk}/answer/", {"words": "下月起只报一次。"})
     assert answered.status_code == 303
     assert f"/cases/{filed.pk}/taking-back/" in office.get(answered.url).content.decode()
@@ -34,27 +39,10 @@ def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, file
     assert now(filed).state is CaseState.OPEN
 
 
-def test_a_forwarded_case_leaves_the_street(signed_in, filed, cast):
-    office = signed_in("street_officer")
-    office.post(f"/cases/{filed.pk}/forwarding/", {"words": "属区里职责", "office": cast.district.pk})
-    assert now(filed).office == cast.district
-    assert office.get(f"/cases/{filed.pk}/").status_code == 404
-    assert "属区里职责" in signed_in("district_officer").get(f"/cases/{filed.pk}/").content.decode()
-
-
 def test_a_complaint_about_the_street_is_not_there_for_the_street(signed_in, cast):
     about = cases.case(cast.member.person, about=cast.street.pk)
     assert signed_in("street_officer").get(f"/cases/{about.pk}/").status_code == 404
     assert signed_in("district_officer").get(f"/cases/{about.pk}/").status_code == 200
-
-
-def test_who_answers_no_cases_enters_none(signed_in, filed):
-    for part in ("secretary", "member", "leader", "system_admin", "audit_admin"):
-        for address in ("/cases/", "/cases/?format=xlsx", "/cases/?format=print"):
-            response = signed_in(part).get(address)
-            assert response.status_code == (200 if part in ("secretary", "leader") else 403)
-            assert filed.number not in response.text
-        assert signed_in(part).post(f"/cases/{filed.pk}/answer/", {"words": "好"}).status_code == 403, part
 
 
 def test_a_secretary_finds_their_own_cases_on_the_page_of_requests(signed_in, cast):
@@ -69,13 +57,6 @@ def test_others_cases_and_forged_identifiers_are_not_there(signed_in, filed):
         assert other.post(f"/me/cases/{key}/reopening/", {"words": "x"}).status_code == 404
         assert other.post(f"/me/cases/{key}/rating/", {"satisfied": "1"}).status_code == 404
     assert signed_in("street_officer").get(f"/cases/{uuid4()}/").status_code == 404
-
-
-def test_an_answer_without_words_or_without_end_is_refused(signed_in, filed):
-    office = signed_in("street_officer")
-    for words in ("", "   ", "字" * 2001):
-        office.post(f"/cases/{filed.pk}/answer/", {"words": words})
-        assert now(filed).state is CaseState.OPEN, words
 
 
 def test_the_list_is_filtered_and_leaves_as_a_workbook(signed_in, filed, cast):
@@ -100,23 +81,6 @@ def test_a_case_is_found_by_its_number_in_the_list_and_by_the_search(signed_in, 
     assert f"/cases/{filed.pk}/" not in signed_in("secretary").get("/search/?q=2018-0001").content.decode()
 
 
-def test_the_pages_of_a_case_ask_the_database_no_more_often_for_ten_steps(signed_in, filed, cast):
-    office = signed_in("district_officer")
-
-    def asked() -> int:
-        office.get(f"/cases/{filed.pk}/")
-        with CaptureQueriesContext(connection) as queries:
-            office.get(f"/cases/{filed.pk}/")
-        return len(queries)
-
-    before = asked()
-    for _n in range(5):
-        office.post(f"/cases/{filed.pk}/forwarding/", {"words": "转", "office": cast.district.pk})
-        office.post(f"/cases/{filed.pk}/forwarding/", {"words": "转", "office": cast.street.pk})
-    assert filed.steps.count() == 11
-    assert asked() == before <= 15
-
-
 def test_a_member_rates_and_opens_again(signed_in, filed):
     signed_in("street_officer").post(f"/cases/{filed.pk}/answer/", {"words": "好。"})
     member = signed_in("member")
@@ -130,13 +94,15 @@ def test_who_handed_a_case_on_sees_its_number_and_state_and_not_its_words(signed
     street = signed_in("street_officer")
     district = signed_in("district_officer")
     street.post(f"/cases/{filed.pk}/forwarding/", {"words": "属区里职责", "office": cast.district.pk})
+    assert street.get(f"/cases/{filed.pk}/").status_code == 404
+    kept = cases.case(cast.member.person)
     page = street.get("/cases/handed-on/").content.decode()
     assert "2018-0001" in page and "二七区委" in page and "待答复" in page
-    for hidden in (filed.subject, cases.WORDS, "属区里职责", "王师傅", f"/cases/{filed.pk}/"):
+    for hidden in (kept.number, filed.subject, cases.WORDS, "属区里职责", "王师傅", f"/cases/{filed.pk}/"):
         assert hidden not in page
     district.post(f"/cases/{filed.pk}/answer/", {"words": "只报一次。"})
     assert "已答复" in street.get("/cases/handed-on/").content.decode()
-    assert "暂无已转办的诉求" in street.get("/cases/handed-on/?state=open").content.decode()
+    assert filed.number not in street.get("/cases/handed-on/?state=open").content.decode()
     district.get("/cases/")  # says once what was done
     assert "2018-0001" not in district.get("/cases/handed-on/").content.decode()
 

@@ -54,18 +54,19 @@ def test_asking_brings_it_before_the_office_at_once(signed_in, offer):
 
 def test_no_help_needed_closes_it_and_may_be_taken_back(signed_in, offer):
     branch = signed_in("recorder")
+    assert branch.post(f"/cases/support/{uuid7()}/closing/").status_code == 404
     branch.post(f"/cases/support/{offer.pk}/closing/")
     assert now(offer).state is CaseState.CLOSED
     branch.post(f"/cases/support/{offer.pk}/taking-back/")
     assert now(offer).state is CaseState.OPEN
 
 
-@pytest.mark.parametrize("verb", ["asking", "closing", "taking-back"])
-def test_another_branch_has_no_part_in_it(signed_in, offer, verb):
+def test_another_branch_has_no_part_in_it(signed_in, offer):
     other = signed_in("other_secretary")
     assert "2018-0001" not in other.get("/cases/support/").content.decode()
-    assert other.post(f"/cases/support/{offer.pk}/{verb}/").status_code == 404
-    assert now(offer).state is CaseState.OPEN
+    for verb in ("asking", "closing", "taking-back"):
+        assert other.post(f"/cases/support/{offer.pk}/{verb}/").status_code == 404
+        assert now(offer).state is CaseState.OPEN
 
 
 def test_the_office_sees_which_branch_it_is_about(signed_in, offer):

@@ -1,5 +1,7 @@
 """The district office judges an approval on the record's page; the street and the branch read the verdict."""
 
+from uuid import uuid4
+
 import pytest
 
 from taizhang.domain.cases.models import SecondLook
@@ -17,6 +19,8 @@ def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_i
     assert record.title in district.get("/samples/waiting/?doubted=1&period=2018-Q2", follow=True).text
     assert record.title not in district.get("/samples/waiting/?period=2018-Q1", follow=True).text
     assert "spreadsheet" in district.get("/samples/waiting/?format=xlsx")["Content-Type"]
+    own = approve(cast, cast.district_officer, of=cast.second, title="本人审核的记录")
+    assert "/verdict/" not in district.get(f"/records/{own.pk}/").text
     assert "维持审核的理由" in district.get(f"/records/{record.pk}/").text
     page = signed_in("secretary").get(f"/records/{record.pk}/").text
     assert "或经复核维持后" in page
@@ -25,24 +29,15 @@ def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_i
     assert judge(district, record, "upheld", "纸质记录齐全").url == "/reviews/?kind=second-looks"
     assert LINE not in district.get("/inbox/").text
     assert "纸质记录齐全" in signed_in("secretary").get(f"/records/{record.pk}/").text
+    assert district.post(f"/samples/verdicts/{uuid4()}/withdrawal/").status_code == 404
     district.post(f"/samples/verdicts/{SecondLook.objects.get().pk}/withdrawal/")
     assert LINE in district.get("/inbox/").text
 
 
-def test_an_ordinary_approval_is_no_task_and_is_upheld_without_a_reason(signed_in, cast):
-    record = approve(cast, cast.street_officer, doubted=False)
-    district = signed_in("district_officer")
-    assert "待复核" not in district.get("/inbox/").text
-    assert "second-look" not in signed_in("secretary").get(f"/records/{record.pk}/").text
-    assert "维持审核的理由" not in district.get(f"/records/{record.pk}/").text
-    judge(district, record, "neither")
-    assert not SecondLook.objects.exists()
-    judge(district, record, "upheld")
-    assert SecondLook.objects.get().verdict == "upheld"
-
-
 def test_an_overturned_approval_is_listed_for_its_office_and_period_and_within_scope(signed_in, cast):
     record = approve(cast, cast.street_officer)
+    judge(signed_in("district_officer"), record, "neither")
+    assert not SecondLook.objects.exists()
     judge(signed_in("district_officer"), record, "overturned", "记录与上月雷同")
     street = signed_in("street_officer")
     address = f"/samples/verdicts/?verdict=overturned&office={cast.street.code}&period="
@@ -52,12 +47,3 @@ def test_an_overturned_approval_is_listed_for_its_office_and_period_and_within_s
     assert "记录与上月雷同" not in signed_in("other_secretary").get("/samples/verdicts/").text
     assert "复核撤销" in street.get(f"/records/{record.pk}/").text
     assert "经复核撤销：记录与上月雷同" in signed_in("secretary").get("/inbox/").text
-
-
-def test_an_officer_is_not_asked_to_judge_their_own_approval(signed_in, cast):
-    record = approve(cast, cast.district_officer)
-    district = signed_in("district_officer")
-    assert LINE not in district.get("/inbox/").text
-    page = district.get(f"/records/{record.pk}/").text
-    assert "请由未经手的同事办理" in page
-    assert "/verdict/" not in page

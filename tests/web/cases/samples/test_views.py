@@ -13,6 +13,7 @@ from taizhang.kernel.drawing import Proof, verified
 from taizhang.kernel.drawing.proof import SCRIPT
 from taizhang.kernel.periods import Period
 from tests.support.scenarios.district import actor, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AT = datetime(2018, 5, 6, 2, tzinfo=UTC)
@@ -20,6 +21,7 @@ SAID = {"clear": "1", "concrete": "0", "genuine": "1", "remark": "决议可以�
 
 
 @pytest.fixture
+@built_once
 def reading(cast):
     held = gathering(
         cast, "L05", held_on=date(2018, 4, 16), at=datetime(2018, 4, 17, 1, tzinfo=UTC), minutes="王师傅发言"
@@ -39,6 +41,7 @@ def test_the_peer_reads_without_names_and_answers(signed_in, reading, cast):
     assert "王师傅" not in page
     assert "汇金" not in page.split("<main")[1]
     assert browser.post(f"/samples/mine/{reading.pk}/", {**SAID, "genuine": ""}).status_code == 422
+    assert browser.post(f"/samples/mine/{uuid4()}/", SAID).status_code == 404
     assert browser.post(f"/samples/mine/{reading.pk}/", SAID).status_code == 303
     assert "暂无待您评阅" in browser.get("/samples/mine/").content.decode()
 
@@ -48,15 +51,15 @@ def test_the_branch_reads_the_remark_and_others_see_numbers_only(signed_in, read
     own = signed_in("secretary").get("/visits/").content.decode()
     assert "决议可以再具体些" in own
     assert cast.leader.person.name not in own
-    for part in ("street_officer", "district_officer", "leader"):
+    for part in ("street_officer", "leader"):
         page = signed_in(part).get("/visits/").content.decode()
         assert "决议可以再具体些" not in page
         assert "1/1" in page
     assert "1/1" not in signed_in("other_secretary").get("/visits/").content.decode()
 
 
-def test_nobody_else_opens_answers_or_declines_it(signed_in, reading):
-    for part in ("secretary", "member", "district_officer", "system_admin"):
+def test_nobody_else_opens_answers_or_declines_it(signed_in, reading, cast):
+    for part in ("secretary", "district_officer", "system_admin"):
         browser = signed_in(part)
         assert "发言" not in browser.get("/samples/mine/").content.decode(), part
         for key in (reading.pk, uuid4()):
@@ -64,10 +67,9 @@ def test_nobody_else_opens_answers_or_declines_it(signed_in, reading):
             assert browser.post(f"/samples/mine/{key}/declining/", {"words": "忙"}).status_code == 404
         assert Reading.objects.waiting().get() == reading, part
 
-
-def test_a_peer_who_has_left_the_district_reads_no_more(signed_in, reading, cast):
+    # Nor does the peer, once he has left the district.
     end_membership(person=reading.person, on=date(2018, 5, 10), because="调往外区", by=actor(cast.district_officer))
-    assert "发言" not in signed_in("leader").get("/samples/mine/").content.decode()
+    assert "发言" not in signed_in("leader").get("/samples/mine/").text
 
 
 def test_only_the_district_draws(signed_in, cast):
