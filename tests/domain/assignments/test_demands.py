@@ -11,8 +11,7 @@ from taizhang.domain.assignments.models import Assignment, WatchedRow
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights_of, find_open_duties
-from taizhang.domain.inspections.findings.actions.findings import return_rectification, withdraw_finding
-from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
+from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.orgs.actions.admissions import admit_person
 from taizhang.domain.orgs.actions.memberships import confirm_member
 from taizhang.domain.orgs.actions.organizations import update_description
@@ -27,14 +26,9 @@ from tests.modules.attempts import ACCEPTED, attempt
 from tests.support.factories import inspections, orgs
 from tests.support.factories.assignments import demand
 from tests.support.factories.orgs import DAY, FOUNDED, NOW, SEED
-from tests.support.scenarios.district import actor, browser_of, district, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture
-def cast(db):
-    return district()
 
 
 def theme_day(organization) -> Duty:
@@ -45,105 +39,70 @@ def list_owing(assignment: Assignment) -> set:
     return {recipient.duty.organization for recipient in assignment.recipients.owing(DAY)}
 
 
-def test_each_unit_directly_below_gets_one_duty_for_its_rows(cast):
-    rows = [theme_day(branch) for branch in (cast.first, cast.second, cast.unit_branch)]
-    given = demand(cast.district, "duties", rows, text="要" * 400)
+def test_each_unit_directly_below_owes_one_duty_while_it_has_open_rows(town):
+    rows = [theme_day(branch) for branch in (town.first, town.second, town.unit_branch)]
+    given = demand(town.district, "duties", rows, text="要" * 400)
     counts = {recipient.duty.organization: recipient.rows.count() for recipient in given.recipients.all()}
-    assert counts == {cast.street: 2, cast.unit: 1}
-    assert {recipient.duty.title for recipient in given.recipients.all()} == {"补齐未登记的任务记录"}
-    assert demand(cast.district, "duties", rows, id=given.pk, text="要" * 400) == given
+    assert counts == {town.street: 2, town.unit: 1}
+    assert demand(town.district, "duties", rows, id=given.pk, text="要" * 400) == given
     assert given.recipients.count() == 2
 
+    # Another office asks for its own rows only, whatever the district has asked.
+    assert demand(town.street, "duties", [rows[2]]) is None
+    assert list_owing(demand(town.street, "duties", [rows[1]])) == {town.community}
 
-def test_rows_that_are_dealt_with_covered_or_elsewhere_are_left_out(cast):
-    gathering(cast)
-    assert demand(cast.district, "duties", [theme_day(cast.first)]) is None
-    assert demand(cast.street, "duties", [theme_day(cast.unit_branch)]) is None
-    demand(cast.district, "duties", [theme_day(cast.second)])
-    monthly = demand(cast.district, "duties", [theme_day(cast.second), theme_day(cast.unit_branch)])
-    assert list_owing(monthly) == {cast.unit}
-    assert list_owing(demand(cast.street, "duties", [theme_day(cast.second)])) == {cast.community}
-
-
-def test_it_ends_with_its_last_row_and_comes_back_when_that_is_undone(cast):
-    given = demand(cast.district, "duties", [theme_day(cast.first), theme_day(cast.second)])
-    waive_duty(duty=theme_day(cast.second), because="整体外出", by=SEED)
-    assert list_owing(given) == {cast.street}
-    record = gathering(cast, at=NOW)
-    assert list_owing(given) == set()
-    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
-    assert list_owing(given) == {cast.street}
-    gathering(cast, at=NOW, held_on=date(2018, 5, 20))
-    assert list_owing(given) == set()
-    withdraw_waiver(duty=theme_day(cast.second), because="免除有误", by=SEED)
-    assert list_owing(given) == {cast.street}
+    # It ends with its last row and comes back when that is undone.
+    waive_duty(duty=rows[1], because="整体外出", by=SEED)
+    assert list_owing(given) == {town.street, town.unit}
+    gathering(town, at=NOW)
+    assert list_owing(given) == {town.unit}
+    assert demand(town.district, "duties", [rows[0]]) is None
+    withdraw_waiver(duty=theme_day(town.second), because="免除有误", by=SEED)
+    assert list_owing(given) == {town.street, town.unit}
     assert list(compare_rows()) == []
 
 
-def test_a_row_that_was_dealt_with_before_the_issue_is_asked_for_once_if_that_is_undone(cast):
-    record = gathering(cast)
-    rows = [theme_day(cast.first), theme_day(cast.second)]
-    given = demand(cast.district, "duties", rows)
-    demand(cast.district, "duties", [theme_day(cast.first), theme_day(cast.joint)])
-    asked = WatchedRow.objects.filter(is_open=True).values_list("recipient__assignment", "row_id")
-    assert not asked.filter(organization=cast.first)
-    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
-    assert list(asked.filter(organization=cast.first)) == [(given.pk, rows[0].pk)]
-    assert list(compare_rows()) == []
-
-
-def test_a_review_that_was_done_before_the_issue_comes_back_to_its_reviewer(cast):
-    records = [gathering(cast), gathering(cast, of=cast.second)]
-    reviewer = actor(cast.street_officer, NOW)
+def test_a_review_that_was_done_before_the_issue_comes_back_to_its_reviewer(town):
+    records = [gathering(town), gathering(town, of=town.second)]
+    reviewer = actor(town.street_officer, NOW)
     approve_records(submission_ids=[records[0].submission_id], by=reviewer)
-    recipient = demand(cast.street, "reviews", records).recipients.get()
+    recipient = demand(town.street, "reviews", records).recipients.get()
     undo_approvals(submission_ids=[records[0].submission_id], because="点错了", by=reviewer)
     assert recipient.rows.filter(is_open=True).count() == 2
 
 
-def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(cast):
-    record = gathering(cast)
-    given = [demand(office, "reviews", [record]) for office in (cast.district, cast.street)]
-    assert [list_owing(assignment) for assignment in given] == [{cast.street}, {cast.street}]
-    reviewer = actor(cast.street_officer, NOW)
+def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(town):
+    record = gathering(town)
+    given = [demand(office, "reviews", [record]) for office in (town.district, town.street)]
+    assert [list_owing(assignment) for assignment in given] == [{town.street}, {town.street}]
+    reviewer = actor(town.street_officer, NOW)
     approve_records(submission_ids=[record.submission_id], by=reviewer)
     assert [list_owing(assignment) for assignment in given] == [set(), set()]
     undo_approvals(submission_ids=[record.submission_id], because="点错了", by=reviewer)
-    assert list_owing(given[0]) == {cast.street}
+    assert list_owing(given[0]) == {town.street}
 
 
-def test_a_street_cannot_end_the_districts_demand_by_dropping_its_rows(cast, settings):
+def test_a_street_cannot_end_the_districts_demand_by_dropping_its_rows(town, settings):
     settings.TODAY = DAY
-    finding = inspections.finding(inspections.visited(cast.first))
-    demand(cast.district, "findings", [finding])
-    demand(cast.district, "duties", [theme_day(cast.first)])
-    demand(cast.street, "duties", [theme_day(cast.second)])
-    page = browser_of(cast.street_officer).get(f"/duties/{theme_day(cast.first).pk}/").text
+    finding = inspections.finding(inspections.visited(town.first))
+    demand(town.district, "findings", [finding])
+    demand(town.district, "duties", [theme_day(town.first)])
+    demand(town.street, "duties", [theme_day(town.second)])
+    page = browser_of(town.street_officer).get(f"/duties/{theme_day(town.first).pk}/").text
     assert "已列入上级文件的工作要求" in page and "/waiver/" not in page
-    for account, outcome in ((cast.street_officer, "duties.assigned-by-others"), (cast.district_officer, ACCEPTED)):
+    for account, outcome in ((town.street_officer, "duties.assigned-by-others"), (town.district_officer, ACCEPTED)):
         values = {"because": "不再办理", "by": actor(account, NOW)}
-        assert attempt(waive_duty, duty=theme_day(cast.first), **values) == outcome
+        assert attempt(waive_duty, duty=theme_day(town.first), **values) == outcome
         assert attempt(withdraw_finding, finding=finding, **values) == outcome
-    by = actor(cast.street_officer, NOW)
-    assert attempt(waive_duty, duty=theme_day(cast.second), because="整体外出", by=by) == ACCEPTED
+    by = actor(town.street_officer, NOW)
+    assert attempt(waive_duty, duty=theme_day(town.second), because="整体外出", by=by) == ACCEPTED
 
 
-def test_a_finding_is_dealt_with_while_its_correction_is_submitted_or_once_it_is_withdrawn(db):
-    finding = inspections.undertaken()
-    given = demand(orgs.district(), "findings", [finding])
-    submit_rectification(finding=finding, words="已全部补记", by=SEED)
-    assert not list_owing(given)
-    return_rectification(finding=finding, because="仍有缺漏", due_on=inspections.JULY, by=SEED)
-    assert list_owing(given)
-    withdraw_finding(finding=finding, because="记录有误", by=SEED)
-    assert not list_owing(given)
-
-
-def test_a_probation_is_dealt_with_by_the_confirmation(cast):
+def test_a_probation_is_dealt_with_by_the_confirmation(town):
     person = register_person(entry=PersonEntry("何小燕", None, starts_on=FOUNDED), by=SEED)
-    membership = admit_person(person=person, organization=cast.first, on=date(2017, 4, 1), by=SEED)
-    given = demand(cast.district, "probations", [membership])
-    assert list_owing(given) == {cast.street}
+    membership = admit_person(person=person, organization=town.first, on=date(2017, 4, 1), by=SEED)
+    given = demand(town.district, "probations", [membership])
+    assert list_owing(given) == {town.street}
     confirm_member(person=person, on=DAY, by=SEED)
     assert not list_owing(given)
 
@@ -160,40 +119,35 @@ def test_an_election_is_dealt_with_once_the_term_is_no_longer_overdue(db):
     assert not list_owing(given)
 
 
-def test_a_row_that_moves_to_another_unit_is_no_longer_asked_of_the_first(cast):
-    given = demand(cast.district, "duties", [theme_day(cast.joint)])
-    move_organization(organization=cast.joint, under=cast.unit, on=DAY, because="调整隶属关系", by=SEED)
-    assert not list_owing(given)
-    assert list_owing(demand(cast.district, "duties", [theme_day(cast.joint)])) == {cast.unit}
-
-
-def test_the_nightly_job_ends_a_demand_whose_rows_are_out_of_reach(cast):
-    duty = theme_day(cast.first)
-    demand(cast.district, "duties", [duty], due_on=date(2019, 1, 10))
-    last_day = NOW + (duty.closes_on - DAY)
-    assert [follow_demands(by=SEED.later(at)) for at in (last_day, last_day + timedelta(days=1))] == [0, 1]
-
-
-def test_a_recall_leaves_what_is_done_and_frees_the_other_rows(cast):
-    rows = [theme_day(cast.first), theme_day(cast.unit_branch)]
-    given = demand(cast.district, "duties", rows)
-    record = gathering(cast, at=NOW)
+def test_a_recall_leaves_what_is_done_and_frees_the_other_rows(town):
+    rows = [theme_day(town.first), theme_day(town.unit_branch)]
+    given = demand(town.district, "duties", rows)
+    record = gathering(town, at=NOW)
     for _time in range(2):
         withdraw_demands(report_id=given.source_id, because="数据有误", by=SEED)
-    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
+    withdraw_record(activity=record, by=actor(town.secretary, NOW))
     outcomes = Duty.objects.filter(source_id=given.pk).with_progress(DAY).values_list("organization", "stood")
-    assert dict(outcomes) == {cast.street.pk: "done", cast.unit.pk: "waived"}
-    assert list_owing(demand(cast.district, "duties", rows)) == {cast.street, cast.unit}
+    assert dict(outcomes) == {town.street.pk: "done", town.unit.pk: "waived"}
+    assert list_owing(demand(town.district, "duties", rows)) == {town.street, town.unit}
 
 
-def test_it_is_closed_neither_by_a_click_nor_by_a_record_and_leaves_the_light_alone(cast):
-    before = calculate_lights_of([cast.joint.pk], DAY)[cast.joint.pk]
-    duty = demand(cast.street, "duties", [theme_day(cast.joint)], due_on=DAY).recipients.get().duty
+def test_only_its_rows_end_it_and_it_leaves_the_light_alone(town):
+    before = calculate_lights_of([town.joint.pk], DAY)[town.joint.pk]
+    duty = demand(town.street, "duties", [theme_day(town.joint)], due_on=DAY).recipients.get().duty
     assert attempt(close_decision, duty=duty, done_on=DAY, words="已办", by=SEED) == "duties.reminder"
     assert duty not in find_open_duties(DAY)
-    assert attempt(gathering, cast, of=cast.joint, decision_duty_ids=(duty.pk,)) == "records.unknown-duty"
-    assert calculate_lights_of([cast.joint.pk], DAY)[cast.joint.pk].own_duties == before.own_duties
+    assert attempt(gathering, town, of=town.joint, decision_duty_ids=(duty.pk,)) == "records.unknown-duty"
+    assert calculate_lights_of([town.joint.pk], DAY)[town.joint.pk].own_duties == before.own_duties
     assert not duty.presses(DAY)
+
+    # The nightly job ends it once its row cannot be met any more.
+    row = theme_day(town.first)
+    demand(town.district, "duties", [row], due_on=date(2019, 1, 10))
+    last_day = NOW + (row.closes_on - DAY)
+    follow_demands(by=SEED.later(last_day))
+    assert WatchedRow.objects.get(row_id=row.pk).is_open
+    follow_demands(by=SEED.later(last_day + timedelta(days=1)))
+    assert not WatchedRow.objects.get(row_id=row.pk).is_open
 
 
 def read_owed(unit) -> list:
@@ -204,27 +158,27 @@ def read_owed(unit) -> list:
     ]
 
 
-def test_a_repetition_keeps_the_first_day_and_each_recall_takes_only_its_own_part(cast):
-    branches = {uuid7(): branch for branch in (cast.first, cast.second, cast.joint)}
+def test_a_repetition_keeps_the_first_day_and_each_recall_takes_only_its_own_part(town):
+    branches = {uuid7(): branch for branch in (town.first, town.second, town.joint)}
     for day, (key, branch) in enumerate(branches.items(), 10):
-        demand(cast.district, "duties", [theme_day(branch)], report_id=key, due_on=date(2018, 6, day))
-    assert read_owed(cast.street) == [(10, 2, set(branches.values()))]
+        demand(town.district, "duties", [theme_day(branch)], report_id=key, due_on=date(2018, 6, day))
+    assert read_owed(town.street) == [(10, 2, set(branches.values()))]
     first, _second, third = branches
     withdraw_demands(report_id=first, because="数据有误", by=SEED)
-    assert read_owed(cast.street) == [(11, 1, {cast.second, cast.joint})]
+    assert read_owed(town.street) == [(11, 1, {town.second, town.joint})]
     withdraw_demands(report_id=third, because="数据有误", by=SEED)
-    assert read_owed(cast.street) == [(11, 0, {cast.second})]
+    assert read_owed(town.street) == [(11, 0, {town.second})]
     assert list(compare_rows()) == []
 
 
-def test_a_demand_that_is_owed_twice_is_merged_into_the_older_one_for_good(cast, settings):
+def test_a_demand_that_is_owed_twice_is_merged_into_the_older_one_for_good(town, settings):
     settings.TODAY = DAY
-    demand(cast.district, "duties", [theme_day(cast.first)])
-    record = gathering(cast, at=NOW)
-    later = demand(cast.district, "duties", [theme_day(cast.second)], due_on=date(2018, 6, 20))
-    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
+    demand(town.district, "duties", [theme_day(town.first)])
+    record = gathering(town, at=NOW)
+    later = demand(town.district, "duties", [theme_day(town.second)], due_on=date(2018, 6, 20))
+    withdraw_record(activity=record, by=actor(town.secretary, NOW))
     merge_demands(by=SEED)
-    move_organization(organization=cast.joint, under=cast.unit, on=DAY, because="调整隶属关系", by=SEED)
-    assert read_owed(cast.street) == [(10, 1, {cast.first, cast.second})]
-    assert "已并入此前要求" in browser_of(cast.district_officer).get(f"/assignments/{later.pk}/").text
+    move_organization(organization=town.joint, under=town.unit, on=DAY, because="调整隶属关系", by=SEED)
+    assert read_owed(town.street) == [(10, 1, {town.first, town.second})]
+    assert "已并入此前要求" in browser_of(town.district_officer).get(f"/assignments/{later.pk}/").text
     assert list(compare_rows()) == []

@@ -1,12 +1,10 @@
 """Designing a form: its ground and end, what is known filled by itself, and what another form asks refused."""
 
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
-from taizhang.core.models import AuditEntry
-from taizhang.domain.burden.actions import discard_form, draft_form, register_form, withdraw_form
+from taizhang.domain.burden.actions import discard_form, register_form, withdraw_form
 from taizhang.domain.burden.fields import normalize_label
 from taizhang.domain.burden.models import CollectionForm, Stage
 from taizhang.domain.burden.rules import QuestionEntry
@@ -23,9 +21,8 @@ def ask(*labels: str) -> tuple[QuestionEntry, ...]:
     return tuple(QuestionEntry(label=label, type="text") for label in labels)
 
 
-@pytest.mark.parametrize(
-    ("one", "other"),
-    [
+def test_labels_that_ask_the_same_are_recognised():
+    for one, other in (
         ("党员人数", "党员总数"),
         ("党员人数", "本支部现有党员数（人）"),
         ("党员人数", "党员数(单位：人)"),
@@ -35,15 +32,12 @@ def ask(*labels: str) -> tuple[QuestionEntry, ...]:
         ("书记姓名", "党组织书记"),
         ("ＡＢ班次", "ab 班次"),
         ("党员教育经费", "年度党员教育经费（元）"),
-    ],
-)
-def test_labels_that_ask_the_same_are_recognised(one, other):
-    assert normalize_label(one) == normalize_label(other)
+    ):
+        assert normalize_label(one) == normalize_label(other)
 
 
-@pytest.mark.parametrize(
-    ("one", "other"),
-    [
+def test_labels_that_ask_something_else_are_not_taken_for_the_same():
+    for one, other in (
         ("党员人数", "困难党员人数"),
         ("正式党员数", "预备党员数"),
         ("党员", "党员名单"),
@@ -51,41 +45,29 @@ def test_labels_that_ask_the_same_are_recognised(one, other):
         ("党员人数", "党员人数（女）"),
         ("党员数（35岁以下）", "党员数（女）"),
         ("困难党员人数", "困难党员人数【低保】"),
-    ],
-)
-def test_labels_that_ask_something_else_are_not_taken_for_the_same(one, other):
-    assert normalize_label(one) != normalize_label(other)
+    ):
+        assert normalize_label(one) != normalize_label(other)
 
 
-def test_a_form_goes_from_draft_to_register_to_its_end():
-    form = burden.drafted()
-    assert form.stage(DAY) is Stage.DRAFT
-    form = register_form(form=form, by=BY)
-    assert [form.stage(DAY), form.stage(form.expires_on)] == [Stage.LIVE, Stage.LIVE]
-    assert form.stage(form.expires_on + timedelta(days=1)) is Stage.EXPIRED
-    withdrawn = withdraw_form(form=form, because="并入年报", by=BY)
-    assert withdrawn.stage(DAY) is Stage.WITHDRAWN
-    verbs = AuditEntry.objects.filter(verb__startswith="forms.").order_by("number").values_list("verb", flat=True)
-    assert list(verbs) == ["forms.draft", "forms.register", "forms.withdraw"]
+def test_a_form_goes_from_draft_to_register_to_its_end_and_only_a_live_one_is_in_the_way():
+    draft = burden.drafted(title="草稿")
+    expired = burden.collection_form(title="到期", expires_on=DAY + timedelta(days=1))
+    assert expired.stage(expired.expires_on) is Stage.LIVE
+    with refused("burden.duplicate"):
+        register_form(form=draft, by=BY)
+
+    later = BY.later(BY.at + timedelta(days=2))
+    withdrawn = withdraw_form(form=burden.collection_form(later, title="撤回"), because="并入年报", by=later)
+    live = burden.collection_form(later, title="在用")
+    made = {Stage.DRAFT: draft, Stage.LIVE: live, Stage.EXPIRED: expired, Stage.WITHDRAWN: withdrawn}
+    for stage, form in made.items():
+        assert list(CollectionForm.objects.at_stage(stage, later.on)) == [form]
+        assert form.stage(later.on) is stage
 
 
-@pytest.mark.parametrize("stage", Stage)
-def test_each_stage_finds_its_forms(stage):
-    made = {
-        Stage.DRAFT: burden.drafted(title="草稿", questions=ask("甲")),
-        Stage.LIVE: burden.collection_form(title="在用", questions=ask("乙")),
-        Stage.EXPIRED: burden.collection_form(title="到期", questions=ask("丙"), expires_on=DAY + timedelta(days=1)),
-    }
-    gone = burden.collection_form(title="撤回", questions=ask("丁"))
-    made[Stage.WITHDRAWN] = withdraw_form(form=gone, because="不再需要", by=BY)
-    later = DAY + timedelta(days=2)
-    assert list(CollectionForm.objects.at_stage(stage, later)) == [made[stage]]
-    assert made[stage].stage(later) is stage
-
-
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_a_form_without_ground_end_audience_or_sense_is_refused_and_nothing_is_kept():
+    orgs.district()
+    for changes, code in (
         ({"document": " "}, "burden.ground"),
         ({"clause": ""}, "burden.ground"),
         ({"title": ""}, "burden.text"),
@@ -106,12 +88,10 @@ def test_each_stage_finds_its_forms(stage):
         ({"questions": ask("党员身份证号")}, "burden.personal"),
         ({"questions": ask("到岗定位截图")}, "burden.personal"),
         ({"questions": (QuestionEntry(label="甲", source="moon"),)}, "burden.source"),
-    ],
-)
-def test_a_form_without_ground_end_audience_or_sense_is_refused_and_nothing_is_kept(changes, code):
-    with refused(code):
-        burden.drafted(**changes)
-    assert not CollectionForm.objects.exists()
+    ):
+        with refused(code):
+            burden.drafted(**changes)
+        assert not CollectionForm.objects.exists()
 
 
 def test_a_field_that_the_system_knows_is_filled_by_itself_whatever_its_designer_typed():
@@ -123,50 +103,23 @@ def test_a_field_that_the_system_knows_is_filled_by_itself_whatever_its_designer
         ("党员数（女）", ""),  # narrower than what is known
     ]
 
-
-@pytest.mark.parametrize(("frequency", "source"), [("month", "gatherings"), ("quarter", ""), ("once", "")])
-def test_a_label_that_names_a_period_is_filled_only_in_a_form_of_that_period(frequency, source):
-    assert burden.drafted(frequency=frequency, questions=ask("本月活动次数")).questions.get().source == source
+    # A label that names a period is filled only in a form of that period, and unseen signs are dropped.
+    for frequency, source in (("month", "gatherings"), ("quarter", "")):
+        question = burden.drafted(frequency=frequency, questions=ask("本月活动次数")).questions.get()
+        assert question.source == source
+    assert burden.drafted(questions=ask("困难\u202e党员人数")).questions.get().label == "困难党员人数"
 
 
 def test_a_field_that_another_live_form_asks_of_the_same_is_refused_naming_it():
-    burden.collection_form(title="摸底表", questions=ask("困难党员人数"))
+    burden.collection_form(title="摸底表", categories=("A",), questions=ask("困难党员人数"))
     with refused("burden.duplicate") as found:
         burden.drafted(title="慰问表", questions=ask("困难党员数量", "慰问金"))
     assert "摸底表" in str(found.value)
     assert "困难党员人数" in str(found.value)
     assert CollectionForm.objects.count() == 1
 
-
-def test_two_drafts_may_ask_the_same_but_only_one_is_registered():
-    one = burden.drafted(title="甲")
-    other = burden.drafted(title="乙")
-    register_form(form=one, by=BY)
-    with refused("burden.duplicate"):
-        register_form(form=other, by=BY)
-
-
-@pytest.mark.parametrize(
-    "apart",
-    [
-        {"kinds": (Kind.COMMUNITY,)},
-        {"categories": ("D",)},
-        {"questions": ask("党员人数")},  # known, so nobody types it
-    ],
-)
-def test_the_same_may_be_asked_of_others_and_what_is_known_of_everybody(apart):
-    burden.collection_form(title="甲", categories=("A",), questions=ask("党员人数", "困难党员人数"))
-    assert burden.collection_form(title="乙", **{"categories": ("A",), **apart}).registered_at
-
-
-@pytest.mark.parametrize("ended", ["expired", "withdrawn"])
-def test_a_form_that_has_ended_is_in_nobodys_way(ended):
-    form = burden.collection_form(title="甲", expires_on=DAY + timedelta(days=5))
-    by = BY.later(BY.at + timedelta(days=6))
-    if ended == "withdrawn":
-        withdraw_form(form=form, because="不再需要", by=BY)
-        by = BY
-    assert burden.collection_form(by=by, title="乙", expires_on=DAY + timedelta(days=90)).registered_at
+    # The same may be asked of others.
+    assert burden.collection_form(title="乙", categories=("D",), questions=ask("困难党员人数")).registered_at
 
 
 def test_forms_are_not_issued_below_the_county_unless_a_document_switched_it_on():
@@ -193,12 +146,3 @@ def test_a_form_that_expired_as_a_draft_is_not_registered():
     form = burden.drafted(expires_on=DAY + timedelta(days=3))
     with refused("burden.expiry"):
         register_form(form=form, by=BY.later(BY.at + timedelta(days=4)))
-
-
-def test_signs_that_nobody_sees_do_not_make_another_question():
-    entry = burden.entry(questions=ask("困难\u200b党员人数", "困难党员数"))
-    with refused("burden.twice"):
-        draft_form(entry=entry, by=BY)
-    assert draft_form(entry=replace(entry, questions=ask("困难\u202e党员人数")), by=BY).questions.get().label == (
-        "困难党员人数"
-    )

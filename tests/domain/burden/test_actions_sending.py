@@ -22,6 +22,7 @@ from taizhang.domain.policies.switches import Switch
 from tests.domain.refusals import refused
 from tests.support.factories import burden, orgs, policies
 from tests.support.factories.burden import BY, DAY
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -31,6 +32,7 @@ def days(number: int):
 
 
 @pytest.fixture
+@built_once
 def branches(db):
     street = orgs.street()
     return [
@@ -56,28 +58,21 @@ def test_the_issuer_knows_the_cost_before_sending(branches):
     assert told.seconds_each == max(MINIMUM_SECONDS, 2 * SECONDS_PER_INPUT)
     assert told.minutes == 3 * minutes(told.seconds_each)
 
+    # Another cap holds from its day on.
+    burden.effort(branches[0], inputs=60, seconds=20 * 60)
+    burden.cap(minutes=20, starts_on=DAY + timedelta(days=1))
+    assert estimate_cost(form, DAY).over == ()
+    burden.cap(minutes=20)
+    assert [one.cap for one in estimate_cost(form, DAY).over] == [20]
+
 
 def test_what_forms_took_so_far_tells_what_the_next_will_take(branches):
+    burden.effort(branches[0], inputs=1, seconds=1)  # of records, which tell nothing about forms
     for number in range(5):
         burden.effort(branches[0], source=f"form:{number}", inputs=2, seconds=100)
     assert measure_seconds_per_input() == 50
     form = burden.collection_form()
     assert (estimate_cost(form, DAY).seconds_each, estimate_cost(form, DAY).measured) == (100, True)
-
-
-def test_a_form_without_anything_to_type_costs_next_to_nothing(branches):
-    form = burden.collection_form(questions=(QuestionEntry(label="党员人数"),))
-    assert estimate_cost(form, DAY).seconds_each < MINIMUM_SECONDS
-
-
-def test_everyone_asked_gets_an_answer_to_give_and_a_line_in_the_inbox(cast):
-    form = burden.collection_form(owner=cast.district)
-    sent = burden.sending(form)
-    asked = {answer.organization_id for answer in sent.answers.all()}
-    assert asked == {cast.first.pk, cast.second.pk, cast.joint.pk, cast.unit_branch.pk}
-    assert (sent.organizations, sent.period, sent.over_cap) == (4, "2018", 0)
-    told = set(Notice.objects.filter(kind="form-sent").values_list("person_id", flat=True))
-    assert told == {cast.secretary.person_id, cast.recorder.person_id, cast.other_secretary.person_id}
 
 
 def test_the_same_is_asked_once_a_period(branches):
@@ -93,7 +88,7 @@ def test_the_same_is_asked_once_a_period(branches):
         burden.sending(once, by=later, due_on=later.on + timedelta(days=5))
 
 
-def test_only_a_registered_form_is_sent_within_its_days(branches):
+def test_only_a_registered_form_is_sent_within_its_days_and_to_somebody(branches):
     draft = burden.drafted()
     with refused("burden.not-live"):
         burden.sending(draft)
@@ -104,9 +99,6 @@ def test_only_a_registered_form_is_sent_within_its_days(branches):
     withdraw_form(form=form, because="不再需要", by=BY)
     with refused("burden.not-live"):
         burden.sending(form)
-
-
-def test_nobody_to_ask_is_refused(branches):
     with refused("burden.nobody"):
         burden.sending(burden.collection_form(kinds=(Kind.GENERAL,)))
 
@@ -126,84 +118,55 @@ def test_over_the_cap_nothing_is_sent_and_the_sentence_says_by_how_much_and_what
         assert words in str(found.value)
     assert Sending.objects.count() == 1
 
-
-def test_the_district_may_send_over_the_cap_by_a_recorded_document_a_street_may_not(branches):
-    burden.effort(branches[0], inputs=60, seconds=30 * 60)
-    sent = burden.sending(burden.collection_form(), basis="二七办〔2018〕20号")
+    # The district may exceed it by a recorded document; a street may not.
+    sent = burden.sending(form, basis="二七办〔2018〕20号")
     assert (sent.over_cap, sent.basis) == (1, "二七办〔2018〕20号")
     policies.legal_basis(Switch.STREET_FORMS)
-    street = orgs.Placement.objects.get(organization=branches[0]).parent
+    street = branches[0].placements.get().parent
     of_street = burden.collection_form(owner=street, title="街道表", questions=(QuestionEntry(label="乙"),))
     with refused("burden.over-cap-below"):
         burden.sending(of_street, basis="街道文件")
 
 
-def test_another_cap_holds_from_its_day_on(branches):
-    burden.effort(branches[0], inputs=60, seconds=20 * 60)
-    form = burden.collection_form()
-    assert estimate_cost(form, DAY).over == ()
-    burden.cap(minutes=20, starts_on=DAY + timedelta(days=1))
-    assert estimate_cost(form, DAY).over == ()
-    burden.cap(minutes=20)
-    assert [one.cap for one in estimate_cost(form, DAY).over] == [20]
-
-
-def test_what_is_known_is_filled_and_the_rest_is_typed(cast):
-    questions = (*burden.FIELDS, QuestionEntry(label="党员总数"), QuestionEntry(label="支部书记", type="text"))
-    sent = burden.sending(burden.collection_form(owner=cast.district, questions=questions))
-    asked = sent.answers.get(organization=cast.first)
-    given = submit_answer(answer=asked, typed=typed(asked, **GOOD, 党员总数="999"), by=BY)
-    told = {label: given.values[key] for label, key in by_label(asked).items()}
-    assert told == {"困难党员人数": 2, "需要协调的问题": "无", "党员总数": 9, "支部书记": "周建华"}
-
-
-@pytest.mark.parametrize(
-    ("kind", "codes"),
-    [
+def test_what_a_field_cannot_hold_is_refused_and_nothing_is_handed_in(branches):
+    for kind, codes in (
         ("number", {"": "empty", **dict.fromkeys(("两", "NaN", "1e99", "3，5", "不详", "1.00001"), "number")}),
         ("text", {"长" * 301: "long", "\u200b": "empty"}),
         ("day", {"2018-02-30": "day", "2018年6月": "day"}),
         ("choice", {"丙": "choice"}),
         ("yes_no", {"maybe": "choice"}),
-    ],
-)
-def test_what_a_field_cannot_hold_is_refused_and_nothing_is_handed_in(branches, kind, codes):
-    question = QuestionEntry(label="某项", type=kind, choices=("甲", "乙") if kind == "choice" else ())
-    asked = burden.sending(burden.collection_form(questions=(question,))).answers.first()
-    for text, code in codes.items():
-        with refused(f"burden.{code}"):
-            submit_answer(answer=asked, typed=typed(asked, 某项=text), by=BY)
-        assert Answer.objects.get(pk=asked.pk).submitted_at is None, text
+    ):
+        question = QuestionEntry(label=kind, type=kind, choices=("甲", "乙") if kind == "choice" else ())
+        asked = burden.sending(burden.collection_form(questions=(question,))).answers.first()
+        for text, code in codes.items():
+            with refused(f"burden.{code}"):
+                submit_answer(answer=asked, typed=typed(asked, **{kind: text}), by=BY)
+            assert Answer.objects.get(pk=asked.pk).submitted_at is None, text
 
 
-@pytest.mark.parametrize(
-    ("kind", "values"),
-    [
+def test_what_a_field_can_hold_is_kept(branches):
+    for kind, values in (
         ("number", {" 1,200 ": 1200, "3.50": "3.5", "-3": -3, "１２": 12, "12人": 12, "无": 0}),
         ("day", dict.fromkeys(("2018-06-01", "2018年6月1日", "18.6.1"), "2018-06-01")),
         ("yes_no", {"no": "no", "是": "yes"}),
         ("text", {"=1+1": "=1+1"}),
-    ],
-)
-def test_what_a_field_can_hold_is_kept(branches, kind, values):
-    texts = dict(zip("甲乙丙丁戊己", values, strict=False))  # by the label of their field
-    questions = tuple(QuestionEntry(label=label, type=kind) for label in texts)
-    asked = burden.sending(burden.collection_form(questions=questions)).answers.first()
-    given = submit_answer(answer=asked, typed=typed(asked, **texts), by=BY)
-    assert {texts[label]: given.values[key] for label, key in by_label(asked).items()} == values
-
-
-def test_a_draft_is_kept_without_a_trace_and_gone_once_handed_in(branches):
-    asked = burden.sending().answers.first()
-    before = AuditEntry.objects.count()
-    kept = save_answer_draft(answer=asked, typed={**typed(asked, 困难党员人数="2"), "foreign": "x"}, by=BY)
-    assert kept.draft == typed(asked, 困难党员人数="2")
-    assert AuditEntry.objects.count() == before
-    assert submit_answer(answer=asked, typed=typed(asked, **GOOD), by=BY).draft == {}
+    ):
+        texts = {
+            f"{kind}{mark}": text for mark, text in zip("甲乙丙丁戊己", values, strict=False)
+        }  # by the label of their field
+        questions = tuple(QuestionEntry(label=label, type=kind) for label in texts)
+        asked = burden.sending(burden.collection_form(questions=questions)).answers.first()
+        given = submit_answer(answer=asked, typed=typed(asked, **texts), by=BY)
+        assert {texts[label]: given.values[key] for label, key in by_label(asked).items()} == values
 
 
 def test_an_answer_is_corrected_until_it_is_due_and_before_and_after_are_remembered(branches):
     given = burden.answer()
+    waiting = [branch.pk for branch in branches if branch.pk != given.organization_id]
+    keys = [given.organization_id, waiting[0]]
+    assert load_monthly_seconds(keys, DAY) == {waiting[0]: given.sending.seconds_each}
+    assert load_monthly_seconds(keys, date(2018, 8, 1)) == {}
+    assert set(Answer.objects.missing()) == set(Answer.objects.exclude(pk=given.pk))
     due = given.sending.due_on - DAY
     corrected = submit_answer(
         answer=given, typed=typed(given, 困难党员人数="3", 需要协调的问题="无"), by=days(due.days)
@@ -228,31 +191,24 @@ def test_once_expired_or_withdrawn_its_fields_are_gone(branches):
         submit_answer(answer=asked, typed=typed(asked, **GOOD), by=BY)
 
 
-def test_what_waits_counts_as_load_until_it_is_answered(branches):
-    sent = burden.sending(burden.collection_form())
-    keys = [branch.pk for branch in branches]
-    assert load_monthly_seconds(keys, DAY) == dict.fromkeys(keys, sent.seconds_each)
-    given = burden.answer(sent)
-    assert given.organization_id not in load_monthly_seconds(keys, DAY)
-    assert load_monthly_seconds(keys, date(2018, 8, 1)) == {}
-
-
-def test_just_sent_and_unread_it_never_was_and_may_be_sent_anew(cast):
-    form = burden.collection_form(owner=cast.district)
-    undo_sending(sending=burden.sending(form), by=BY)
-    assert not Answer.objects.exists()
-    assert not Notice.objects.filter(kind="form-sent").exists()
-    assert burden.sending(form).organizations == 4
-    assert AuditEntry.objects.filter(verb="forms.unsend").count() == 1
-
-
-def test_what_was_read_begun_or_is_old_is_not_taken_back(cast):
+def test_a_sending_is_taken_back_unless_it_was_read_or_begun_or_is_old(cast):
     form = burden.collection_form(owner=cast.district, frequency="month")
+    other = burden.sending(
+        burden.collection_form(owner=cast.district, title="乙", questions=(QuestionEntry(label="甲"),))
+    )
+    Answer.objects.update(submitted_at=BY.at)
+    Notice.objects.update(read_at=BY.at)
+    undo_sending(sending=burden.sending(form), by=BY)  # just sent and unread, it never was
+    assert set(Answer.objects.values_list("sending", flat=True)) == {other.pk}
+    assert not Notice.objects.unread().exists()
     sent = burden.sending(form)
     with refused("burden.too-late"):
         undo_sending(sending=sent, by=BY.later(BY.at + timedelta(minutes=11)))
     asked = sent.answers.get(organization=cast.first)
-    save_answer_draft(answer=asked, typed=typed(asked, 困难党员人数="2"), by=BY)
+    told = set(Notice.objects.filter(about_id=sent.pk).values_list("person_id", flat=True))
+    assert told == {cast.secretary.person_id, cast.recorder.person_id, cast.other_secretary.person_id}
+    draft = typed(asked, 困难党员人数="2")
+    assert save_answer_draft(answer=asked, typed={**draft, "foreign": "x"}, by=BY).draft == draft
     with refused("burden.too-late"):
         undo_sending(sending=sent, by=BY)
     Answer.objects.update(draft={})

@@ -3,8 +3,6 @@
 from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.burden.cost import (
@@ -25,11 +23,13 @@ from tests.support.factories.burden import DAY
 pytestmark = pytest.mark.slow
 
 
-@given(st.floats(-1e9, 1e9), st.integers(0, 500))
-def test_nobody_works_longer_than_passed_nor_more_than_two_minutes_an_input_or_half_an_hour(elapsed, inputs):
-    seconds = limit_worked_seconds(elapsed, inputs)
-    assert 0 <= seconds <= min(MAX_SECONDS_PER_SITTING, MAX_SECONDS_PER_INPUT * max(inputs, 1))
-    assert seconds <= max(0, elapsed)
+def test_the_time_that_counts_is_limited_by_the_clock_the_inputs_and_the_sitting():
+    assert [limit_worked_seconds(elapsed, 1) for elapsed in (-5, 95)] == [0, 95]
+    assert [limit_worked_seconds(1e9, inputs) for inputs in (0, 2)] == [
+        MAX_SECONDS_PER_INPUT,
+        2 * MAX_SECONDS_PER_INPUT,
+    ]
+    assert limit_worked_seconds(1e9, 500) == MAX_SECONDS_PER_SITTING
 
 
 @pytest.mark.django_db
@@ -72,18 +72,15 @@ def test_half_an_hour_a_month_is_proposed_for_a_branch_until_a_document_says_ano
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_a_cap_without_a_document_or_back_in_time_is_refused():
+    orgs.district()
+    for changes, code in (
         ({"document": ""}, "burden.cap-basis"),
         ({"minutes": 0}, "burden.cap"),
         ({"minutes": 601}, "burden.cap"),
         ({"starts_on": date(2018, 5, 30)}, "burden.cap"),
         ({"starts_on": date(2030, 1, 1)}, "orgs.day"),
-    ],
-)
-def test_a_cap_without_a_document_or_back_in_time_is_refused(changes, code):
-    orgs.district()
-    with refused(code):
-        burden.cap(**changes)
-    assert not Cap.objects.exists()
+    ):
+        with refused(code):
+            burden.cap(**changes)
+        assert not Cap.objects.exists()

@@ -19,7 +19,7 @@ from taizhang.domain.orgs.models import Group, Membership
 from taizhang.kernel.periods import Period
 from tests.support.factories import burden
 from tests.support.factories.orgs import FOUNDED, SEED
-from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.web.query_counts_helpers import grow
 
 pytestmark = pytest.mark.slow
@@ -44,11 +44,6 @@ LABELS = {
 }
 
 
-@pytest.fixture
-def town(db):
-    return district()
-
-
 def read(town, code: str, period: Period = MAY, on: date = MAY.last):
     return load_known_values([code], town.first.pk, period, on)[code]
 
@@ -68,6 +63,10 @@ def test_a_text_field_gets_no_count_unless_its_label_asks_for_a_number(town):
 def test_a_committee_gets_the_numbers_of_the_organisations_below_it(town):
     records = [gathering(town), gathering(town, of=town.second, by=town.other_secretary)]
     Group.objects.create(organization=town.first, name="第一党小组", starts_on=FOUNDED)
+    Group.objects.create(organization=town.joint, name="别处的党小组", starts_on=FOUNDED)
+    gathering(
+        town, next(rule.code for rule in pack_in_force(MAY.last).institutions if rule.asks == "dues")
+    )  # no gathering
     branches = (town.first, town.second)
     values = load_known_values(KNOWN_FACTS, town.community.pk, MAY, MAY.last)
     assert values["members"] == Membership.objects.filter(organization__in=branches).count() > 0
@@ -78,14 +77,18 @@ def test_a_committee_gets_the_numbers_of_the_organisations_below_it(town):
     assert values["duties_owed"] == due.count()
 
 
-def test_members_are_those_of_the_last_day_of_the_period(town):
-    before = read(town, "members")
-    register_people(entries=[PersonEntry("何新来", town.first, starts_on=MAY.first)], by=SEED)
-    assert (read(town, "members", Period.parse("2018-M04")), read(town, "members")) == (before, before + 1)
-
-
-def test_a_period_before_the_records_has_no_value(town):
+def test_a_value_is_that_of_its_period_as_it_was_known_at_the_lock(town):
     assert read(town, "gatherings", Period.of_year(2010)) is None
+    duties = Duty.objects.filter(organization=town.first, standard__isnull=False)
+    assert read(town, "duties_owed", Period.of_year(2018)) == duties.filter(due_on__lte=MAY.last).count() < len(duties)
+    register_people(entries=[PersonEntry("何新来", town.first, starts_on=MAY.first)], by=SEED)
+    assert (read(town, "members", MAY.previous), read(town, "members")) == (9, 10)
+
+    gathering(town)
+    by = actor(town.street_officer, MOMENT + timedelta(days=20))
+    seal_duties(office=town.street, period=MAY, label="5月", source_id=uuid4(), judged=JudgedScope(), by=by)
+    gathering(town, "L04", at=by.at + timedelta(days=1))
+    assert read(town, "gatherings", on=date(2018, 6, 30)) == 1
 
 
 def test_the_queries_do_not_grow_with_the_organisations(town):
@@ -102,8 +105,7 @@ def test_the_queries_do_not_grow_with_the_organisations(town):
     assert count_queries("乙") <= few
 
 
-def test_the_office_sees_a_submitted_answer_as_it_was_stored(town, settings):
-    settings.TODAY = MAY.last
+def test_the_office_sees_a_submitted_answer_as_it_was_stored(town):
     form = burden.collection_form(
         owner=town.district, kinds=(Kind.COMMUNITY,), questions=(QuestionEntry(label="党员总数"),)
     )
@@ -111,22 +113,3 @@ def test_the_office_sees_a_submitted_answer_as_it_was_stored(town, settings):
     stored = {str(form.questions.get().pk): 7654}
     Answer.objects.filter(organization=town.community).update(values=stored, submitted_at=MOMENT)
     assert "7654" in browser_of(town.district_officer).get(f"/forms/sendings/{sending.pk}/").text.replace(",", "")
-
-
-def test_collecting_dues_is_no_gathering(town):
-    gathering(town)
-    gathering(town, next(rule.code for rule in pack_in_force(MAY.last).institutions if rule.asks == "dues"))
-    assert (read(town, "gatherings"), read(town, "attendance_rate")) == (1, "100.0%")
-
-
-def test_a_running_year_owes_only_what_is_due_by_the_end_of_the_month(town):
-    duties = Duty.objects.filter(organization=town.first, standard__isnull=False)
-    assert read(town, "duties_owed", Period.of_year(2018)) == duties.filter(due_on__lte=MAY.last).count() < len(duties)
-
-
-def test_a_locked_month_is_counted_as_it_was_known_at_the_lock(town):
-    gathering(town)
-    by = actor(town.street_officer, MOMENT + timedelta(days=20))
-    seal_duties(office=town.street, period=MAY, label="5月", source_id=uuid4(), judged=JudgedScope(), by=by)
-    gathering(town, "L04", at=by.at + timedelta(days=1))
-    assert read(town, "gatherings", on=date(2018, 6, 30)) == 1

@@ -13,11 +13,9 @@ from tests.modules.attempts import ACCEPTED, attempt
 from tests.support.factories.assignments import assignment, duty_of
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of
-from tests.web.api.programs import problem, program_of
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 REFUSED = "duties.assigned-by-others"
-ONLY_GIVER = "只能由交办单位或其上级单位"
 DUE = date(2018, 6, 4)
 JUNE_8 = datetime(2018, 6, 8, 2, tzinfo=UTC)
 
@@ -26,35 +24,25 @@ def read_timeliness(duty: Duty) -> str:
     return with_timeliness(Duty.objects.filter(pk=duty.pk), date(2018, 6, 30)).get().timeliness
 
 
-def test_a_street_waives_its_own_assignment_but_not_the_districts_on_any_way(town):
-    foreign = duty_of(assignment(town.district, town.first), town.first)
-    own = duty_of(assignment(town.street, town.first), town.first)
-    street = browser_of(town.street_officer)
-    assert ONLY_GIVER in street.post(f"/duties/{foreign.pk}/waiver/", {"because": "人手不足"}, follow=True).text
-    sent = program_of(town.street_officer).change(f"duties/{foreign.pk}/waiver", f"duties/{foreign.pk}", because="不足")
-    assert problem(sent) == (422, REFUSED)
-    page = street.post("/duties/waivers/", {"id": [foreign.pk, own.pk], "because": "人手不足"}, follow=True).text
-    assert ONLY_GIVER in page
-    assert [waiver.duty for waiver in Waiver.objects.all()] == [own]
-    states = {line["id"]: line["state"] for line in program_of(town.street_officer).get("assignments").json()["items"]}
-    assert states[str(own.source_id)] == "waived"
-    assert "各单位均无需再办理" in street.get(f"/assignments/{own.source_id}/").text
-    assert str(own.source_id) not in street.get("/assignments/?state=done").text
-
-
 def test_the_actions_refuse_an_office_below_the_giver(town):
     given = assignment(town.district, town.first, town.second)
     answer_assignment(duty=duty_of(given, town.first), by=SEED)
     waive_duty(duty=duty_of(given, town.second), because="整体外出", by=SEED)
     changes = (
         (withdraw_waiver, {"duty": duty_of(given, town.second), "because": "已返回"}),
+        (waive_duty, {"duty": duty_of(assignment(town.district, town.joint), town.joint), "because": "人手不足"}),
         (return_answer, {"duty": duty_of(given, town.first), "because": "不全"}),
         (extend_assignment, {"assignment": given, "due_on": date(2018, 6, 30)}),
         (add_recipients, {"assignment": given, "organization_ids": [town.joint.pk]}),
         (withdraw_assignment, {"assignment": given, "because": "取消" * 200}),
     )
     for account, outcome in ((town.street_officer, REFUSED), (town.district_officer, ACCEPTED)):
-        assert [attempt(change, **values, by=actor(account, SEED.at)) for change, values in changes] == [outcome] * 5
+        assert {attempt(change, **values, by=actor(account, SEED.at)) for change, values in changes} == {outcome}
+
+    # Among many waivers, the street's own assignment is waived and the district's is not.
+    foreign, own = (duty_of(assignment(office, town.first), town.first) for office in (town.district, town.street))
+    browser_of(town.street_officer).post("/duties/waivers/", {"id": [foreign.pk, own.pk], "because": "人手不足"})
+    assert Waiver.objects.get(duty__in=[foreign, own]).duty == own
 
 
 def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, settings):

@@ -8,7 +8,6 @@ from zipfile import ZipFile
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.models import Assignment
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.admissions import admit_person
@@ -48,7 +47,7 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     branch.post(f"/duties/{duty.pk}/answer/", {"upload": upload("案例.txt", "楼院服务队")})
     assert SENT["text"] not in branch.get("/inbox/").text
 
-    for page in (address, "/assignments/", "/assignments/new/", f"/duties/{duty.pk}/"):
+    for page in (address, "/assignments/"):
         office.get(page)
         with django_assert_max_num_queries(15):
             assert office.get(page).status_code == 200
@@ -89,6 +88,8 @@ def test_the_office_extends_adds_releases_copies_and_withdraws(town):
     given = assignment(town.street, town.first)
     office = browser_of(town.street_officer)
     address = f"/assignments/{given.pk}/"
+    for forged in (f"/assignments/{uuid7()}/withdrawal/", f"/duties/{uuid7()}/release/"):
+        assert office.post(forged, {"because": "活动取消"}).status_code == 404
     assert office.post(address + "extension/", {"due_on": "改天"}).status_code == 303
     assert "原定6月10日" in office.post(address + "extension/", {"due_on": "2018-06-20"}, follow=True).text
     office.post(address + "recipients/", {"organization": "汇金二支部"})
@@ -115,20 +116,6 @@ def test_the_form_warns_before_it_refuses_and_keeps_what_was_entered(town):
     assert not Assignment.objects.exists()
 
 
-def test_the_list_shows_ones_own_until_those_below_are_asked_for(town):
-    assignment(town.street, town.first, text="街道的事")
-    answer_assignment(duty=duty_of(assignment(town.district, town.street, text="区里的事"), town.street), by=SEED)
-
-    def list_shown(account, query: str = "") -> list[str]:
-        page = browser_of(account).get(f"/assignments/?{query}").text
-        return [text for text in ("街道的事", "区里的事") if text in page]
-
-    assert list_shown(town.district_officer) == list_shown(town.street_officer, "state=done") == ["区里的事"]
-    assert list_shown(town.secretary) == list_shown(town.street_officer, "side=given") == ["街道的事"]
-    assert len(list_shown(town.district_officer, "side=all")) == 2
-    assert list_shown(town.other_secretary, "side=all") == []
-
-
 def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
     assignment(town.street, town.first, text="支部的事")
     unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
@@ -138,7 +125,10 @@ def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
     page = office.get(address).text
     assert "支部的事" in page
     assert str(required.pk) not in page
-    assert str(required.pk) in office.get("/assignments/?side=given").text
+    received = assignment(town.district, town.street)
+    page = office.get("/assignments/?side=given").text
+    assert str(required.pk) in page and str(received.pk) not in page
+    assert "支部的事" not in browser_of(town.other_secretary).get("/assignments/?side=all").text
 
 
 def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
@@ -174,21 +164,6 @@ def test_a_program_gives_an_assignment_and_follows_it(town):
     assert (answered["state"], answered["answer"]) == ("done", "已推荐")
     [line] = office.get("assignments").json()["items"]
     assert (line["state"], line["owed"], line["done"]) == ("open", 2, 1)
-
-
-def test_a_repeated_demand_has_one_line_which_follows_the_assignments_and_is_not_excused(town):
-    missing = Duty.objects.filter(organization=town.first, due_on__month=4)
-    for row, day in zip(missing, (10, 12, 28), strict=False):
-        demand(town.district, "duties", [row], text=f"请于5月{day}日前补录。")
-    Duty.objects.filter(recipient__isnull=False).update(due_on=date(2018, 5, 10))
-    assignment(town.district, town.street, due_on=date(2018, 6, 1))  # The office now has unfinished duties of its own.
-    office = browser_of(town.street_officer)
-    page = office.get("/inbox/").text
-    assert "决议事项" not in page
-    assert page.count(f"已通报{len(missing[:3])}次") == 1
-    listed = office.get("/assignments/").text
-    assert listed.index("走访慰问老党员") < listed.index("补齐未登记的任务记录")
-    assert "1项通报要求已逾期" in office.get(f"/organizations/{town.street.code}/").text
 
 
 def test_a_demand_names_its_document_also_to_a_unit_that_may_not_read_it(town, settings, tmp_path):

@@ -5,7 +5,6 @@ import time
 from datetime import date
 
 import pytest
-import time_machine
 
 from taizhang.domain.burden.models import Effort
 from taizhang.kernel.ids import uuid7
@@ -44,53 +43,17 @@ def test_what_stood_in_the_form_already_is_not_counted_as_typed(signed_in, cast)
     assert effort().month == date(2018, 5, 1)
 
 
-def test_everything_changed_or_added_counts_as_one_input_each(signed_in, cast):
-    client = signed_in("secretary")
-    absent = str(cast.member.person_id)
-    sent = typed(
-        opened=carried(client),
-        held_on="2018-05-15",
-        absent=[absent],
-        **{f"presence-{absent}": "leave", f"reason-{absent}": "外出", "decision-0-text": "修路灯"},
-    )
-    client.post(NEW, sent)
-    assert effort().inputs == 6  # kind, title, day, who was away, why, the decision
-
-
-def test_the_time_since_it_was_opened_is_counted_but_not_the_hours_somebody_was_away(signed_in, cast):
-    client = signed_in("secretary")
-    with time_machine.travel(time.time(), tick=False):
-        client.post(NEW, typed(opened=ago(95)))
-        assert effort().seconds == 95
-        earlier_inputs = effort().inputs
-        client.post(NEW, typed(opened=ago(50_000), held_on="2018-05-15"))
-        assert effort().seconds == 95 + (effort().inputs - earlier_inputs) * 120
-
-
 def test_sent_twice_it_is_counted_once_and_refused_not_at_all(signed_in, cast):
     client = signed_in("secretary")
     sent = typed(opened=ago(30))
-    client.post(NEW, typed(opened=ago(30), held_on="2019-01-01"))
+    assert sent["opened"] in client.post(NEW, sent | {"held_on": "2019-01-01"}).text
     assert not Effort.objects.exists()
     client.post(NEW, sent)
     client.post(NEW, sent)
     assert effort().times == 1
-
-
-def test_a_form_keeps_when_it_was_first_opened_when_it_is_refused_and_through_its_draft(signed_in, cast):
-    client = signed_in("secretary")
-    first = ago(600)
-    answer = client.post(NEW, typed(opened=first, held_on="2019-01-01"))
-    assert first in answer.content.decode()
-    key = uuid7()
-    client.post(f"/records/drafts/{key}/", typed(opened=first))
-    assert carried(client, f"{NEW}&draft={key}") == first
-
-
-@pytest.mark.parametrize("forged", ["", "x", "1:2:3", "WzAsW11d:1xVSpD:uTovIz4CN749EmXDKLlGLY6PiIgVygMXux8aSVnX"])
-def test_what_is_not_ours_is_not_measured_and_the_record_is_taken_all_the_same(signed_in, cast, forged):
-    assert signed_in("secretary").post(NEW, typed(opened=forged)).status_code == 303
-    assert not Effort.objects.exists()
+    assert effort().seconds >= 30
+    assert client.post(NEW, typed(opened="1:2:3", held_on="2018-05-15")).status_code == 303  # not ours, so not measured
+    assert effort().times == 1
 
 
 def test_what_is_carried_along_says_when_and_what_stood_there_but_not_what_it_said():

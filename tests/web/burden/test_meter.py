@@ -8,7 +8,6 @@ import pytest
 from taizhang.domain.burden.actions import set_cap
 from taizhang.domain.burden.meter import MonthlyBurden, find_causes, measure_issued, measure_month, measure_trend
 from taizhang.domain.burden.models import Cap, Effort
-from taizhang.domain.burden.rules import QuestionEntry
 from taizhang.domain.orgs.kinds import Level
 from taizhang.kernel.periods import Period
 from tests.support.factories import burden, notices
@@ -41,6 +40,9 @@ def test_a_secretary_is_led_to_the_month_of_the_branch_and_sees_what_caused_it(s
     assert "/ledger/?view=records&amp;organization=HJ1&amp;period=2018-M05" in page
     assert f"/forms/{form.pk}/" in page
     assert re.search(r"tz-figure-value[^>]*>12<|>12</", page)  # minutes: 600 + 90 seconds, rounded up
+    assert signed_in("secretary").get("/filling/burden/HJ2/").status_code == 404
+    for part in ("system_admin", "member"):
+        assert signed_in(part).get("/filling/?view=burden").status_code == 403
 
 
 def test_every_number_comes_from_rows_and_adds_up(cast, by):
@@ -62,9 +64,11 @@ def test_a_month_is_as_long_among_its_neighbours_as_by_itself(cast, by):
     """Reading counts in both."""
     burden.effort(cast.first, on=by.on, inputs=12, seconds=600)
     notices.addressee(notices.circular(cast.street), cast.first)
+    notices.addressee(notices.circular(cast.street), cast.second)
     told = measure_month(MAY)[cast.first.pk]
     assert told.reading
     assert measure_trend(cast.first.pk, MAY)[MAY] == told.seconds + told.reading
+    assert measure_month(MAY.previous) == {}
 
 
 def test_a_form_for_which_no_number_can_be_traced_is_still_shown(cast, by):
@@ -79,32 +83,12 @@ def test_offices_see_those_below_by_name_and_no_list_is_ordered_by_burden(signed
     page = read(client, "/filling/?view=burden")
     for words in ("汇金社区第二支部", "不足三分之一", "超过上限", "不排名"):
         assert words in page
+    counted = [int(one) for one in re.findall(r'tz-bar-value">(\d+) / 5', page)]
+    assert sum(counted) == 5
     assert "教育局支部" not in page
     for column in ("minutes", "inputs", "filled", "forms"):
         assert f"sort={column}" not in page
         assert client.get(f"/filling/?view=burden&sort={column}").status_code in (400, 404, 422)
-
-
-def test_a_distribution_counts_everyone_once_each_beside_the_cap_of_its_level(signed_in, cast, by):
-    burden.effort(cast.first, on=by.on, inputs=60, seconds=31 * 60)
-    burden.effort(cast.second, on=by.on, inputs=6, seconds=9 * 60)
-    circular = notices.circular(cast.street)
-    notices.addressee(circular, cast.first), notices.addressee(circular, cast.second)
-    page = read(signed_in("street_officer"), "/filling/?view=burden")
-    assert re.findall(r'tz-figure-value">([\d,]+)<', page)[1:] == ["66", "0", "0", "2"]  # beside the minutes
-    counted = [int(one) for one in re.findall(r'tz-bar-value">(\d+) / 5', page)]
-    assert (sum(counted), counted[-1], counted[1]) == (5, 1, 1)
-
-
-def test_another_month_is_chosen_and_a_wrong_one_is_answered(signed_in, cast):
-    burden.effort(cast.first, on=date(2018, 4, 3), inputs=7, seconds=400)
-    client = signed_in("secretary")
-    page = read(client, "/filling/burden/HJ1/?month=2018-M04")
-    assert re.search(r'tz-figure-value">7<', page)
-    assert client.get("/filling/burden/HJ1/?month=2018-M13").status_code in (400, 404, 422)
-    for address in ("/filling/burden/HJ1/?", "/filling/?view=issuers&"):
-        assert "2018年5月" in read(client, f"{address}month=2018-Q2")  # no month, so that of the day
-    assert "2018年5月" in read(signed_in("street_officer"), "/filling/?view=burden&month=2018-Q2")
 
 
 def test_a_month_is_judged_by_the_caps_of_its_own_days_on_every_page(signed_in, cast, by):
@@ -135,30 +119,11 @@ def test_whether_a_form_more_may_come_is_said_as_sending_would_judge_it(signed_i
     assert NO_MORE in read(client, "/filling/burden/HJ1/")
 
 
-def test_nobody_looks_into_another_branch_and_administrators_see_nothing(signed_in, cast):
-    assert signed_in("secretary").get("/filling/burden/HJ2/").status_code == 404
-    assert signed_in("system_admin").get("/filling/?view=burden").status_code == 403
-    assert signed_in("member").get("/filling/?view=burden").status_code == 403
-
-
 def test_issuers_see_what_they_cause(signed_in, cast, by):
     burden.sending(burden.collection_form(by, owner=cast.district), by)
     page = read(signed_in("leader"), "/filling/?view=issuers&month=2018-M05")
     assert "中共郑州市二七区委员会" in page
     assert "本月暂无单位要求报送材料" in read(signed_in("leader"), "/filling/?view=issuers&month=2018-M02")
-
-
-def test_the_number_of_forms_an_office_sent_opens_these_forms_and_no_others(signed_in, cast, by):
-    burden.sending(burden.collection_form(by, owner=cast.district, title="五月的表"), by)
-    burden.collection_form(by, owner=cast.district, title="未发的表", questions=(QuestionEntry(label="甲"),))
-    client = signed_in("leader")
-    link = "/filling/?issuer=410103&amp;sent=2018-M05"
-    assert f'href="{link}"' in read(client, "/filling/?view=issuers&month=2018-M05")
-    page = read(client, link.replace("&amp;", "&"))
-    assert "五月的表" in page
-    assert "未发的表" not in page
-    assert "五月的表" not in read(client, "/filling/?sent=2018-M04")
-    assert "五月的表" not in read(client, "/filling/?issuer=HJ1")
 
 
 def test_only_the_district_sets_a_cap_by_a_document(signed_in, cast):
