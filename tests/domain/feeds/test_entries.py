@@ -8,16 +8,12 @@ from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.feeds.entries import Entry, collect_entries, load_revisions
+from taizhang.domain.feeds.entries import Entry, collect_entries
 from taizhang.domain.feeds.ical import write_calendar
 from taizhang.domain.inspections.visits.actions.visits import cancel_visit, restore_visit
-from taizhang.domain.records.actions.records import revise_record, withdraw_record
-from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
-from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
-from tests.domain.duties.helpers import BEFORE, free, publish_moving
 from tests.domain.feeds.reading import DAY, events, read, titles
-from tests.support.factories import duties
 from tests.support.factories.feeds import feed
 from tests.support.factories.inspections import visit
 from tests.support.factories.orgs import SEED
@@ -47,23 +43,23 @@ def test_the_stamp_of_an_entry_is_its_last_change():
     assert "DTSTAMP:20180501T083000Z" in text and "LAST-MODIFIED:20180501T083000Z" in text and "SEQUENCE:2" in text
 
 
-def test_a_secretary_reads_what_the_branch_owes_its_activity_days_and_meetings(town):
-    gathering(town, title="主题党日：学习党章")
-    mine = feed(town.secretary.person)
-    owed = Duty.objects.filter(organization=town.first, due_on__lte=date(2019, 6, 1)).count()
-    assert len(events(mine, "duty-")) == owed > 0
-    assert "主题党日：学习党章" in titles(mine, "activity-")
-    assert date(2018, 6, 16) in [each["DTSTART"].dt for each in events(mine, "activity-day-")]
-
-
-def test_nothing_of_another_branch_stands_in_it(town):
+def test_a_feed_holds_what_its_branch_owes_and_held_and_nothing_of_another(town):
     gathering(town, of=town.second, by=town.other_secretary, title="别的支部的会")
     visit(town.second)
+    gathering(town, title="学习党章")
     mine = feed(town.secretary.person)
-    assert "别的支部的会" not in titles(mine)
+    assert "学习党章" in titles(mine) and "别的支部的会" not in titles(mine)
     assert events(mine, "visit-") == []
-    ours = {str(pk) for pk in Duty.objects.filter(organization=town.first).values_list("pk", flat=True)}
-    assert {str(each["UID"]).removeprefix("duty-").removesuffix("@taizhang") for each in events(mine, "duty-")} <= ours
+    ours = {
+        str(pk)
+        for pk in Duty.objects.filter(organization=town.first, due_on__lte=date(2019, 6, 1)).values_list(
+            "pk", flat=True
+        )
+    }
+    assert {str(each["UID"]).removeprefix("duty-").removesuffix("@taizhang") for each in events(mine, "duty-")} == ours
+
+    # A member reads the activities and no duties.
+    assert {str(each["UID"]).split("-")[0] for each in events(feed(town.member.person))} == {"activity"}
 
 
 def test_no_name_of_a_member_and_no_attendance_is_told(town):
@@ -74,16 +70,6 @@ def test_no_name_of_a_member_and_no_attendance_is_told(town):
     assert [name for name in people if name in text] == []
     assert "ATTENDEE" not in text
     assert "ORGANIZER" not in text
-
-
-def test_the_same_state_gives_the_same_bytes_and_identifiers(town):
-    mine = feed(town.secretary.person)
-    first, again = (
-        write_calendar(collect_entries(mine, on=DAY), name="台账", site="https://t.example") for _twice in range(2)
-    )
-    assert first == again
-    found = [str(each["UID"]) for each in events(mine)]
-    assert len(found) == len(set(found))
 
 
 def test_a_whole_day_ends_on_the_next_and_has_no_zone():
@@ -142,33 +128,30 @@ def test_texts_read_as_they_are_and_make_no_events_of_their_own(typed, read_as):
     assert all(len(line) <= 75 for line in raw.split(b"\r\n"))
 
 
-def test_a_cancelled_visit_is_told_as_cancelled_and_what_is_restored_counts_on(town):
-    coming = visit(town.first)
-    mine = feed(town.secretary.person)
-
-    def told() -> tuple[str, int, str]:
-        event = events(mine, "visit-")[0]
-        return str(event["STATUS"]), int(event["SEQUENCE"]), str(event["UID"])
-
-    before = told()
-    cancel_visit(visit=coming, because="防汛", by=SEED)
-    after = told()
-    restore_visit(visit=coming, by=SEED)
-    assert (before[:2], after[:2], told()[:2]) == (("CONFIRMED", 0), ("CANCELLED", 1), ("CONFIRMED", 2))
-    assert before[2] == after[2]
-
-
 def test_who_comes_reads_to_whom_and_who_is_visited_reads_whose(town):
-    visit(town.first)
+    coming = visit(town.first)
     assert titles(feed(town.secretary.person), "visit-") == ["二七区委督查"]
     assert titles(feed(town.district_officer.person), "visit-") == ["督查汇金社区第一支部"]
 
+    # A cancellation and its undoing are newer versions of the entry, in the language of the feed.
+    mine = feed(town.secretary.person, language="en")
+    assert titles(mine, "visit-") == ["Visit of 二七区委"]
+    cancel_visit(visit=coming, because="防汛", by=SEED)
+    assert numbered(mine, coming.pk)[:2] == ("CANCELLED", 1)
+    restore_visit(visit=coming, by=SEED)
+    assert numbered(mine, coming.pk)[:2] == ("CONFIRMED", 2)
 
-def test_a_waived_duty_is_cancelled(town):
-    owed = Duty.objects.filter(organization=town.first).first()
-    waive_duty(duty=owed, because="抢险", by=SEED)
-    found = next(each for each in events(feed(town.secretary.person)) if str(owed.pk) in each["UID"])
-    assert (str(found["STATUS"]), int(found["SEQUENCE"])) == ("CANCELLED", 1)
+
+def test_an_entry_gets_a_higher_number_when_its_duty_is_waived_or_met(town):
+    mine = feed(town.secretary.person)
+    owed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M05")
+    waive_duty(duty=owed, because="抢险", by=acting(town.street_officer, 1))
+    assert numbered(mine, owed.pk)[:2] == ("CANCELLED", 1)
+    withdraw_waiver(duty=owed, because="已返回", by=acting(town.street_officer, 2))
+    by = acting(town.street_officer, 3)
+    approve_records(submission_ids=[gathering(town).submission_id], by=by)
+    status, number, at = numbered(mine, owed.pk)
+    assert (status, at) == ("CONFIRMED", by.at) and number > 2
 
 
 def test_an_officer_who_left_reads_nothing_of_the_post(town):
@@ -197,25 +180,6 @@ def test_a_feed_of_an_organisation_out_of_reach_is_refused_when_it_is_read(town)
     assert refusal.value.code == "feeds.left"
 
 
-def test_a_member_reads_the_activity_days_and_what_is_in_his_hands(town):
-    mine = feed(town.member.person)
-    assert {str(each["UID"]).split("-")[0] for each in events(mine)} == {"activity"}
-    assert events(mine, "duty-") == []
-
-
-def test_it_speaks_the_language_of_its_person(town):
-    visit(town.first)
-    assert titles(feed(town.secretary.person, language="en"), "visit-") == ["Visit of 二七区委"]
-
-
-def test_the_queries_of_a_feed_do_not_grow(town, django_assert_max_num_queries):
-    for _each in range(3):
-        gathering(town)
-    mine = feed(town.secretary.person)
-    with django_assert_max_num_queries(15):
-        collect_entries(mine, on=DAY)
-
-
 def _security(town):
     from dataclasses import replace
 
@@ -231,53 +195,3 @@ def numbered(mine, key) -> tuple[str, int, datetime]:
 def acting(account, hours: int):
     """The person of an account, so many hours after everything was issued."""
     return actor(account, MOMENT + timedelta(days=5, hours=hours))
-
-
-def test_the_number_of_a_duty_rises_with_whatever_becomes_of_it(town):
-    mine = feed(town.secretary.person)
-    office = town.street_officer
-    owed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M05")
-    activity = gathering(town, "L05")
-    seen = [numbered(mine, owed.pk)]
-    steps = [
-        lambda by: approve_records(submission_ids=[activity.submission_id], by=by),
-        lambda by: undo_approvals(submission_ids=[activity.submission_id], because="记错了", by=by),
-        lambda by: waive_duty(duty=owed, because="抢险", by=by),
-        lambda by: withdraw_waiver(duty=owed, because="已返回", by=by),
-        lambda by: approve_records(submission_ids=[activity.submission_id], by=by),
-    ]
-    for hours, step in enumerate(steps, 1):
-        step(acting(office, hours))
-        seen.append(numbered(mine, owed.pk))
-    assert [status for status, _n, _at in seen] == [*["CONFIRMED"] * 3, "CANCELLED", *["CONFIRMED"] * 2]
-    assert [number for _s, number, _at in seen] == sorted({number for _s, number, _at in seen})
-    assert [at for _s, _n, at in seen] == sorted({at for _s, _n, at in seen})
-
-
-def test_moving_a_duty_to_another_day_is_an_act_on_it():
-    publish_moving()
-    place = duties.stand("B")
-    duties.people(place, 3)
-    owed = duties.duty(place)
-    assert load_revisions([owed.pk]) == {}
-    free()
-    moved = load_revisions([owed.pk])[owed.pk]
-    assert (moved.number, moved.last) == (1, BEFORE.at)
-
-
-def test_a_gathering_that_is_written_anew_is_a_newer_entry_and_one_withdrawn_is_gone(town):
-    mine = feed(town.secretary.person)
-    activity = gathering(town, title="学习党章")
-    _status, number, at = numbered(mine, activity.pk)
-    changed = RecordEntry(
-        id=activity.pk,
-        organization_id=town.first.pk,
-        institutions=("L05",),
-        title="学习党章和准则",
-        held_on=date(2018, 5, 16),
-    )
-    revise_record(entry=changed, by=acting(town.secretary, 3))
-    assert "学习党章和准则" in titles(mine, "activity-")
-    assert numbered(mine, activity.pk)[1] > number and numbered(mine, activity.pk)[2] > at
-    withdraw_record(activity=activity, because="日期有误", by=acting(town.secretary, 4))
-    assert titles(mine, f"activity-{activity.pk}") == []

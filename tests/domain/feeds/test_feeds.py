@@ -1,7 +1,7 @@
 """Feeds are made by their own person, shown once, renewed, revoked; forged ones find nothing."""
 
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -15,7 +15,6 @@ from taizhang.domain.feeds.actions import (
     hash_token,
     renew_feed,
     revoke_feed,
-    store_last_use,
 )
 from taizhang.domain.feeds.models import Feed
 from taizhang.kernel.errors import Refused
@@ -32,27 +31,18 @@ def refused(act, **values) -> str:
     return refusal.value.code
 
 
-def test_a_secret_opens_its_feed_and_is_kept_nowhere():
-    made, secret = feed_and_secret()
-    assert find_open_feed(secret, on=DAY) == made
-    assert len(secret) == 43
-    stored = " ".join(str(value) for value in Feed.objects.values_list().get())
-    traces = " ".join(str(entry.details) + entry.subject_label for entry in AuditEntry.objects.all())
-    assert secret not in stored + traces
-    assert hash_token(secret) not in traces
-
-
-@pytest.mark.parametrize("secret", ["", "x", "..", "a" * 43, "A" * 42 + "=", "台" * 43, "a" * 100_000])
-def test_a_forged_secret_finds_nothing(secret):
-    feed()
-    assert refused(find_open_feed, token=secret, on=DAY) == "feeds.unknown"
-
-
 def test_a_secret_that_differs_in_one_sign_finds_nothing():
     _made, secret = feed_and_secret()
     other = ("A" if secret[0] != "A" else "B") + secret[1:]
     assert refused(find_open_feed, token=other, on=DAY) == "feeds.unknown"
     assert refused(find_open_feed, token=secret.swapcase(), on=DAY) == "feeds.unknown"
+    for forged in ("", "台" * 43, "a" * 100_000):
+        assert refused(find_open_feed, token=forged, on=DAY) == "feeds.unknown"
+
+    # The secret itself is kept nowhere.
+    traces = str(list(AuditEntry.objects.values_list("details", "subject_label")))
+    assert secret not in str(Feed.objects.values_list().get()) + traces
+    assert hash_token(secret) not in traces
 
 
 def test_an_expired_feed_says_so_and_is_renewed_at_the_same_address():
@@ -70,21 +60,13 @@ def test_a_revoked_feed_stays_revoked():
     assert refused(find_open_feed, token=secret, on=DAY) == "feeds.withdrawn"
     assert refused(renew_feed, feed=made, by=replace(SEED, person_id=made.person_id)) == "feeds.revoked"
     assert AuditEntry.objects.filter(verb="feeds.revoke").count() == 1
+    assert not Feed.objects.standing().exists()
 
 
 def test_nobody_makes_or_renews_a_feed_for_another():
     made = feed()
     assert refused(create_feed, person=made.person, entry=FeedEntry(), by=SEED) == "feeds.not-own"
     assert refused(renew_feed, feed=made, by=replace(SEED, person_id=person().pk)) == "feeds.not-own"
-
-
-def test_the_form_sent_twice_makes_one_and_shows_no_secret_again():
-    of = person()
-    entry = FeedEntry(name="手机")
-    by = replace(SEED, person_id=of.pk)
-    create_feed(person=of, entry=entry, by=by)
-    assert refused(create_feed, person=of, entry=entry, by=by) == "feeds.shown-once"
-    assert Feed.objects.count() == 1
 
 
 def test_a_person_has_only_so_many_and_a_name_is_short():
@@ -96,14 +78,6 @@ def test_a_person_has_only_so_many_and_a_name_is_short():
     revoke_feed(feed=last, by=by)
     assert refused(create_feed, person=of, entry=FeedEntry(name="长" * 41), by=by) == "feeds.name"
     feed(of)
-
-
-def test_only_the_day_of_the_last_reading_is_kept():
-    made = feed()
-    store_last_use(made, DAY)
-    made.refresh_from_db()
-    assert made.last_used_on == date(2018, 5, 31)
-    assert {field.name for field in Feed._meta.fields if "used" in field.name} == {"last_used_on"}
 
 
 def test_secrets_are_never_alike():

@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.accounts import close_account
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular, undo_circular
 from taizhang.domain.notices.circulars import Audience, CircularEntry, calculate_reading_cost, count_issued
@@ -58,9 +57,10 @@ def test_numbers_of_the_year_have_no_gap_and_sending_twice_is_once(cast):
     entry = written(cast)
     first = issue_circular(entry=entry, by=by(cast))
     assert issue_circular(entry=entry, by=by(cast)) == first
+    assert issue_circular(entry=written(cast, organization=cast.district), by=SEED).number == 1
     assert issue_circular(entry=written(cast), by=by(cast)).number == 2
     assert issue_circular(entry=written(cast), by=by(cast, timedelta(days=300))).number == 1
-    assert Circular.objects.count() == 3
+    assert Circular.objects.count() == 4
 
 
 @pytest.mark.parametrize(
@@ -84,11 +84,12 @@ def test_it_demands_no_report_of_how_it_was_carried_out(cast, field):
 
 
 def test_just_sent_and_unread_it_never_was(cast):
-    circular = issue_circular(entry=written(cast), by=by(cast))
+    other, circular = (issue_circular(entry=written(cast), by=by(cast)) for _each in range(2))
+    Notice.objects.filter(about_id=other.pk).update(read_at=NOW)
     undo_circular(circular=circular, by=by(cast, timedelta(minutes=9)))
-    assert (Circular.objects.count(), Notice.objects.count()) == (0, 0)
-    assert AuditEntry.objects.filter(verb="circulars.take-back").count() == 1
-    assert not Addressee.objects.exists()
+    assert Circular.objects.get() == other
+    assert {notice.about_id for notice in Notice.objects.all()} == {other.pk}
+    assert {addressee.circular for addressee in Addressee.objects.all()} == {other}
 
 
 def test_opened_or_old_it_is_not_taken_back(cast):
@@ -102,6 +103,7 @@ def test_opened_or_old_it_is_not_taken_back(cast):
 
 
 def test_recalled_it_is_gone_for_who_has_not_read_it_and_explained_to_who_has(cast):
+    recall_circular(circular=issue_circular(entry=written(cast), by=by(cast)), because="发错了", by=by(cast))
     circular = issue_circular(entry=written(cast), by=by(cast))
     Notice.objects.filter(person=cast.secretary.person).update(read_at=NOW)
     recall_circular(circular=circular, because="日期有误", by=by(cast, timedelta(days=1)))
@@ -123,6 +125,7 @@ def test_circulars_are_counted_beside_last_year(cast):
     issue_circular(entry=written(cast), by=by(cast, timedelta(days=-300)))  # later last year
     issue_circular(entry=written(cast), by=by(cast))
     assert count_issued(cast.street.pk, NOW) == (1, 1)
+    assert count_issued(cast.district.pk, NOW) == (0, 0)
 
 
 def test_the_leap_day_has_a_last_year(cast):

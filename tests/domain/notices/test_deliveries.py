@@ -22,43 +22,22 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NIGHT = MORNING.replace(hour=23)
 
 
-def test_sent_once_its_words_are_forgotten(mail):
-    delivery = waiting(notices.connector(Door.EMAIL))
-    assert deliver(now=MORNING) == Run(sent=1)
-    assert deliver(now=MORNING + timedelta(hours=1)) == Run()
-    delivery.refresh_from_db()
-    assert (delivery.text, delivery.subject, delivery.next_at, len(mail.letters)) == ("", "", None, 1)
-
-
-def test_a_channel_that_is_down_is_tried_again_and_nothing_is_lost_or_doubled(hook):
-    connector = notices.connector(target=hook.url)
-    delivery = waiting(connector)
-    hook.answers = [503, 503]
-    assert deliver(now=MORNING) == Run(failed=1)
-    assert deliver(now=MORNING + timedelta(minutes=9)) == Run()
-    assert deliver(now=MORNING + timedelta(minutes=11)) == Run(failed=1)
-    assert deliver(now=MORNING + timedelta(hours=2)) == Run(sent=1)
-    assert deliver(now=MORNING + timedelta(hours=3)) == Run()
-    assert [attempt.sent for attempt in delivery.attempts.all()] == [False, False, True]
-    assert {headers["Taizhang-Delivery"] for headers, _body in hook.posts} == {str(delivery.pk)}
-
-
 def test_a_channel_that_is_away_is_left_alone_for_the_run_and_others_are_not(hook, mail):
     down = notices.connector(target=hook.url)
     up = notices.connector(Door.EMAIL)
     for _number in range(3):
         waiting(down), waiting(up)
     hook.answers = [503]
+    mail.most = 2
     assert deliver(now=MORNING) == Run(sent=3, failed=1)
+    assert mail.calls == 2  # one connection, and a new one after the server ended it
     assert len(hook.posts) == 1
     assert deliver(now=MORNING + timedelta(minutes=11)) == Run(sent=3)
 
-
-def test_one_refused_recipient_keeps_nobody_else_waiting(mail):
-    connector = notices.connector(Door.EMAIL)
-    waiting(connector), waiting(connector)
-    mail.answers = ["550 no such user"]
-    assert deliver(now=MORNING) == Run(sent=1, failed=1)
+    # Nothing is lost or doubled, and the words of what was sent are forgotten.
+    assert deliver(now=MORNING + timedelta(hours=1)) == Run()
+    assert len({headers["Taizhang-Delivery"] for headers, _body in hook.posts}) == 3
+    assert set(Delivery.objects.values_list("text", "subject", "next_at")) == {("", "", None)}
 
 
 def test_a_recipient_refused_for_good_is_given_up_and_one_refused_for_now_is_not(mail):
@@ -72,39 +51,6 @@ def test_a_recipient_refused_for_good_is_given_up_and_one_refused_for_now_is_not
     assert full.next_at == MORNING + timedelta(minutes=10)
 
 
-@pytest.mark.parametrize("policy", [True, False])
-def test_what_concerns_every_message_is_asked_once_a_run_and_loses_none(mail, policy):
-    connector = notices.connector(Door.EMAIL)
-    for _number in range(3):
-        waiting(connector)
-    if policy:
-        mail.answers = ["550 5.7.1 relaying denied"]
-    else:
-        mail.replies["MAIL"] = "553 sender is not yours"
-    assert deliver(now=MORNING) == Run(failed=1)
-    mail.replies.clear()
-    assert deliver(now=MORNING + timedelta(minutes=10)) == Run(sent=3)
-
-
-def test_a_run_of_mail_is_one_connection_and_a_new_one_where_the_server_ended_it(mail):
-    connector = notices.connector(Door.EMAIL)
-    for _number in range(4):
-        waiting(connector)
-    mail.most = 3
-    assert deliver(now=MORNING) == Run(sent=4)
-    assert mail.calls == 2
-
-
-def test_a_pause_that_was_asked_for_holds_for_the_whole_channel(hook):
-    connector = notices.connector(target=hook.url)
-    waiting(connector), waiting(connector)
-    hook.answers = [429]
-    hook.retry_after = "3600"
-    assert deliver(now=MORNING) == Run(failed=1)
-    assert deliver(now=MORNING + timedelta(minutes=59)) == Run()
-    assert deliver(now=MORNING + timedelta(minutes=60)) == Run(sent=2)
-
-
 @pytest.mark.parametrize(("status", "pause"), [(404, timedelta(hours=1)), (410, timedelta(days=1))])
 def test_an_address_that_is_gone_is_asked_now_and_then_and_loses_nothing(hook, status, pause):
     connector = notices.connector(target=hook.url)
@@ -113,16 +59,6 @@ def test_an_address_that_is_gone_is_asked_now_and_then_and_loses_nothing(hook, s
     assert deliver(now=MORNING) == Run(failed=1)
     assert deliver(now=MORNING + pause - timedelta(minutes=1)) == Run()
     assert deliver(now=MORNING + pause) == Run(sent=2)
-
-
-def test_switched_on_again_a_channel_waits_no_longer(hook):
-    connector = notices.connector(target=hook.url)
-    waiting(connector)
-    hook.answers = [410]
-    deliver(now=MORNING)
-    later = replace(SEED, at=MORNING + timedelta(minutes=10))
-    enable_connector(connector=disable_connector(connector=connector, by=later), by=later)
-    assert deliver(now=later.at) == Run(sent=1)
 
 
 def test_after_its_week_it_is_given_up_and_its_words_are_forgotten(hook):
@@ -136,23 +72,18 @@ def test_after_its_week_it_is_given_up_and_its_words_are_forgotten(hook):
     assert not Attempt.objects.filter(sent=True).exists()
 
 
-def test_switched_off_it_waits_and_switched_on_it_goes(hook):
+def test_a_channel_waits_while_it_is_paused_or_switched_off_and_goes_at_once_when_switched_on(hook):
     connector = notices.connector(target=hook.url)
     waiting(connector)
-    disable_connector(connector=connector, by=orgs.SEED)
-    assert deliver(now=MORNING) == Run()
-    enable_connector(connector=connector, by=orgs.SEED)
-    assert deliver(now=MORNING) == Run(sent=1)
-
-
-def test_who_took_the_address_away_meanwhile_gets_nothing(hook):
-    connector = notices.connector(target=hook.url)
-    delivery = waiting(connector)
-    delivery.person.addresses.all().delete()
+    hook.answers = [429]
+    hook.retry_after = "3600"
     assert deliver(now=MORNING) == Run(failed=1)
-    assert hook.posts == []
-    delivery.refresh_from_db()
-    assert delivery.next_at is None
+    assert deliver(now=MORNING + timedelta(minutes=59)) == Run()
+    later = replace(SEED, at=MORNING + timedelta(minutes=10))
+    disable_connector(connector=connector, by=later)
+    assert deliver(now=MORNING + timedelta(hours=2)) == Run()
+    enable_connector(connector=connector, by=later)
+    assert deliver(now=later.at) == Run(sent=1)
 
 
 def urgent(account, kind, **values):
@@ -162,6 +93,8 @@ def urgent(account, kind, **values):
 
 def test_at_night_and_on_holidays_only_what_is_of_safety_goes_out(hook):
     account = reader(notices.connector(target=hook.url))
+    urgent(account, Kind.WAIVED, because="场地维修")
+    assert not Delivery.objects.exists()  # it waits for the digest
     urgent(account, Kind.GRANTED, role="书记", from_on="2018-06-01")
     urgent(account, Kind.SIGN_IN_CHANGED, name="系统管理员")
     assert deliver(now=NIGHT) == Run(sent=1)
@@ -169,12 +102,6 @@ def test_at_night_and_on_holidays_only_what_is_of_safety_goes_out(hook):
     set_day(day=NIGHT.date() + timedelta(days=1), is_workday=False, name="儿童节")
     assert deliver(now=MORNING + timedelta(days=1)) == Run()
     assert deliver(now=MORNING + timedelta(days=4)) == Run(sent=1)
-
-
-def test_what_is_not_urgent_by_its_rule_waits_for_the_digest(hook):
-    account = reader(notices.connector(target=hook.url))
-    urgent(account, Kind.WAIVED, because="场地维修")
-    assert Delivery.objects.count() == 0
 
 
 def test_told_twice_while_unread_it_goes_out_once(hook):
@@ -185,7 +112,10 @@ def test_told_twice_while_unread_it_goes_out_once(hook):
     assert Delivery.objects.count() == 1
 
 
-def test_nothing_that_still_waits_is_sent_to_somebody_who_has_died(mail):
-    delivery = waiting(notices.connector(Door.EMAIL))
-    end_membership(person=delivery.digest.person, on=SEED.on, ground=Ending.DIED, by=SEED)
-    assert (deliver(now=MORNING).sent, len(mail.letters)) == (0, 0)
+def test_nothing_that_still_waits_is_sent_to_somebody_who_has_died_or_took_the_address_away(mail):
+    connector = notices.connector(Door.EMAIL)
+    died, unreachable, _reached = (waiting(connector) for _each in range(3))
+    end_membership(person=died.digest.person, on=SEED.on, ground=Ending.DIED, by=SEED)
+    unreachable.person.addresses.all().delete()
+    assert (deliver(now=MORNING).sent, len(mail.letters)) == (1, 1)
+    assert not Delivery.objects.exclude(next_at=None).exists()

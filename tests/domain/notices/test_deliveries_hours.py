@@ -23,9 +23,8 @@ def official(db):
     seed_calendar(first_year=2018, last_year=2018, by=SEED)
 
 
-@pytest.mark.parametrize(
-    ("moment", "may"),
-    [
+def test_people_are_at_work_or_not(official):
+    for moment, may in (
         (at("2018-05-31", 9), True),
         (at("2018-05-31", 16, 59), True),
         (at("2018-05-31", 8, 59), False),
@@ -39,10 +38,8 @@ def official(db):
         (at("2018-05-31", 9, zone=UTC), False),  # five in the afternoon there
         (at("2018-06-01", 22, zone=ZoneInfo("America/New_York")), False),  # ten on Saturday there
         (at("2018-05-30", 21, zone=ZoneInfo("America/New_York")), True),  # nine on Thursday there
-    ],
-)
-def test_people_are_at_work_or_not(official, moment, may):
-    assert is_working_time(moment) is may
+    ):
+        assert is_working_time(moment) is may, moment
 
 
 def test_the_table_of_the_calendar_decides(official):

@@ -35,7 +35,8 @@ def test_told_twice_while_unread_the_line_is_renewed_and_not_doubled():
     about = About("activity", uuid7(), "5月主题党日")
     assert told([person], about) == 1
     assert told([person], about, values={"because": "缺议题"}) == 0
-    assert Notice.objects.get().values == {"because": "缺议题"}
+    assert told([orgs.person()], about) == 1
+    assert Notice.objects.get(person=person).values == {"because": "缺议题"}
 
 
 def test_told_again_after_reading_it_is_a_new_line():

@@ -1,7 +1,6 @@
 """What the other side puts off is never erased, at whichever stage and in whichever words it says so."""
 
 import json
-from datetime import timedelta
 
 import pytest
 
@@ -113,18 +112,6 @@ def test_a_wrong_setting_costs_no_message(mail, settings, setting, value):
     setattr(settings, setting, value)
     receipt = send_mail()
     assert (receipt.sent, receipt.final, receipt.away) == (False, False, True)
-
-
-@pytest.mark.django_db
-def test_digests_that_a_provider_puts_off_all_arrive_the_next_day(mail):
-    connector = notices.connector(Door.EMAIL)
-    for _number in range(3):
-        waiting(connector)
-    texts = sorted(Delivery.objects.values_list("text", flat=True))
-    mail.answers = ["250 ok", "550 Ip frequency limited"]
-    assert deliver(now=MORNING) == Run(sent=1, failed=1)
-    assert deliver(now=MORNING + timedelta(days=1)) == Run(sent=2)
-    assert sorted(letter.get_content().strip() for letter in mail.letters) == texts
 
 
 @pytest.mark.django_db

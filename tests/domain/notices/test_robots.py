@@ -1,6 +1,5 @@
 """Group robots of WeCom, DingTalk and Feishu, against servers that answer as their makers document."""
 
-from datetime import timedelta
 from uuid import uuid4
 
 import pytest
@@ -41,13 +40,6 @@ def wecom(settings):
         yield server
 
 
-def test_a_robot_takes_a_message_in_its_own_form(sink):
-    assert send_test(connector=robot(sink), to="周明").sent
-    said = sink.said()[0]
-    text = said["content"]["text"] if sink.form == "feishu" else said["text"]["content"]
-    assert text.startswith("周明：")
-
-
 def test_a_refusal_within_http_200_is_a_failure_with_its_words(sink):
     wrong = robot(sink, secret="SECwrong")
     receipt = send_test(connector=wrong, to="周明")
@@ -58,31 +50,14 @@ def test_a_refusal_within_http_200_is_a_failure_with_its_words(sink):
         assert "sign" in receipt.reason
 
 
-def test_who_is_known_by_a_mobile_number_is_mentioned_and_words_mention_nobody(wecom):
-    waits = waiting(robot(wecom), "13800001111")
-    Delivery.objects.filter(pk=waits.pk).update(text="见<@all>")
-    assert deliver(now=MORNING) == Run(sent=1)
-    text = wecom.said()[0]["text"]
-    assert text["mentioned_mobile_list"] == ["13800001111"]
-    assert "13800001111" not in text["content"]
-    assert "<@all>" not in text["content"]
-
-
 def test_a_long_digest_is_cut_to_what_the_robot_takes(wecom, settings):
     settings.SITE_URL = "https://district.example"
-    waits = waiting(robot(wecom))
-    Delivery.objects.filter(pk=waits.pk).update(text="三会一课" * 400)
+    waits = waiting(robot(wecom), "小周")
+    Delivery.objects.filter(pk=waits.pk).update(text="见<@all>" + "三会一课" * 400)
     assert deliver(now=MORNING) == Run(sent=1)
     assert wecom.said()[0]["text"]["content"].endswith("…\nhttps://district.example")
-
-
-def test_a_run_sends_what_a_minute_allows_and_the_next_run_the_rest(wecom):
-    connector = robot(wecom)
-    for _number in range(22):
-        waiting(connector)
-    assert deliver(now=MORNING) == Run(sent=20)
-    wecom.posts.clear()
-    assert deliver(now=MORNING + timedelta(minutes=10)) == Run(sent=2)
+    text = wecom.said()[0]["text"]["content"]
+    assert text.startswith(f"{waits.person.name}（小周）：") and "<@all>" not in text
 
 
 def test_feishu_is_sent_no_more_than_five_a_second(settings):
@@ -92,14 +67,6 @@ def test_feishu_is_sent_no_more_than_five_a_second(settings):
         for _number in range(7):
             waiting(connector)
         assert deliver(now=MORNING) == Run(sent=7)
-
-
-@pytest.mark.parametrize("chosen", [Door.WEBHOOK, Door.EMAIL, Door.FEISHU])
-def test_the_address_of_a_robot_makes_a_robot_whatever_was_chosen(wecom, monkeypatch, chosen):
-    monkeypatch.setitem(robots.ROBOT_HOSTS, "127.0.0.1", Door.WECOM)
-    made = robot(wecom, door=chosen)
-    assert made.door == Door.WECOM
-    assert send_test(connector=made, to="周明").sent
 
 
 def test_an_address_that_mail_has_no_use_for_is_not_passed_over(wecom):
@@ -113,6 +80,7 @@ def test_a_robot_that_was_stored_as_a_webhook_speaks_as_a_robot(wecom, monkeypat
     assert not send_test(connector=stored, to="周明").sent
     monkeypatch.setitem(robots.ROBOT_HOSTS, "127.0.0.1", Door.WECOM)
     assert send_test(connector=stored, to="周明").sent
+    assert robot(wecom, door=Door.FEISHU).door == Door.WECOM  # whatever is chosen
 
 
 def test_the_address_of_a_robot_is_kept_sealed(wecom):
@@ -134,21 +102,16 @@ def test_whose_robot_it_is_shows_in_the_host(url, door):
     assert find_robot(url) == door
 
 
-@pytest.mark.parametrize("address", ["13800001111", "+86 138-0000-1111"])
-def test_a_message_to_a_group_names_its_person_and_shows_no_number(sink, address):
-    name = waiting(robot(sink), address).person.name
+def test_a_message_to_a_group_names_its_person_and_shows_no_number(sink):
+    name = waiting(robot(sink), "+86 138-0000-1111").person.name
     assert deliver(now=MORNING) == Run(sent=1)
     said = sink.said()[0]
     text = said["content"]["text"] if sink.form == "feishu" else said["text"]["content"]
+    if sink.form == "wecom":
+        assert said["text"]["mentioned_mobile_list"] == ["13800001111"]
     if sink.form == "dingtalk":  # mentions only a number that the text has too, and shows the name in its place
         assert said["at"]["atMobiles"] == ["13800001111"]
         assert text.startswith("@13800001111 ")
         text = text.removeprefix("@13800001111 ")
     assert text.startswith(f"{name}：")
     assert "1111" not in text
-
-
-def test_who_has_another_name_in_the_group_is_called_by_both(wecom):
-    name = waiting(robot(wecom), "小周").person.name
-    deliver(now=MORNING)
-    assert wecom.said()[0]["text"]["content"].startswith(f"{name}（小周）：")

@@ -4,7 +4,6 @@ from datetime import UTC, date, datetime, time
 
 import pytest
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.oddities.actions import detect_recent_anomalies
 from taizhang.domain.oddities.detection import find_same_pictures
@@ -15,6 +14,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories import records
 from tests.support.factories.oddities import APRIL, MAY, MINUTES, look, photo, pictured, sheet
 from tests.support.factories.orgs import SEED
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HALL = "二楼会议室"
@@ -28,6 +28,7 @@ def files(settings, tmp_path):
 
 
 @pytest.fixture
+@built_once
 def two() -> tuple[records.Branch, records.Branch]:
     """Two branches of one street."""
     one = records.branch()
@@ -102,21 +103,13 @@ def test_noticing_again_lists_nothing_twice_and_what_is_withdrawn_goes():
     where = records.branch()
     first = where.submit(place=HALL)
     where.submit("L12", place=VILLAGE)
+    before = PointEntry.objects.count(), Notice.objects.count()
     assert len(look()) == 1
+    assert (PointEntry.objects.count(), Notice.objects.count()) == before  # nothing follows from it
     assert detect_recent_anomalies(by=where.recorder) == 0
     assert Anomaly.objects.count() == 1
     withdraw_record(activity=first, by=where.recorder)
     assert look() == []
-
-
-def test_nothing_follows_from_it_but_a_line_in_a_list(two):
-    one, _other = two
-    one.submit(place=HALL)
-    one.submit("L12", place=VILLAGE)
-    before = PointEntry.objects.count(), Notice.objects.count()
-    assert detect_recent_anomalies(by=one.recorder) == 1
-    assert (PointEntry.objects.count(), Notice.objects.count()) == before
-    assert AuditEntry.objects.get(verb="oddities.notice").details["new"] == 1
 
 
 def test_months_of_which_nothing_came_lately_are_not_looked_through_again():

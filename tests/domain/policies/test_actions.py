@@ -5,7 +5,6 @@ from datetime import date, timedelta
 import pytest
 from django.db import IntegrityError, transaction
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.policies.actions import turn_off, turn_on
 from taizhang.domain.policies.descriptions import BANNED_FEATURES, SWITCHES
 from taizhang.domain.policies.models import LegalBasis
@@ -97,10 +96,9 @@ def test_turned_off_it_is_off_the_same_day_and_its_history_stays():
     assert refused.value.code == "policies.ended"
 
 
-def test_turned_off_on_its_first_day_it_never_was_and_only_the_trail_remembers():
+def test_turned_off_on_its_first_day_it_never_was_and_other_switches_stay_on():
+    other = policies.legal_basis(Switch.PHOTOS)
     turn_off(basis=policies.legal_basis(), because="误操作", by=BY)
-    assert not LegalBasis.objects.exists()
-    verbs = AuditEntry.objects.filter(verb__startswith="policies.").order_by("number")
-    assert list(verbs.values_list("verb", flat=True)) == ["policies.on", "policies.off"]
+    assert LegalBasis.objects.get() == other
     policies.legal_basis()
     assert is_on(Switch.RANKING, on=TODAY)

@@ -72,11 +72,7 @@ def test_with_the_switch_on_it_is_published_and_its_records_need_one_picture(dem
     )
     assert branch.submit("L05", id=key, draft_id=key, evidence_ids=(photo.pk,)).evidence.count() == 1
 
-
-def test_switched_off_again_the_same_pack_demands_nothing(demanding):
-    policies.legal_basis(Switch.PHOTOS, EARLIER)
-    publish_pack(pack_file=load_pack_file(demanding, pictures=True), by=duties.actor(at=EARLIER.at))
-    branch = records.branch()
+    # Switched off again, the same pack demands nothing.
     turn_off(basis=LegalBasis.objects.get(), because="试点结束", by=branch.recorder)
     assert branch.submit("L05").pk
 

@@ -19,7 +19,9 @@ def make(browser, **more):
 
 def test_the_address_is_shown_once_and_works(town):
     browser = browser_of(town.secretary)
-    made = make(browser, name="我的手机").content.decode()
+    answer = make(browser, name="我的手机")
+    assert "no-store" in answer.headers["Cache-Control"]
+    made = answer.text
     secret = ADDRESS.search(made)[1]
     assert f"webcal://testserver/feeds/{secret}.ics" in made
     assert re.search(r"保密地址\s*</label>", made)  # what is only read is not said to be optional
@@ -27,10 +29,6 @@ def test_the_address_is_shown_once_and_works(town):
     again = browser.get("/me/feeds/").content.decode()
     assert secret not in again
     assert "我的手机" in again
-
-
-def test_the_page_with_the_address_is_kept_by_no_browser(town):
-    assert "no-store" in make(browser_of(town.secretary)).headers["Cache-Control"]
 
 
 def test_the_form_sent_twice_makes_one_calendar(town):
@@ -80,8 +78,10 @@ def test_an_expired_one_says_so(town, settings):
 def test_who_keeps_an_organisation_sees_its_calendars_and_revokes_them(town):
     made, secret = feed_and_secret(town.secretary.person, organization=town.first)
     officer = browser_of(town.street_officer)
+    feed(town.other_secretary.person, organization=town.second)
     said = officer.get("/organizations/HJ1/feeds/").content.decode()
-    assert "周建华" in said
+    assert "周建华" in said and "陈玉梅" not in said
+    assert officer.post(f"/organizations/HJ1/feeds/{uuid7()}/revocation/").status_code == 404
     assert officer.post(f"/organizations/HJ1/feeds/{made.pk}/revocation/").status_code == 303
     assert officer.get(f"/feeds/{secret}.ics").status_code == 410
 
@@ -96,10 +96,3 @@ def test_others_see_only_their_own_and_revoke_nothing(town):
     assert stranger.get("/organizations/HJ1/feeds/").status_code == 404
     of_another = browser_of(town.street_officer)
     assert of_another.post(f"/organizations/HJ2/feeds/{made.pk}/revocation/").status_code == 404
-
-
-def test_pages_speak_english(town):
-    browser = browser_of(town.secretary)
-    browser.cookies["django_language"] = "en"
-    feed(town.secretary.person)
-    assert "My calendars" in browser.get("/me/feeds/").content.decode()

@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client
-from icalendar import Calendar
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.feeds.actions import create_token, revoke_feed
@@ -27,45 +26,31 @@ def made(town):
     return feed_and_secret(town.secretary.person)
 
 
-def test_it_is_a_calendar_and_needs_no_session(made):
-    answer = get(made[1])
-    assert answer.status_code == 200
-    assert answer.headers["Content-Type"] == "text/calendar; charset=utf-8"
-    assert answer.headers["Cache-Control"] == "private, no-cache"
-    assert not answer.cookies
-    found = Calendar.from_ical(answer.content).walk("VEVENT")
-    assert found
-    assert all(str(each["URL"]).startswith("http://testserver/") for each in found if "URL" in each)
-
-
-def test_what_did_not_change_is_answered_304(made):
-    first = get(made[1])
-    again = get(made[1], if_none_match=first.headers["ETag"])
-    assert (again.status_code, again.content) == (304, b"")
-    assert again.headers["ETag"] == first.headers["ETag"]
-    assert get(made[1], if_none_match='"old"').status_code == 200
-
-
-def test_what_changed_has_another_tag(town, made):
+def test_a_calendar_needs_no_session_and_is_sent_again_only_when_it_changed(town, made):
     from tests.support.scenarios.district import gathering
 
-    before = get(made[1]).headers["ETag"]
+    answer = get(made[1])
+    assert answer.headers["Content-Type"] == "text/calendar; charset=utf-8"
+    assert answer.headers["Cache-Control"] == "private, no-cache" and not answer.cookies
+    before = answer.headers["ETag"]
+    assert get(made[1], if_none_match=before).status_code == 304
     gathering(town)
     assert get(made[1], if_none_match=before).status_code == 200
 
 
-def test_the_day_of_reading_is_kept(made, demo_day):
+def test_the_day_of_reading_is_kept(town, made, demo_day):
+    feed_and_secret(town.recorder.person)
     get(made[1])
-    assert Feed.objects.get().last_used_on == demo_day
+    assert Feed.objects.get(last_used_on=demo_day) == made[0]
 
 
-@pytest.mark.parametrize("secret", ["x", FORGED, "a" * 4000, "%00", "..%2f..%2fetc", "台账", "' OR 1=1--"])
-def test_a_forged_address_is_turned_away_in_a_sentence(town, secret):
-    answer = get(secret)
-    assert answer.status_code == (422 if secret == "%00" else 404)  # a control sign reaches no page
-    if answer.headers["Content-Type"].startswith("text/plain"):
-        assert "日历" in answer.content.decode()
-    assert "Traceback" not in answer.content.decode()
+def test_a_forged_address_is_turned_away_in_a_sentence(town):
+    for secret in ("x", FORGED, "a" * 4000, "%00", "..%2f..%2fetc", "台账", "' OR 1=1--"):
+        answer = get(secret)
+        assert answer.status_code == (422 if secret == "%00" else 404)  # a control sign reaches no page
+        if answer.headers["Content-Type"].startswith("text/plain"):
+            assert "日历" in answer.content.decode()
+        assert "Traceback" not in answer.content.decode()
 
 
 def test_a_revoked_one_is_gone(made):

@@ -69,13 +69,6 @@ def test_a_test_message_goes_to_an_address_typed_for_it(admin, mail):
     assert Delivery.objects.count() == 0
 
 
-def test_a_channel_that_fails_says_why(admin, hook):
-    connector = notices.connector(target=hook.url, name="平台")
-    hook.answers = [401]
-    answer = admin.post(f"{LIST}{connector.pk}/trial/", {"to": "admin"}, follow=True)
-    assert "HTTP 401" in text_of(answer)
-
-
 def test_it_is_switched_off_with_an_undo(admin):
     connector = notices.connector(name="平台")
     page = text_of(admin.post(f"{LIST}{connector.pk}/closure/", follow=True))

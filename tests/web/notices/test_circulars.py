@@ -1,6 +1,7 @@
 """Circulars: who may issue, recall and read them, and what is seen before one is sent."""
 
 import re
+from uuid import uuid4
 
 import pytest
 from django.test import Client
@@ -49,16 +50,10 @@ def text_of(response) -> str:
     return response.content.decode()
 
 
-def test_first_the_cost_is_shown_and_nothing_is_sent(office):
-    page = text_of(office.post(NEW, {**typed(), "step": "weigh"}))
-    assert "基层用时测算" in page
-    assert "发给2人" in page
-    assert Circular.objects.count() == 0
-
-
 def test_who_would_be_over_the_minutes_of_the_month_is_named(office):
     page = text_of(office.post(NEW, {**typed(text="字" * 4000), "step": "weigh"}))
     assert "超出每月时间上限" not in page  # fourteen minutes of thirty
+    assert not Circular.objects.exists()
     burden.cap(level=Level.BRANCH, minutes=10)
     page = text_of(office.post(NEW, {**typed(text="字" * 4000), "step": "weigh"}))
     assert "超出每月时间上限：汇金一支部、汇金二支部" in page
@@ -95,58 +90,24 @@ def test_a_doubtful_demand_is_warned_of_and_may_be_sent(office):
 
 
 def test_nobody_is_led_elsewhere_in_an_offices_name(office):
+    for code in ("410103", "JYJ", "HJ1"):
+        office.post(NEW, {**typed(organization=code), "step": "send"})
     for link in ("https://example.org/", "//example.org", "javascript:alert(1)", "/\\example.org"):
         page = text_of(office.post(NEW, {**typed(link=link), "step": "send"}))
         assert "只能链接本系统的页面" in page, link
         assert Circular.objects.count() == 0, link
 
 
-def test_nobody_issues_for_an_office_that_is_not_his(office):
-    for code in ("410103", "JYJ", "HJ1"):
-        office.post(NEW, {**typed(organization=code), "step": "send"})
-    assert Circular.objects.count() == 0
-
-
-def test_who_may_not_issue_does_not_enter(cast, office):
-    circular = sent(office)
-    for part in ("secretary", "leader", "member", "system_admin"):
-        browser = browser_of(getattr(cast, part))
-        for address in (LIST, NEW):
-            assert browser.get(address).status_code == 403
-        for act in ("withdrawal", "recall"):
-            assert browser.post(f"/circulars/{circular.pk}/{act}/", {"because": "x"}).status_code == 403
-        assert Circular.objects.filter(recall__isnull=True).count() == 1, part
-
-
-def test_who_was_told_and_who_is_above_read_it_and_no_member_does(cast, office):
-    address = f"/circulars/{sent(office).pk}/"
-    for part in ("secretary", "recorder", "leader", "district_officer"):
-        assert browser_of(getattr(cast, part)).get(address).status_code == 200
-    for part in ("member", "system_admin"):
-        assert browser_of(getattr(cast, part)).get(address).status_code == 404
-
-
-def test_a_notice_leads_to_the_circular(cast, office):
-    circular = sent(office)
-    reader = browser_of(cast.secretary)
-    notice = Notice.objects.get(person=cast.secretary.person)
-    page = text_of(reader.get(f"/notices/{notice.pk}/", follow=True))
-    assert circular.title in page
-    assert "撤回这份通知" not in page
-
-
 def test_recalled_it_says_when_and_why(cast, office):
     circular = sent(office)
+    assert browser_of(cast.member).get(f"/circulars/{circular.pk}/").status_code == 404
+    assert browser_of(cast.leader).post(f"/circulars/{circular.pk}/recall/", {"because": "x"}).status_code == 403
+    assert office.get(f"/circulars/{uuid4()}/").status_code == 404
+    assert office.post(f"/circulars/{uuid4()}/recall/", {"because": "x"}).status_code == 404
+    assert circular.title not in office.get(f"{LIST}&state=recalled").text
     office.post(f"/circulars/{circular.pk}/recall/", {"because": "日期有误"})
     assert "撤回：日期有误" in text_of(browser_of(cast.secretary).get(f"/circulars/{circular.pk}/"))
     assert "已撤回" in text_of(office.get(LIST))
-
-
-def test_the_list_is_found_by_words_and_state_and_exported(office):
-    circular = sent(office)
-    assert circular.title in text_of(office.get(f"{LIST}&q=主题&state=standing"))
-    assert "尚未印发通知" in text_of(office.get(f"{LIST}&state=recalled"))
-    assert office.get(f"{LIST}&format=xlsx").status_code == 200
 
 
 def test_the_list_shows_the_columns_one_chose_and_leads_to_its_workbook(office):

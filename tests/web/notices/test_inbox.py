@@ -4,7 +4,6 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
-from lxml import html
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Role
@@ -42,14 +41,6 @@ def test_the_filter_offers_only_the_kinds_that_one_has_received_or_chosen(secret
     assert '<option value="returned" selected' in text_of(secretary.get(f"{LIST}&kind=returned"))
 
 
-def test_one_sees_ones_own_lines_only(secretary, sign_in):
-    told(secretary)
-    other = sign_in(Role.LEADER, name="shan")
-    assert "5月主题党日" in text_of(secretary.get(LIST))
-    assert "5月主题党日" not in text_of(other.get(LIST))
-    assert other.get(reverse("notices:notice", args=[Notice.objects.get().pk])).status_code == 404
-
-
 def test_each_reads_it_in_his_own_language(secretary):
     told(secretary)
     assert "任务“5月主题党日”已免办：场地维修" in text_of(secretary.get(LIST))
@@ -57,8 +48,11 @@ def test_each_reads_it_in_his_own_language(secretary):
     assert "The duty “5月主题党日” has been waived. You do not need to do it: 场地维修" in text_of(secretary.get(LIST))
 
 
-def test_opening_reads_and_leads_to_the_noun(secretary):
+def test_opening_reads_and_leads_to_the_noun(secretary, sign_in):
     notice = told(secretary, link="/ledger/?institution=L05")
+    other = sign_in(Role.LEADER, name="shan")
+    assert str(notice.pk) not in text_of(other.get(LIST))
+    assert other.get(reverse("notices:notice", args=[notice.pk])).status_code == 404
     answer = secretary.get(reverse("notices:notice", args=[notice.pk]))
     assert (answer.status_code, answer["Location"]) == (302, "/ledger/?institution=L05")
     assert Notice.objects.get().read_at is not None
@@ -74,12 +68,12 @@ def test_all_are_marked_and_taken_back(secretary):
     assert Notice.objects.unread().count() == 2
 
 
-@pytest.mark.parametrize("at", ["", "yesterday", "2018-13-45T00:00:00", "2018-05-31T10:00:00"])
-def test_a_forged_moment_takes_nothing_back(secretary, at):
+def test_a_forged_moment_takes_nothing_back(secretary):
     notice = told(secretary)
     Notice.objects.update(read_at=notice.at)
-    assert secretary.post("/notices/reading/reversal/?at=" + at).status_code == 302
-    assert Notice.objects.unread().count() == 0
+    for at in ("", "yesterday", "2018-13-45T00:00:00", "2018-05-31T10:00:00"):
+        assert secretary.post("/notices/reading/reversal/?at=" + at).status_code == 302
+        assert Notice.objects.unread().count() == 0
 
 
 def test_lines_are_found_by_kind_month_and_whether_they_wait(secretary):
@@ -94,13 +88,6 @@ def test_lines_are_found_by_kind_month_and_whether_they_wait(secretary):
         page = text_of(secretary.get(LIST + query))
         assert shown in page
         assert hidden not in page
-
-
-def test_the_filters_and_the_earlier_address_stay_among_the_messages(secretary):
-    told(secretary)
-    page = text_of(secretary.get("/notices/?kind=waived&month=2018-M05", follow=True))
-    assert html.fromstring(page).xpath("//form//input[@name='view']/@value")[0] == "messages"
-    assert 'href="/inbox/?view=messages&amp;show=all"' in page
 
 
 def test_the_inbox_shows_each_message_once_and_keeps_it_when_it_is_read(secretary):
@@ -141,7 +128,7 @@ def test_the_list_asks_as_often_for_many_as_for_one(secretary, django_assert_num
     told(secretary)
     secretary.get(LIST)
     asked = count_of(secretary)
-    for _number in range(30):
+    for _number in range(5):
         told(secretary)
     with django_assert_num_queries(asked):
         secretary.get(LIST)

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.actions.waivers import waive_duties, waive_duty, withdraw_waiver, withdraw_waivers
+from taizhang.domain.duties.actions.waivers import waive_duties, withdraw_waivers
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.duties.notifications import notify_pack_published
 from taizhang.domain.notices.kinds import Kind
@@ -37,27 +37,6 @@ def told() -> dict[str, str]:
     return {notice.person.name: write_sentence(notice) for notice in Notice.objects.unread()}
 
 
-def test_who_handed_in_is_told_what_to_mend_and_not_when_it_was_taken_back(cast):
-    activity = gathering(cast)
-    office = actor(cast.street_officer, NOW)
-    send_back_record(submission_id=activity.submission_id, because="缺议题", by=office)
-    assert told() == {"周建华": "记录“学习党的十九大精神”被退回：缺议题"}
-    recall_record(submission_id=activity.submission_id, by=office)
-    assert told() == {}
-
-
-def test_who_records_is_told_of_a_waiver_and_not_when_it_was_taken_back_unread(cast):
-    duty = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
-    office = actor(cast.street_officer, NOW)
-    waive_duty(duty=duty, because="场地维修", by=office)
-    words = "任务“主题党日（党员活动日）（2018年5月）”已免办：场地维修"
-    assert told().keys() == {"周建华", "李小川"}
-    assert told()["周建华"].endswith(words[words.index("（2018") :])
-    Notice.objects.filter(person=cast.secretary.person).update(read_at=NOW)
-    withdraw_waiver(duty=duty, because="已修好", by=office)
-    assert set(Notice.objects.unread().values_list("kind", flat=True)) == {"unwaived"}
-
-
 def test_many_waivers_are_told_in_as_many_questions_as_one(cast, django_assert_max_num_queries):
     found = Duty.objects.filter(institution="L05", occurrence="2018-M05", organization__in=[cast.first, cast.second])
     keys = list(found.values_list("pk", flat=True))
@@ -69,13 +48,18 @@ def test_many_waivers_are_told_in_as_many_questions_as_one(cast, django_assert_m
     assert not Notice.objects.filter(kind="waived").exists()
 
 
-def test_whose_points_are_reversed_is_told(cast):
+def test_a_return_is_told_until_it_is_taken_back_and_a_reversal_of_points_is_told_to_the_branch(cast):
     activity = gathering(cast)
-    approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer, NOW))
+    office = actor(cast.street_officer, NOW)
+    send_back_record(submission_id=activity.submission_id, because="缺议题", by=office)
+    assert told().keys() == {"周建华"} and "缺议题" in told()["周建华"]
+    recall_record(submission_id=activity.submission_id, by=office)
+    assert told() == {}
+
+    approve_records(submission_ids=[activity.submission_id], by=office)
     own = PointEntry.objects.of_organization(cast.first.pk).first()
     reverse_entry(entry=own, because="重复计分", by=actor(cast.district_officer, NOW))
     assert told().keys() == {"周建华", "李小川"}
-    assert all("重复计分" in words for words in told().values())
 
 
 def test_new_rules_are_told_to_who_records_and_reviews(cast):

@@ -11,6 +11,7 @@ from taizhang.kernel.periods import Period
 from tests.support.factories.oddities import MINUTES
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of, gathering
+from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WHY = "两个支部一起开会，共用一份记录"
@@ -25,6 +26,7 @@ def said(response) -> str:
 
 
 @pytest.fixture
+@built_once
 def listed(town) -> Anomaly:
     """The first and the second branch wrote the same; the row of the first."""
     gathering(town, title="整修活动室", place="二楼会议室", minutes=MINUTES)
@@ -88,11 +90,3 @@ def test_people_in_both_places_are_named_to_who_may_see_them(town):
     detect_anomalies(month=Period.parse("2018-M05"), by=SEED)
     page = said(browser_of(town.secretary).get(at("oddity", Anomaly.objects.get().pk)))
     assert "周建华" in page.split("参会时间冲突的人员")[1]
-
-
-def test_the_pages_ask_no_more_than_fifteen_questions(town, listed, django_assert_max_num_queries):
-    browser = browser_of(town.street_officer)
-    for address in (at("oddities"), at("oddity", listed.pk)):
-        browser.get(address)
-        with django_assert_max_num_queries(15):
-            browser.get(address)

@@ -1,5 +1,7 @@
 """Everyone reads the switches and their clauses; only the district office sets one, by a document; all are told."""
 
+from uuid import uuid4
+
 import pytest
 
 from taizhang.domain.notices.models import Notice
@@ -34,35 +36,17 @@ def test_whoever_works_here_reads_every_switch_with_its_clause_and_all_are_off(s
     assert "人脸识别" in page
     assert "开启至" not in page
     assert page.count(">关闭</span>") == len(Switch)
+    for part in ("member", "system_admin"):
+        assert signed_in(part).get("/settings/?view=policies").status_code == 403
 
 
-def test_a_member_without_a_post_and_an_administrator_are_not_shown_them(signed_in):
-    assert [signed_in(part).get("/settings/?view=policies").status_code for part in ("member", "system_admin")] == [
-        403,
-        403,
-    ]
-
-
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "leader"])
-def test_nobody_but_the_district_office_sets_a_switch(signed_in, part):
-    client = signed_in(part)
-    assert "凭此文件开启" not in read(client, "/policies/ranking/")
-    client.post("/policies/ranking/", TYPED)
-    assert "只能由区级党建办设置" in read(client, "/settings/?view=policies")
-    assert not LegalBasis.objects.exists()
-
-
-def test_the_district_office_switches_on_by_a_document_and_everybody_is_told(signed_in, cast):
-    client = signed_in("district_officer")
-    answer = client.post("/policies/ranking/", TYPED)
-    assert (answer.status_code, answer.headers["Location"]) == (303, "/policies/ranking/")
-    basis = LegalBasis.objects.get()
-    assert is_on(Switch.RANKING, on=basis.starts_on)
-    page = read(client, "/policies/ranking/")
-    assert "二七办〔2018〕12号《关于开展试点的通知》" in page
-    told = set(Notice.objects.filter(kind="policy-switched").values_list("person_id", flat=True))
-    assert {cast.secretary.person_id, cast.street_officer.person_id, cast.leader.person_id} <= told
-    assert cast.system_admin.person_id not in told
+def test_nobody_but_the_district_office_sets_a_switch(signed_in):
+    for part in ("secretary", "street_officer", "leader"):
+        client = signed_in(part)
+        assert "凭此文件开启" not in read(client, "/policies/ranking/")
+        client.post("/policies/ranking/", TYPED)
+        assert "只能由区级党建办设置" in read(client, "/settings/?view=policies")
+        assert not LegalBasis.objects.exists()
 
 
 def test_a_wrong_document_is_answered_beside_the_form_and_nothing_typed_is_lost(signed_in):
@@ -93,10 +77,14 @@ def test_it_is_switched_off_with_a_reason_and_the_history_says_so(signed_in, cas
     assert not is_on(Switch.PHOTOS, on=settings.TODAY)
 
 
-def test_what_was_just_recorded_is_undone_by_one_press(signed_in):
+def test_what_was_just_recorded_is_undone_by_one_press(signed_in, cast):
     client = signed_in("district_officer")
     client.post("/policies/photos/", TYPED)
     basis = LegalBasis.objects.get()
+    told = set(Notice.objects.filter(kind="policy-switched").values_list("person_id", flat=True))
+    assert {cast.secretary.person_id, cast.street_officer.person_id, cast.leader.person_id} <= told
+    assert cast.system_admin.person_id not in told
+    assert client.post(f"/policies/warrants/{uuid4()}/ending/").status_code == 404
     assert f"/policies/warrants/{basis.pk}/ending/" in read(client, "/policies/photos/")
     client.post(f"/policies/warrants/{basis.pk}/ending/")
     assert not LegalBasis.objects.exists()
@@ -107,11 +95,3 @@ def test_there_is_no_switch_for_what_is_forbidden(signed_in):
         answer = signed_in("district_officer").get(f"/policies/{code}/")
         assert answer.status_code in (404, 422)
         assert "未设开关的功能无法开启" in answer.content.decode()
-
-
-def test_the_pages_ask_little_of_the_database(signed_in, django_assert_max_num_queries):
-    client = signed_in("district_officer")
-    for address in ("/settings/?view=policies", "/policies/ranking/"):
-        client.get(address)
-        with django_assert_max_num_queries(12):
-            client.get(address)

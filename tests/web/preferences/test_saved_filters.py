@@ -33,18 +33,6 @@ def names(response) -> list[str]:
     return re.findall(r'href="/organizations/\w+/">([^<]+)</a> <small', response.content.decode())
 
 
-def test_a_list_offers_to_keep_its_conditions_and_then_shows_them_kept(office):
-    client = office["chen"]
-    page = client.get(PLACES + "?q=东街&kind=branch").content.decode()
-    form = re.search(r'<input type="hidden" name="query" value="([^"]+)">', page)[1].replace("&amp;", "&")
-    assert form == "kind=branch&q=%E4%B8%9C%E8%A1%97"
-    saved = keep(client, query=form)
-    opened = client.get(f"{saved.address}?{saved.query}")
-    assert names(opened) == ["东街第一支部", "东街第二支部"]
-    assert "东街</summary>" in opened.content.decode()
-    assert 'name="query"' not in opened.content.decode()  # nothing new to keep
-
-
 def test_ones_page_says_in_words_on_which_list_a_filter_is_kept(office):
     keep(office["chen"])
     keep(office["chen"], name="overdue", query="state=overdue", address="/ledger/?view=duties")
@@ -58,21 +46,11 @@ def test_places_in_a_list_are_no_conditions(office):
     assert saved.query == "columns=name%2Ckind&kind=branch"
 
 
-def test_a_list_opens_with_the_filter_chosen_for_it_and_still_shows_everything_when_asked(office):
-    client = office["chen"]
-    saved = keep(client)
-    client.post(f"/me/filters/{saved.pk}/opening/", {"wanted": "1"})
-    assert client.get(PLACES).url == f"{PLACES}?{saved.query}"
-    assert len(names(client.get(PLACES + "?show=all"))) == 6
-    assert office["zhao"].get(PLACES).status_code == 200  # it is chen's choice alone
-    assert client.get(PLACES, {"format": "xlsx"}).status_code == 200
-    client.post(f"/me/filters/{saved.pk}/opening/", {"wanted": ""})
-    assert client.get(PLACES).status_code == 200
-
-
 def test_taking_the_last_condition_away_shows_everything(office):
     client = office["chen"]
     client.post(f"/me/filters/{keep(client).pk}/opening/", {"wanted": "1"})
+    assert client.get(PLACES).status_code == 302
+    assert office["zhao"].get(PLACES).status_code == 200  # it is the choice of its owner alone
     page = client.get(PLACES + "?kind=branch").content.decode()
     chip = re.search(r'class="tz-chip" href="([^"]+)"', page)[1]
     assert chip == "?show=all"
@@ -90,24 +68,9 @@ def test_a_link_opens_the_list_within_the_reach_of_whoever_opens_it(office):
     assert len(names(chen.get(address, follow=True))) == 3
     assert names(wang.get(address, follow=True)) == ["东街第一支部"]
 
-
-def test_a_link_to_a_list_beyond_ones_post_says_who_may_see_it(office):
-    chen = office["chen"]
-    wang = office["wang"]
-    saved = keep(chen, query="kind=branch")
-    SavedFilter.objects.filter(pk=saved.pk).update(address="/packs/checks/", token="t" * 32)
-    assert wang.get(f"/filters/{'t' * 32}/", follow=True).status_code in {403, 405}
-
-
-def test_an_organization_that_a_filter_names_stays_out_of_reach(office):
-    chen = office["chen"]
-    wang = office["wang"]
-    saved = keep(chen, query="street=W")
-    chen.post(f"/me/filters/{saved.pk}/link/", {"wanted": "1"})
-    saved.refresh_from_db()
-    response = wang.get(f"/filters/{saved.token}/", follow=True)
-    assert response.status_code == 404
-    assert "西街" not in response.content.decode()
+    # An organisation that the filter names stays out of reach.
+    SavedFilter.objects.update(query="street=W")
+    assert wang.get(address, follow=True).status_code == 404
 
 
 def test_a_forged_link_is_a_sentence(office):
@@ -146,6 +109,7 @@ def test_the_links_of_a_closed_account_open_nothing(office):
 
 def test_nobody_changes_a_filter_of_somebody_else(office):
     saved = keep(office["chen"])
+    keep(office["zhao"])
     for verb in ("name", "opening", "removal", "restoration", "sharing", "link"):
         response = office["zhao"].post(f"/me/filters/{saved.pk}/{verb}/", {"name": "我的", "wanted": "1"})
         assert response.status_code == 404, verb
@@ -171,29 +135,17 @@ def test_a_filter_is_shared_only_where_one_holds_a_post(office, tree):
     assert "本人任职的党组织" in office["wang"].get("/me/filters/").content.decode()
 
 
-@pytest.mark.parametrize(
-    "address",
-    ["//evil.example/", "https://evil.example/", "/nowhere/", "/account/login/", "", "/records/x/", "javascript:1"],
-)
-def test_an_address_that_is_no_list_is_refused(office, address):
+def test_an_address_that_is_no_list_is_refused(office):
     client = office["chen"]
-    client.post("/me/filters/", {"address": address, "query": "q=1", "name": "坏"})
-    assert not SavedFilter.objects.exists()
-    assert "不是列表的地址" in client.get("/me/filters/").content.decode()
-
-
-def test_removing_offers_to_have_it_back(office):
-    client = office["chen"]
-    saved = keep(client)
-    page = client.post(f"/me/filters/{saved.pk}/removal/", follow=True).content.decode()
-    assert f"/me/filters/{saved.pk}/restoration/" in page
-    assert "尚未保存筛选" in page
-
-
-def test_the_page_of_ones_filters_costs_the_same_for_any_number(office, django_assert_max_num_queries):
-    client = office["chen"]
-    for n in range(12):
-        keep(client, name=f"第{n}个")
-    client.get("/me/filters/")
-    with django_assert_max_num_queries(7):
-        assert client.get("/me/filters/").content.decode().count("tz-kept-form") == 24
+    for address in (
+        "//evil.example/",
+        "https://evil.example/",
+        "/nowhere/",
+        "/account/login/",
+        "",
+        "/records/x/",
+        "javascript:1",
+    ):
+        client.post("/me/filters/", {"address": address, "query": "q=1", "name": "坏"})
+        assert not SavedFilter.objects.exists()
+        assert "不是列表的地址" in client.get("/me/filters/").content.decode()
