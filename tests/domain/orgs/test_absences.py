@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.absences import ABSENCE_COLUMNS, is_absent
 from taizhang.domain.orgs.actions.absences import correct_absence
 from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.models import Membership, PastAbsence, Person
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.records.attendance import load_full_roll
 from tests.support.factories import orgs
@@ -27,21 +27,22 @@ def list_absent(kind: AbsenceKind) -> list[bool]:
     return [Membership.objects.filter(is_absent(kind, day)).exists() for day in DAYS]
 
 
-@pytest.mark.parametrize(("kind", "votes"), [(AbsenceKind.FLOATING, True), (AbsenceKind.LOST_CONTACT, False)])
-def test_the_roll_of_an_earlier_day_stays_as_it_was_when_a_member_is_back(kind, votes):
-    branch = leave_and_return(kind).memberships.get().organization_id
-    lines = [(line.why_not, line.votes) for day in DAYS for line in load_full_roll(branch, day)]
-    assert lines == [("", True), (kind, votes), (kind, votes), ("", True)]
-    assert list_absent(kind) == [False, True, True, False]
+def test_the_roll_of_an_earlier_day_stays_as_it_was_when_a_member_is_back():
+    for kind, votes in ((AbsenceKind.FLOATING, True), (AbsenceKind.LOST_CONTACT, False)):
+        assert not any(list_absent(kind))
+        branch = leave_and_return(kind).memberships.get().organization_id
+        lines = [(line.why_not, line.votes) for day in DAYS for line in load_full_roll(branch, day)]
+        assert lines == [("", True), (kind, votes), (kind, votes), ("", True)]
+        assert list_absent(kind) == [False, True, True, False]
 
-
-def test_an_absence_that_ends_on_its_first_day_is_not_kept():
-    leave_and_return(AbsenceKind.FLOATING, DAY)
-    assert not PastAbsence.objects.exists()
+    # An absence that ends on its first day is not kept.
+    assert not leave_and_return(AbsenceKind.FLOATING, DAY).past_absences.exists()
 
 
 @pytest.mark.parametrize(("back_on", "on_first_day"), [(date(2018, 2, 2), True), (SINCE, False), (None, False)])
 def test_an_absence_is_shortened_or_removed_by_a_correction(back_on, on_first_day):
     absence = leave_and_return(AbsenceKind.FLOATING).past_absences.get()
+    leave_and_return(AbsenceKind.LOST_CONTACT)
     correct_absence(absence=absence, back_on=back_on, because="登记有误", by=SEED)
+    assert list_absent(AbsenceKind.LOST_CONTACT) == [False, True, True, False]
     assert list_absent(AbsenceKind.FLOATING) == [False, on_first_day, False, False]

@@ -38,8 +38,11 @@ def test_only_the_last_change_is_undone():
     moving = person(home)
     for to, on in ((second, APRIL), (third, MAY)):
         transfer_member(person=moving, to=to, on=on, because="调动", by=SEED)
+    staying = person(second, starts_on=MAY)
     with pytest.raises(Refused, match="have changed again"):
         undo_membership_change(person=moving, on=APRIL, because="填错", by=SEED)
     for on in (MAY, APRIL):
         undo_membership_change(person=moving, on=on, because="填错", by=SEED)
     assert list(Membership.objects.filter(person=moving).values_list("organization", "ends_on")) == [(home.pk, None)]
+
+    assert list(staying.memberships.values_list("organization", "starts_on", "ends_on")) == [(second.pk, MAY, None)]

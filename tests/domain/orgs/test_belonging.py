@@ -15,18 +15,13 @@ from taizhang.domain.orgs.actions.memberships import (
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import Exemption, Group, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
-from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.factories.access import actor
 from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 BEFORE = DAY - timedelta(days=1)
 NUMBER = id_number(400)
-
-
-def refusal(code: str):
-    """The expectation of a refusal with a code."""
-    return pytest.raises(Refused, check=lambda error: error.code == code)
 
 
 def entry(cast, **more) -> PersonEntry:
@@ -67,25 +62,25 @@ def test_transferred_twice_on_one_day_only_the_last_branch_counts(cast):
     ],
 )
 def test_a_transfer_that_cannot_be_is_refused(cast, to, on, because, code):
-    with refusal(code):
+    with refused(code):
         transfer_member(person=cast.member.person, to=getattr(cast, to), on=on, because=because, by=SEED)
 
 
 def test_a_transfer_before_a_known_later_one_is_refused(cast):
     transfer_member(person=cast.member.person, to=cast.second, on=DAY, because="调动", by=SEED)
-    with refusal("orgs.later-membership"):
+    with refused("orgs.later-membership"):
         transfer_member(person=cast.member.person, to=cast.joint, on=date(2018, 2, 1), because="调动", by=SEED)
 
 
 def test_a_probationary_member_is_confirmed_after_a_year(cast):
     person = enter(cast, standing=Standing.PROBATIONARY, joined_on=date(2017, 5, 1), starts_on=date(2017, 5, 1))
-    with refusal("orgs.probation"):
+    with refused("orgs.probation"):
         confirm_member(person=person, on=date(2018, 4, 30), by=SEED)
     confirm_member(person=person, on=date(2018, 5, 1), by=SEED)
     standings = Membership.objects.filter(person=person).order_by("starts_on").values_list("standing", flat=True)
     assert list(standings) == ["probationary", "formal"]
     assert Person.objects.get(pk=person.pk).confirmed_on == date(2018, 5, 1)
-    with refusal("orgs.not-probationary"):
+    with refused("orgs.not-probationary"):
         confirm_member(person=person, on=DAY, by=SEED)
 
 
@@ -114,9 +109,9 @@ def test_an_exemption_names_its_ground_and_approver_and_no_diagnosis(cast):
 
 def test_nobody_is_exempt_twice_on_a_day(cast):
     exempt_person(person=cast.member.person, ground=Ground.ABROAD, starts_on=BEFORE, ends_on=DAY, by=SEED)
-    with refusal("orgs.exempt-already"):
+    with refused("orgs.exempt-already"):
         exempt_person(person=cast.member.person, ground=Ground.ARTICLE_23, starts_on=DAY, ends_on=None, by=SEED)
-    with refusal("orgs.exemption-backward"):
+    with refused("orgs.exemption-backward"):
         exempt_person(person=cast.member.person, ground=Ground.ARTICLE_23, starts_on=DAY, ends_on=BEFORE, by=SEED)
 
 
@@ -125,5 +120,5 @@ def test_a_lifted_exemption_holds_until_the_day_before(cast):
     lift_exemption(exemption=exemption, on=DAY, by=SEED)
     assert Exemption.objects.on(BEFORE).filter(person=cast.member.person).exists()
     assert not Exemption.objects.on(DAY).filter(person=cast.member.person).exists()
-    with refusal("orgs.exemption-ended"):
+    with refused("orgs.exemption-ended"):
         lift_exemption(exemption=exemption, on=DAY + timedelta(days=1), by=SEED)

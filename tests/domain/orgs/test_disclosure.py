@@ -39,8 +39,12 @@ def test_every_way_of_looking_counts_against_one_limit_a_day(settings):
         assert refusal.value.code == "orgs.reveal-daily"
     assert AuditEntry.objects.count() == looks
     look(second)
+
+    # Each user and each day has a limit of its own.
+    newcomer = orgs.person(branch)
     look(third, replace(OFFICER, person_id=uuid7()))
-    look(third, OFFICER.later(OFFICER.at + timedelta(days=1)))
+    look(newcomer, OFFICER.later(OFFICER.at + timedelta(days=1)))
+    look(orgs.person(branch), OFFICER.later(OFFICER.at - timedelta(days=1)))
 
 
 def test_a_ciphertext_copied_from_another_row_is_not_opened():

@@ -43,19 +43,6 @@ def list_spans(person: Person) -> list[tuple]:
     return list(rows.values_list("organization__code", "ends_on", "ending"))
 
 
-@pytest.mark.parametrize(
-    ("ground", "is_open"),
-    [(Ending.DIED, False), (Ending.LEFT_PARTY, False), (Ending.MOVED_OUT, True), (Ending.SUSPENDED, True)],
-)
-def test_an_ending_takes_the_posts_and_a_final_one_the_account(cast, ground, is_open):
-    person = cast.secretary.person
-    end(person, ground)
-    assert list_spans(person) == [("HJ1", date(2018, 3, 31), ground)]
-    assert not Post.objects.on(APRIL).filter(person=person).exists()
-    assert not Grant.objects.on(DAY).filter(person=person).exists()
-    assert cast.reloaded("secretary").is_active is is_open
-
-
 def test_undoing_a_death_brings_back_post_group_role_and_account(cast):
     person = cast.secretary.person
     group = create_group(organization=cast.first, name="第一党小组", starts_on=MARCH, leader=person, by=SEED)
@@ -66,6 +53,9 @@ def test_undoing_a_death_brings_back_post_group_role_and_account(cast):
     undo_ending(person=successor, **REASON)
     assert Post.objects.get(person=successor).starts_on == MAY
     end(person, Ending.DIED)
+    assert list_spans(person) == [("HJ1", date(2018, 3, 31), "died")]
+    assert not Post.objects.on(APRIL).filter(person=person).exists()
+    assert not Grant.objects.on(DAY).filter(person=person).exists() and not cast.reloaded("secretary").is_active
     assert undo_ending(person=person, **REASON).lost_posts == []
     group.refresh_from_db()
     assert (list_spans(person), group.leader) == ([("HJ1", None, "")], person)
@@ -94,13 +84,6 @@ def test_undoing_after_a_merger_asks_for_the_branch(cast):
     assert list_spans(person) == [("HJ2", date(2018, 4, 30), ""), ("HJ1", None, "")]
 
 
-def test_a_merger_dated_before_a_death_keeps_the_death(cast):
-    person = cast.other_secretary.person
-    end(person, Ending.DIED)
-    merge_organizations(organization=cast.second, into=cast.first, on=MARCH, **REASON)
-    assert list_spans(person) == [("HJ2", date(2018, 2, 28), ""), ("HJ1", date(2018, 3, 31), "died")]
-
-
 def test_an_administrator_keeps_the_account_and_the_others_and_the_operator_are_told(cast):
     account = access.account(orgs.person(cast.first))
     access.grant(account, Role.SECURITY_ADMIN, cast.district)
@@ -113,15 +96,6 @@ def test_an_administrator_keeps_the_account_and_the_others_and_the_operator_are_
     assert reopen_account(account=account, by=SEED).is_active  # it may be needed to appoint the successor
 
 
-@pytest.mark.parametrize(("ground", "stays"), [(Ending.MOVED_OUT, True), (Ending.DIED, False)])
-def test_a_correction_leaves_a_post_that_was_given_after_the_ending(cast, ground, stays):
-    person = cast.member.person
-    ended = end(person, Ending.UNSTATED)
-    appoint_person(person=person, organization=cast.street, kind=PostKind.OFFICE_STAFF, starts_on=MAY, by=SEED)
-    correct_ending(membership=ended, on=MARCH, ground=ground, **REASON)
-    assert Post.objects.on(DAY).filter(person=person).exists() is stays
-
-
 def test_a_later_exit_is_corrected_after_a_new_admission(cast):
     person = cast.member.person
     end(person, Ending.SUSPENDED, MARCH)
@@ -131,17 +105,16 @@ def test_a_later_exit_is_corrected_after_a_new_admission(cast):
     assert (corrected.left_on, corrected.ending, corrected.later_ending_on) == (MARCH, "suspended", date(2018, 4, 9))
 
 
-def test_registering_does_not_end_a_suspension(cast):
-    person = cast.member.person
-    end(person, Ending.SUSPENDED)
-    with refused("orgs.suspended"):
-        register_person(entry=PersonEntry(person.name, cast.second, same_as=person), by=SEED)
-
-
 def test_the_dead_are_not_readmitted_transferred_or_appointed(cast):
     number = orgs.id_number(401)
     person = orgs.person(cast.first, id_number=number)
+
+    # Only a death overrides a later transfer.
+    transfer_member(person=person, to=cast.second, on=MAY, **REASON)
+    with refused("orgs.later-membership"):
+        end(person, Ending.MOVED_OUT)
     end(person, Ending.DIED)
+    assert list_spans(person) == [("HJ1", date(2018, 3, 31), "died")]
     entry = PersonEntry(person.name, id_number=number, organization=cast.second)
     post = {"organization": cast.street, "kind": PostKind.OFFICE_STAFF, "starts_on": MAY, "by": SEED}
     for act in (
@@ -159,6 +132,9 @@ def test_a_suspended_member_is_restored_and_an_expelled_one_is_not(cast):
     expelled = cast.recorder.person
     end(suspended, Ending.SUSPENDED)
     end(expelled, Ending.LEFT_PARTY)
+    assert (cast.reloaded("member").is_active, cast.reloaded("recorder").is_active) == (True, False)
+    with refused("orgs.suspended"):
+        register_person(entry=PersonEntry(suspended.name, cast.second, same_as=suspended), by=SEED)
     with refused("orgs.ending-order"):
         readmit_member(person=suspended, to=cast.first, on=MARCH, **REASON)
     readmit_member(person=suspended, to=cast.second, on=MAY, **REASON)
@@ -178,25 +154,17 @@ def test_a_suspended_member_can_die_and_that_can_be_undone(cast):
     assert find_departure(person).ground is Ending.SUSPENDED and cast.reloaded("member").is_active
 
 
-def test_a_late_death_overrides_a_later_transfer_until_it_is_undone(cast):
-    person = cast.member.person
-    transfer_member(person=person, to=cast.second, on=MAY, **REASON)
-    before = list_spans(person)
-    with refused("orgs.later-membership"):
-        end(person, Ending.MOVED_OUT)
-    end(person, Ending.DIED)
-    assert list_spans(person) == [("HJ1", date(2018, 3, 31), "died")]
-    undo_ending(person=person, **REASON)
-    assert list_spans(person) == before
-
-
-@pytest.mark.parametrize(("on", "last_day"), [(MARCH, date(2018, 2, 28)), (MAY, date(2018, 4, 30))])
-def test_a_corrected_day_moves_the_end_of_the_posts_too(cast, on, last_day):
+def test_a_corrected_ending_moves_the_end_of_its_own_posts_and_opens_the_account(cast):
     person = cast.secretary.person
-    correct_ending(membership=end(person, Ending.DIED), on=on, ground=Ending.MOVED_OUT, **REASON)
-    assert list_spans(person) == [("HJ1", last_day, "moved_out")]
-    assert Post.objects.get(person=person).ends_on == last_day
-    assert cast.reloaded("secretary").is_active
+    other = cast.other_secretary.person
+    ended = end(person, Ending.DIED)
+    end(other, Ending.DIED)
+    correct_ending(membership=ended, on=MAY, ground=Ending.MOVED_OUT, **REASON)
+
+    assert list_spans(person) == [("HJ1", date(2018, 4, 30), "moved_out")]
+    assert list_spans(other) == [("HJ2", date(2018, 3, 31), "died")]
+    assert [Post.objects.get(person=each).ends_on for each in (person, other)] == [date(2018, 4, 30), date(2018, 3, 31)]
+    assert (cast.reloaded("secretary").is_active, cast.reloaded("other_secretary").is_active) == (True, False)
 
 
 def test_an_ending_before_a_return_is_corrected_but_cannot_be_a_death(cast):

@@ -15,18 +15,13 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.orgs.names import ancestors, placement, reviewer_of, reviewers_of
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
+from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 FEBRUARY = date(2018, 2, 1)
-
-
-def refusal(code: str):
-    """The expectation of a refusal with a code."""
-    return pytest.raises(Refused, check=lambda error: error.code == code)
 
 
 def test_paths_are_made_of_labels_from_the_top_down(cast):
@@ -62,9 +57,20 @@ def test_a_thousand_organisations_are_founded_in_a_fixed_number_of_queries(cast,
     assert AuditEntry.objects.filter(verb="orgs.found", organization_id__in=[each.pk for each in made]).count() == 60
 
 
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_what_cannot_be_founded_is_refused_and_nothing_is_written(cast):
+    values = {
+        "code": "NEW",
+        "name": "新支部",
+        "short_name": "新",
+        "kind": Kind.BRANCH,
+        "category": Category.COMMUNITY,
+        "founded_on": FOUNDED,
+        "parent": cast.community,
+    }
+    orgs.organization(Kind.COMMUNITY, under=cast.street, code="LATE", founded_on=DAY)
+    before = Organization.objects.count(), AuditEntry.objects.count()
+    good = OrganizationEntry("GOOD", "好支部", "好", Kind.BRANCH, Category.COMMUNITY, FOUNDED, cast.community)
+    cases = [
         ({"parent": "NOWHERE"}, "orgs.unknown-parent"),
         ({"parent": None}, "orgs.no-parent"),
         ({"code": "HJ1"}, "orgs.code-taken"),
@@ -81,36 +87,23 @@ def test_a_thousand_organisations_are_founded_in_a_fixed_number_of_queries(cast,
         ({"described": {"elected_on": date(2118, 1, 1)}}, "orgs.day"),
         ({"described": {"elected_on": "soon"}}, "orgs.wrong-value"),
         ({"described": {"label": "1"}}, "orgs.unknown-field"),
-    ],
-)
-def test_what_cannot_be_founded_is_refused_and_nothing_is_written(cast, changes, code):
-    values = {
-        "code": "NEW",
-        "name": "新支部",
-        "short_name": "新",
-        "kind": Kind.BRANCH,
-        "category": Category.COMMUNITY,
-        "founded_on": FOUNDED,
-        "parent": cast.community,
-    }
-    orgs.organization(Kind.COMMUNITY, under=cast.street, code="LATE", founded_on=DAY)
-    before = Organization.objects.count(), AuditEntry.objects.count()
-    good = OrganizationEntry("GOOD", "好支部", "好", Kind.BRANCH, Category.COMMUNITY, FOUNDED, cast.community)
-    with refusal(code):
-        create_organizations(entries=[good, OrganizationEntry(**{**values, **changes})], by=SEED)
-    assert (Organization.objects.count(), AuditEntry.objects.count()) == before
+    ]
+    for changes, code in cases:
+        with refused(code):
+            create_organizations(entries=[good, OrganizationEntry(**{**values, **changes})], by=SEED)
+        assert (Organization.objects.count(), AuditEntry.objects.count()) == before, changes
 
 
 def test_the_same_code_twice_in_one_list_is_refused(cast):
     entry = OrganizationEntry("TWICE", "支部", "", Kind.BRANCH, Category.COMMUNITY, FOUNDED, cast.community)
-    with refusal("orgs.code-taken"):
+    with refused("orgs.code-taken"):
         create_organizations(entries=[entry, entry], by=SEED)
 
 
 def test_nothing_is_founded_before_the_parent_moved_there(cast):
     street = orgs.street()
     move_organization(organization=cast.community, under=street, on=FEBRUARY, because="区划调整", by=SEED)
-    with refusal("orgs.later-change"):
+    with refused("orgs.later-change"):
         orgs.branch(cast.community, founded_on=date(2018, 1, 1))
     branch = orgs.branch(cast.community, founded_on=FEBRUARY)
     assert placement(branch, DAY).path.startswith(placement(street, DAY).path)

@@ -18,19 +18,14 @@ from taizhang.domain.orgs.actions.people import (
 from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Sex
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
+from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.factories.access import actor
 from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
 
 pytestmark = pytest.mark.slow
 NUMBER = id_number(400)
-
-
-def refusal(code: str):
-    """The expectation of a refusal with a code."""
-    return pytest.raises(Refused, check=lambda error: error.code == code)
 
 
 def entry(cast, **more) -> PersonEntry:
@@ -81,9 +76,10 @@ def test_the_same_entry_sent_twice_enters_one_person(cast):
     assert AuditEntry.objects.about(first.pk).count() == 1
 
 
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_what_cannot_be_right_is_refused_and_nothing_is_written(cast):
+    before = Person.objects.count(), AuditEntry.objects.count()
+    good = PersonEntry("好人", cast.second, starts_on=FOUNDED)
+    cases = [
         ({"name": "  "}, "orgs.no-name"),
         ({"name": "长" * 61}, "orgs.too-long"),
         ({"id_number": "41010319700101002"}, "identity.form"),
@@ -99,42 +95,39 @@ def test_the_same_entry_sent_twice_enters_one_person(cast):
         ({"starts_on": date(2118, 1, 1)}, "orgs.day"),
         ({"starts_on": date(1809, 1, 1)}, "orgs.day"),
         ({"address": "长" * 201}, "orgs.address"),
-    ],
-)
-def test_what_cannot_be_right_is_refused_and_nothing_is_written(cast, changes, code):
-    before = Person.objects.count(), AuditEntry.objects.count()
-    good = PersonEntry("好人", cast.second, starts_on=FOUNDED)
-    with refusal(code):
-        register_people(entries=[good, entry(cast, **changes)], by=SEED, allow_fictional=True)
-    assert (Person.objects.count(), AuditEntry.objects.count()) == before
+    ]
+    for changes, code in cases:
+        with refused(code):
+            register_people(entries=[good, entry(cast, **changes)], by=SEED, allow_fictional=True)
+        assert (Person.objects.count(), AuditEntry.objects.count()) == before, changes
 
 
 def test_an_invented_number_is_refused_outside_a_demonstration(cast):
-    with refusal("identity.fictional"):
+    with refused("identity.fictional"):
         register_person(entry=entry(cast), by=SEED)
 
 
 def test_people_do_not_belong_to_a_street_or_a_closed_branch(cast):
-    with refusal("orgs.takes-no-members"):
+    with refused("orgs.takes-no-members"):
         enter(cast, organization=cast.street)
     branch = orgs.branch(cast.street)
     close_organization(organization=branch, on=DAY, because="撤销", by=SEED)
-    with refusal("orgs.not-standing"):
+    with refused("orgs.not-standing"):
         enter(cast, organization=branch)
 
 
 def test_a_number_that_is_taken_is_refused_without_saying_where_its_holder_belongs(cast):
     enter(cast)
-    with refusal("orgs.id-taken") as refused:
+    with refused("orgs.id-taken") as refusal:
         enter(cast, name="别人", organization=cast.joint)
-    sentence = str(refused.value)
+    sentence = str(refusal.value)
     assert NUMBER not in sentence
     assert "汇金" not in sentence
     assert "曾小雨" not in sentence
 
 
 def test_a_number_that_stands_twice_in_a_list_is_refused(cast):
-    with refusal("orgs.id-twice"):
+    with refused("orgs.id-twice"):
         register_people(entries=[entry(cast), entry(cast, name="别人")], by=SEED, allow_fictional=True)
 
 
@@ -183,24 +176,22 @@ def test_of_a_correction_the_trail_keeps_which_items_and_of_private_ones_never_t
     }
 
 
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_a_wrong_correction_is_refused(cast):
+    cases = [
         ({"sort_key": "a"}, "orgs.unknown-field"),
         ({"born_on": date(2118, 1, 1)}, "orgs.day"),
         ({"registration": "vanished"}, "orgs.wrong-value"),
         ({"name": ""}, "orgs.wrong-value"),
         ({"id_number": "x"}, "identity.form"),
-    ],
-)
-def test_a_wrong_correction_is_refused(cast, changes, code):
-    with refusal(code):
-        update_person(person=cast.member.person, changes=changes, because="更正", by=SEED, allow_fictional=True)
+    ]
+    for changes, code in cases:
+        with refused(code):
+            update_person(person=cast.member.person, changes=changes, because="更正", by=SEED, allow_fictional=True)
 
 
 def test_nobody_is_given_the_number_of_another(cast):
     enter(cast)
-    with refusal("orgs.id-of-another"):
+    with refused("orgs.id-of-another"):
         update_person(
             person=cast.joint.memberships.first().person,
             changes={"id_number": NUMBER, "born_on": None, "sex": 0},
@@ -220,9 +211,9 @@ def test_a_revealed_item_is_told_and_the_act_is_kept_with_its_reason(cast):
 
 
 def test_nothing_is_revealed_without_a_reason_and_no_other_column(cast):
-    with refusal("orgs.reason"):
+    with refused("orgs.reason"):
         reveal_protected_field(person=cast.member.person, what="phone", because=" ", by=SEED)
-    with refusal("orgs.no-secret"):
+    with refused("orgs.no-secret"):
         reveal_protected_field(person=cast.member.person, what="search", because="好奇", by=SEED)
 
 
@@ -231,12 +222,6 @@ def test_of_a_day_only_the_month_may_be_known(cast):
     person = register_person(entry=entry(cast, **said), by=SEED, allow_fictional=True)
     assert (person.joined_on, str(person.joined), str(person.confirmed)) == (date(2001, 7, 1), "2001-07", "2002-07-01")
 
-
-@pytest.mark.parametrize("event", ["joined", "confirmed"])
-def test_a_whole_day_that_corrects_a_month_is_not_cut_to_the_month(cast, event):
-    months = {"joined_on": date(2001, 7, 1), "confirmed_on": date(2002, 7, 1)}
-    flags = {"joined_month_only": True, "confirmed_month_only": True}
-    person = register_person(entry=entry(cast, **months, **flags), by=SEED, allow_fictional=True)
-    day = months[f"{event}_on"].replace(day=16)
-    corrected = update_person(person=person, changes={f"{event}_on": day}, because="查阅档案", by=SEED)
-    assert str(getattr(corrected, event)) == day.isoformat()
+    # A whole day that corrects a month is not cut to the month.
+    corrected = update_person(person=person, changes={"joined_on": date(2001, 7, 16)}, because="查阅档案", by=SEED)
+    assert str(corrected.joined) == "2001-07-16"

@@ -48,9 +48,10 @@ def test_a_founding_entered_as_today_is_corrected_with_the_members_it_had(db):
 
 def test_a_later_founding_takes_its_members_along_unless_something_happened_before(db):
     branch = orgs.branch()
-    person = orgs.person(branch)
+    people = [orgs.person(branch), orgs.person(branch, starts_on=DAY), orgs.person()]
     correct_founding_day(organization=branch, on=YESTERDAY, because="录入有误", by=SEED)
-    assert Membership.objects.get(person=person).starts_on == YESTERDAY
+    assert [each.memberships.get().starts_on for each in people] == [YESTERDAY, DAY, FOUNDED]
+    assert first(people[2].memberships.get().organization).starts_on == FOUNDED
     street = orgs.street()
     orgs.branch(street)
     with pytest.raises(Refused, check=lambda error: error.code == "orgs.lived-before"):

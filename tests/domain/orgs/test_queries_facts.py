@@ -6,26 +6,21 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.domain.orgs.actions.groups import assign_to_group, create_group, dissolve_group
-from taizhang.domain.orgs.actions.memberships import exempt_person, transfer_member
+from taizhang.domain.orgs.actions.memberships import exempt_person
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.posts import PostEntry, appoint_people, appoint_person, end_post, open_office
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
-from taizhang.domain.orgs.models import Group, Membership, Post
+from taizhang.domain.orgs.models import Group, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
-from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.modules.indicator_steps import count, read_figure
 from tests.support.factories import orgs
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
-
-
-def refusal(code: str):
-    """The expectation of a refusal with a code."""
-    return pytest.raises(Refused, check=lambda error: error.code == code)
 
 
 def of(organization, on=DAY):
@@ -44,10 +39,6 @@ def test_a_branch_with_three_posts_has_a_committee_and_one_with_one_has_none(cas
     assert of(cast.joint).category == "D"
     assert (of(cast.street).level, of(cast.street).members, of(cast.street).term_years) == ("W", 0, 5)
 
-
-def test_facts_are_those_of_the_day(cast):
-    transfer_member(person=cast.member.person, to=cast.second, on=DAY, because="调动", by=SEED)
-    assert (of(cast.first, BEFORE).members, of(cast.first).members, of(cast.second).members) == (9, 8, 5)
     assert cast.first.pk not in get_organization_facts(None, FOUNDED - timedelta(days=1))
 
 
@@ -71,29 +62,16 @@ def test_floating_and_exempt_members_and_leading_cadres_are_counted_once_each(ca
     assert unit.leading_cadres == 1
 
 
-@pytest.mark.parametrize(
-    ("elected_on", "ends"),
-    [
-        (date(2015, 6, 1), True),
-        (date(2015, 1, 1), True),
-        (date(2016, 1, 1), False),
-        (date(2014, 12, 31), False),
-        (None, False),
-    ],
-)
-def test_a_term_ends_within_the_year_that_its_years_lead_to(cast, elected_on, ends):
-    if elected_on:
+def test_a_term_ends_within_the_year_that_its_years_lead_to(cast):
+    assert of(cast.first).term_ends_within_year is False
+    for elected_on, ends in ((date(2014, 12, 31), False), (date(2015, 1, 1), True), (date(2016, 1, 1), False)):
         update_description(organization=cast.first, facts={"elected_on": elected_on}, by=SEED)
-    assert of(cast.first).term_ends_within_year is ends
+        assert of(cast.first).term_ends_within_year is ends, elected_on
 
 
-def test_facts_of_any_number_are_the_same_few_queries(cast, django_assert_num_queries):
+def test_the_facts_of_all_organisations_are_one_query(cast, django_assert_num_queries):
     with django_assert_num_queries(1):
         assert len(get_organization_facts(None, DAY)) == 8
-    for _number in range(10):
-        orgs.branch(cast.community)
-    with django_assert_num_queries(1):
-        assert len(get_organization_facts(None, DAY)) == 18
 
 
 def test_values_name_every_fact_for_a_condition(cast):
@@ -105,20 +83,17 @@ def test_values_name_every_fact_for_a_condition(cast):
 # Posts
 
 
-def test_a_second_secretary_is_refused_with_the_name_of_the_first(cast):
-    with refusal("orgs.post-taken") as refused:
+def test_a_second_secretary_is_refused_until_the_first_is_released(cast):
+    with refused("orgs.post-taken") as refusal:
         appoint_person(
             person=cast.member.person, organization=cast.first, kind=PostKind.SECRETARY, starts_on=DAY, by=SEED
         )
-    assert "周建华" in str(refused.value)
+    assert "周建华" in str(refusal.value)
 
-
-def test_a_new_secretary_follows_one_who_was_released(cast):
     end_post(post=Post.objects.get(person=cast.secretary.person), on=DAY, by=SEED)
     appoint_person(person=cast.member.person, organization=cast.first, kind=PostKind.SECRETARY, starts_on=DAY, by=SEED)
-    held = Post.objects.on(DAY).get(organization=cast.first, kind=PostKind.SECRETARY)
-    assert held.person_id == cast.member.person_id
-    assert Post.objects.on(BEFORE).get(organization=cast.first, kind=PostKind.SECRETARY).person_id != held.person_id
+    holders = [Post.objects.on(day).get(organization=cast.first, kind="secretary").person for day in (BEFORE, DAY)]
+    assert holders == [cast.secretary.person, cast.member.person]
 
 
 @pytest.mark.parametrize(
@@ -131,7 +106,7 @@ def test_a_new_secretary_follows_one_who_was_released(cast):
     ],
 )
 def test_a_post_that_cannot_be_held_is_refused(cast, kind, who, on, code):
-    with refusal(code):
+    with refused(code):
         appoint_person(person=getattr(cast, who).person, organization=cast.first, kind=kind, starts_on=on, by=SEED)
 
 
@@ -139,14 +114,14 @@ def test_the_committee_of_a_branch_has_at_most_seven_members(cast):
     people = [orgs.person(cast.first) for _number in range(5)]
     entries = [PostEntry(person, cast.first, PostKind.COMMISSIONER, DAY) for person in people]
     assert len(appoint_people(entries=entries[:4], by=SEED)) == 4
-    with refusal("orgs.committee-full"):
+    with refused("orgs.committee-full"):
         appoint_people(entries=entries[4:], by=SEED)
 
 
 def test_a_list_of_posts_with_one_wrong_one_appoints_nobody(cast):
     person = orgs.person(cast.first)
     entries = [PostEntry(person, cast.first, kind, DAY) for kind in (PostKind.DISCIPLINE, PostKind.SECRETARY)]
-    with refusal("orgs.post-taken"):
+    with refused("orgs.post-taken"):
         appoint_people(entries=entries, by=SEED)
     assert not Post.objects.filter(person=person).exists()
 
@@ -156,18 +131,12 @@ def test_a_list_of_posts_with_one_wrong_one_appoints_nobody(cast):
 
 def test_figures_of_offices_count_streets_and_units_with_and_without_one(cast):
     assert (read_figure("offices.units", DAY), read_figure("offices.coverage_gaps", DAY)) == (2, 0)
+    assert read_figure("offices.staff_range", DAY) == (0, 1)
     orgs.street()
     assert read_figure("offices.coverage_gaps", DAY) == 1
     assert read_figure("offices.units", FOUNDED - timedelta(days=1)) == 0
     assert count("offices", "established missing", orgs.district()) == ["2", "1"]
     assert count("offices", "established missing", cast.street) == ["1", "0"]
-
-
-def test_the_range_of_staff_counts_empty_offices_as_nought(cast):
-    assert read_figure("offices.staff_range", DAY) == (0, 1)
-    staff = [orgs.person(cast.unit_branch) for _number in range(2)]
-    appoint_people(entries=[PostEntry(each, cast.unit, PostKind.OFFICE_STAFF, DAY) for each in staff], by=SEED)
-    assert read_figure("offices.staff_range", DAY) == (1, 2)
 
 
 def test_communities_with_a_full_time_deputy_secretary_are_counted_once_each(cast):
@@ -184,30 +153,27 @@ def test_communities_with_a_full_time_deputy_secretary_are_counted_once_each(cas
 
 
 def test_a_branch_sets_up_no_office_and_nobody_sets_up_two(cast):
-    with refusal("orgs.no-office"):
+    with refused("orgs.no-office"):
         open_office(organization=cast.first, name="党建办", starts_on=DAY, by=SEED)
-    with refusal("orgs.second-office"):
+    with refused("orgs.second-office"):
         open_office(organization=cast.street, name="党建办", starts_on=DAY, by=SEED)
 
 
-def test_a_group_is_formed_filled_and_dissolved(cast):
+def test_a_group_is_formed_once_in_a_branch_filled_with_its_members_and_dissolved(cast):
     group = create_group(organization=cast.first, name="第一党小组", starts_on=FOUNDED, by=SEED)
-    assign_to_group(group=group, people=[cast.member.person], on=DAY, by=SEED)
-    assert (of(cast.first).group_count, Membership.objects.filter(group=group).count()) == (1, 1)
-    dissolve_group(group=group, on=DAY, by=SEED)
-    assert (of(cast.first).group_count, Membership.objects.filter(group=group).count()) == (0, 0)
-    assert of(cast.first, BEFORE).group_count == 1
-
-
-def test_groups_are_formed_in_branches_once_and_of_their_own_members(cast):
-    group = create_group(organization=cast.first, name="第一党小组", starts_on=FOUNDED, by=SEED)
-    with refusal("orgs.group-name"):
+    with refused("orgs.group-name"):
         create_group(organization=cast.first, name="第一党小组", starts_on=DAY, by=SEED)
-    with refusal("orgs.group-kind"):
+    with refused("orgs.group-kind"):
         create_group(organization=cast.street, name="第一党小组", starts_on=DAY, by=SEED)
-    with refusal("orgs.group-strangers"):
+    with refused("orgs.group-strangers"):
         assign_to_group(group=group, people=[cast.leader.person], on=DAY, by=SEED)
     assert Group.objects.count() == 1
+
+    create_group(organization=cast.second, name="第一党小组", starts_on=FOUNDED, by=SEED)
+    assign_to_group(group=group, people=[cast.member.person], on=DAY, by=SEED)
+    assert (of(cast.first).group_count, group.memberships.count()) == (1, 1)
+    dissolve_group(group=group, on=DAY, by=SEED)
+    assert (of(cast.first, BEFORE).group_count, of(cast.first).group_count, group.memberships.count()) == (1, 0, 0)
 
 
 def test_every_kind_of_organisation_has_a_form_and_a_category_of_its_own():

@@ -30,20 +30,23 @@ def names(words: str, paths=("/",), on=DAY) -> set[str]:
     return {hit.name for hit in search(words, paths=paths, on=on)}
 
 
-@pytest.mark.parametrize("words", ["汇金社区", "hjsq", "HJSQ", "huijinshequ", "ｈｊｓｑ", " hjsq ", "金社"])
-def test_a_community_is_found_by_characters_pinyin_and_initials(cast, words):
-    assert "中共二七区汇金社区委员会" in names(words)
+def test_a_community_is_found_by_characters_pinyin_and_initials(cast):
+    for words in ["汇金社区", "hjsq", "HJSQ", "huijinshequ", "ｈｊｓｑ", " hjsq ", "金社"]:
+        assert "中共二七区汇金社区委员会" in names(words), words
 
 
-@pytest.mark.parametrize("words", ["周建华", "zjh", "zhoujianhua", "ZhouJian"])
-def test_a_person_is_found_with_the_branch(cast, words):
-    hits = [hit for hit in search(words, paths=["/"], on=DAY) if hit.kind == "person"]
-    assert [(hit.name, hit.where, hit.code) for hit in hits] == [("周建华", "汇金社区第一支部", "HJ1")]
+def test_a_person_is_found_with_the_branch(cast):
+    for words in ["周建华", "zjh", "zhoujianhua", "ZhouJian"]:
+        hits = [hit for hit in search(words, paths=["/"], on=DAY) if hit.kind == "person"]
+        assert [(hit.name, hit.where, hit.code) for hit in hits] == [("周建华", "汇金社区第一支部", "HJ1")], words
 
 
 def test_a_surname_with_its_own_reading_is_found_by_that_reading(cast):
     assert "单国强" in names("shanguoqiang")
     assert "单国强" not in names("danguoqiang")
+
+    orgs.person(cast.first, name="覃测")
+    assert names("qince") == names("tance") == {"覃测"}
 
 
 def test_every_word_must_be_found(cast):
@@ -55,21 +58,17 @@ def test_an_organisation_is_found_by_its_code(cast):
     assert "汇金社区第一支部" in names("hj1")
 
 
-@pytest.mark.parametrize("words", ["", "   ", "%", "_", "' OR 1=1"])
-def test_nothing_and_wild_cards_find_nothing(cast, words):
-    assert names(words) == set()
+def test_nothing_and_wild_cards_find_nothing(cast):
+    for words in ["", "   ", "%", "_", "' OR 1=1"]:
+        assert names(words) == set(), words
 
 
-def test_a_secretary_finds_nobody_of_another_branch(cast):
-    paths = scope(cast.secretary, Permission.PEOPLE_VIEW, on=DAY).paths
-    assert names("周建华", paths) == {"周建华"}
-    assert names("陈玉梅", paths) == set()
-    assert names("汇金", paths) == {"汇金社区第一支部"}
-
-
-def test_a_path_given_as_text_opens_everything_below_it(cast):
+def test_a_search_finds_only_what_stands_below_its_paths(cast):
     assert names("支部", [placement(cast.unit, DAY).path]) == {"区教育局机关支部"}
     assert names("支部", []) == set()
+
+    paths = scope(cast.secretary, Permission.PEOPLE_VIEW, on=DAY).paths
+    assert [names(words, paths) for words in ("周建华", "陈玉梅", "汇金")] == [{"周建华"}, set(), {"汇金社区第一支部"}]
 
 
 def test_a_search_is_three_queries_at_most(cast, django_assert_num_queries):
@@ -128,27 +127,20 @@ def person(name: str) -> Person:
     return orgs.person(Organization.objects.get(code="HJ1"), name=name)
 
 
-@pytest.mark.parametrize(
-    "words",
-    [
+def test_a_transcribed_name_is_found_with_any_dot_without_one_and_in_traditional_characters(cast):
+    orgs.person(cast.first, name="古丽米热・艾合买提")
+    cases = [
         *("古丽米热·艾合买提", "古丽米热•艾合买提", "古丽米热.艾合买提", "古丽米热 艾合买提", "古丽米热艾合买提"),
         *("古麗米熱", "gulimireaihemaiti", "glmrahmt", "GLMRA"),
-    ],
-)
-def test_a_transcribed_name_is_found_with_any_dot_without_one_and_in_traditional_characters(cast, words):
-    orgs.person(cast.first, name="古丽米热・艾合买提")
-    assert names(words) == {"古丽米热·艾合买提"}
+    ]
+    for words in cases:
+        assert names(words) == {"古丽米热·艾合买提"}, words
 
 
-@pytest.mark.parametrize("words", ["刘德测", "劉德測", "liudece", "ldc", "刘 德测"])
-def test_a_traditional_name_is_shown_as_written_and_found_either_way(cast, words):
+def test_a_traditional_name_is_shown_as_written_and_found_either_way(cast):
     orgs.person(cast.first, name="劉德測")
-    assert names(words) == {"劉德測"}
-
-
-def test_a_surname_with_two_readings_is_found_by_both(cast):
-    orgs.person(cast.first, name="覃测")
-    assert names("qince") == names("tance") == {"覃测"}
+    for words in ["刘德测", "劉德測", "liudece", "ldc", "刘 德测"]:
+        assert names(words) == {"劉德測"}, words
 
 
 def test_what_was_stored_before_names_had_a_normal_form_is_derived_anew(cast):

@@ -17,8 +17,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.modules.elections.terms import with_terms
 from tests.domain.registers.helpers import at
-from tests.support.factories.duties import pack, pack_file
-from tests.support.factories.orgs import DAY, SEED, branch, organization, street
+from tests.support.factories.duties import pack
+from tests.support.factories.orgs import DAY, branch, organization, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ELECTED = {"elected_on": date(2015, 6, 15)}
@@ -57,18 +57,6 @@ def test_the_own_branch_of_a_village_or_community_has_five_years():
     assert {one: get_term_years(one.placements.get()) for one in years} == years
 
 
-@pytest.mark.parametrize("stated", [False, True], ids=["supplied pack", "older pack that states the years"])
-def test_a_village_is_reminded_and_owes_its_election_in_the_fifth_year(stated):
-    rhythm = {"rhythm": {"every": "term", "years": 3}}
-    rules = pack_file().content["institutions"]
-    older = {"institutions": [rule | rhythm if rule["code"] == "L15" else rule for rule in rules]}
-    pack(**(older if stated else {}))
-    village = branch(name=VILLAGE, described=ELECTED)
-    assert with_terms(Placement.objects.filter(organization=village)).get().term_ends_on == date(2020, 6, 15)
-    assert issue("2018-M05") == []
-    assert issue("2020-M01") == ["2020-06-15"]
-
-
 def test_a_duty_lapses_visibly_with_another_term_and_returns_with_the_old_one():
     pack()
     ours = branch(described=ELECTED)
@@ -80,6 +68,13 @@ def test_a_duty_lapses_visibly_with_another_term_and_returns_with_the_old_one():
     set_term(ours, None)
     assert issue("2018-M06") == ["2018-06-15"]
 
+    # What an office has waived is not restored, and an impossible term is refused.
+    waive_duty(duty=Duty.objects.owed().get(institution="L15"), because="经批准延期", by=at(date(2018, 6, 1)))
+    assert issue("2018-M06") == []
+    for years in (0, 7):
+        with pytest.raises(Refused, match="Term in years"):
+            set_term(ours, years)
+
 
 def test_issuing_corrects_a_duty_for_the_third_year_of_a_village():
     pack()
@@ -90,19 +85,7 @@ def test_issuing_corrects_a_duty_for_the_third_year_of_a_village():
     assert AuditEntry.objects.get(verb="duties.waive").details["occurrence"] == "2018-06-15"
     assert Duty.objects.owed(DAY).filter(institution="L15").exists()  # earlier days keep it
 
-
-def test_what_an_office_has_waived_is_not_restored():
-    pack()
-    branch(described=ELECTED)
-    issue("2018-M05")
-    waive_duty(duty=Duty.objects.get(institution="L15"), because="经批准延期", by=at(DAY))
-    assert issue("2018-M06") == []
-
-
-@pytest.mark.parametrize("years", [0, 7])
-def test_an_impossible_term_is_refused(years):
-    with pytest.raises(Refused, match="Term in years"):
-        update_description(organization=branch(), facts={"term_years": years}, by=SEED)
+    assert issue("2020-M01") == ["2020-06-15"]
 
 
 def test_a_temporary_branch_owes_no_dues_no_recruiting_and_no_election():

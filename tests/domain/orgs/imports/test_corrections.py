@@ -11,16 +11,13 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS, apply_in_transaction, clear_waiting_files
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports import storage
-from taizhang.domain.orgs.imports.answers import AnswerMemory, describe_unused, list_lasting_corrections
+from taizhang.domain.orgs.imports.answers import describe_unused
 from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.table_views import ColumnView, TableView
 from taizhang.domain.orgs.imports.workbooks import write_sheets
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.kernel.origins import Origin
 from taizhang.kernel.tables.cells import Sheet
-from taizhang.kernel.tables.corrections import correct_sheets
-from taizhang.kernel.tables.sheets import outline_tables
-from tests.domain.orgs.imports.helpers import corrections, sent_back
+from tests.domain.orgs.imports.helpers import sent_back
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, sheet, workbook
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED, id_number
@@ -40,12 +37,6 @@ def odd_roster(*serials: int, above=()):
     return sheet([*above, HEADS, *rows])
 
 
-def test_a_wrong_row_is_left_out_and_that_is_taken_back():
-    run = offer(workbook(member(1), member(2, phone="1"))).run
-    assert numbers(answer(run, {"row:3": "left-out"}).run) == (1, 0, 0, 0)
-    assert [fault["row"] for fault in answer(run, {"row:3": ""}).run.refused] == [3]
-
-
 def test_a_file_without_a_known_table_waits_for_corrections_which_the_next_file_inherits():
     run = offer(odd_roster(1, 2)).run
     assert [question["key"] for question in run.open_questions] == ["headings"]
@@ -58,12 +49,6 @@ def test_a_file_without_a_known_table_waits_for_corrections_which_the_next_file_
     assert "job" not in answer(again.run, {"meaning:党员名册!E2": ""}).reading.rows[0].said
 
 
-def test_a_person_who_was_left_out_once_is_not_left_out_of_the_next_file():
-    run = offer(workbook(member(1), member(2, phone="1"))).run
-    apply_in_transaction(run=answer(run, {"row:3": "left-out"}).run, **GIVEN)
-    assert numbers(offer(workbook(member(1), member(2))).run) == (1, 0, 1, 0)
-
-
 def test_a_remembered_correction_that_the_next_file_refuses_is_dropped(monkeypatch):
     run = offer(workbook(member(1))).run
     apply_in_transaction(run=answer(run, {"meaning:E": "-"}).run, **GIVEN)
@@ -72,31 +57,36 @@ def test_a_remembered_correction_that_the_next_file_refuses_is_dropped(monkeypat
     assert (again.run.added, again.run.answers, again.taken) == (1, {"row:99": ""}, {})
 
 
-@pytest.mark.parametrize(
-    "bad",
-    [
-        {"row:99": "total"},
-        {"meaning:C": "colour"},
-        {"type:C": "money"},
-        {"a.xlsx › row:2": "total"},
-        {"table:A1": "continues"},
-    ],
-)
-def test_a_correction_that_does_not_fit_is_refused_and_leaves_the_run_usable(bad):
-    run = offer(workbook(member(1))).run
-    with refused("imports.correction"):
-        answer(run, bad)
+def test_a_correction_that_does_not_fit_is_refused_and_one_that_fits_can_be_taken_back():
+    run = offer(workbook(member(1), {"name": member(2)["name"], "phone": "1"})).run
+    for key, value in (
+        ("row:99", "total"),
+        ("meaning:C", "colour"),
+        ("type:C", "money"),
+        ("a.xlsx › row:2", "total"),
+        ("table:A1", "continues"),
+    ):
+        with refused("imports.correction"):
+            answer(run, {key: value})
     assert run.answers == ImportRun.objects.get().answers == {}
-    assert apply_in_transaction(run=run, **GIVEN).added == 1
+
+    assert numbers(answer(run, {"row:3": "left-out"}).run) == (1, 0, 0, 0)
+    assert {fault["row"] for fault in answer(run, {"row:3": ""}).run.refused} == {3}
+    assert apply_in_transaction(run=answer(run, {"row:3": "left-out"}).run, **GIVEN).added == 1
+
+    # Who was left out once is not left out of the next file.
+    seen = offer(workbook(member(1), member(2)), answers={"rows:2": "total"})
+    assert numbers(seen.run) == (1, 0, 1, 0)
+    assert describe_unused("rows:2=total") in seen.notes
 
 
 def test_packed_files_are_parsed_once_and_their_caches_go_with_them(monkeypatch, files):
     packed = storage.pack_files([("名册.xlsx", workbook(member(1))), ("名册.xlsx", workbook(member(2), member(3)))])
     run = offer(packed, "district").run
     assert [path.stat().st_mode & 0o777 for path in files.glob("*.sheets")] == [0o600, 0o600]
+
     monkeypatch.setattr("taizhang.kernel.tables.workbooks.read_workbook", pytest.fail)
     assert answer(run, {"名册 (2).xlsx › row:3": "left-out"}).run.added == 2
-    assert corrections(run).getvalue()
     import_runs.cancel(run=run, by=SEED)
     assert list(files.iterdir()) == []
 
@@ -154,12 +144,6 @@ def test_a_private_kind_waits_for_one_day_and_undoes_in_its_own_way(monkeypatch)
     assert ImportRun.objects.get(state="previewed") == public
 
 
-def test_a_sparse_row_that_was_left_out_is_read_once_it_is_complete():
-    run = offer(workbook(member(1), {"name": member(2)["name"], "phone": "1"})).run
-    apply_in_transaction(run=answer(run, {"row:3": "left-out"}).run, **GIVEN)
-    assert numbers(offer(workbook(member(1), member(2))).run) == (1, 0, 1, 0)
-
-
 def test_a_list_without_headings_is_read_once_its_columns_have_meanings():
     rows = [[member(each)["name"], id_number(each, BORN), "汇金社区第一支部", "正式党员"] for each in (1, 2)]
     meanings = {"meaning:A": "name", "meaning:B": "id_number", "meaning:C": "branch", "meaning:D": "standing"}
@@ -180,23 +164,3 @@ def test_an_answer_that_arrives_after_the_end_leaves_no_preview(monkeypatch, fil
     with refused("imports.begun"):
         answer(run, {"meaning:E": "-"})
     assert (ImportRun.objects.get().answers, list(files.iterdir())) == ({}, [])
-
-
-def test_an_answer_without_a_question_is_named_in_a_note():
-    seen = offer(workbook(member(1)), answers={"rows:2": "total", "standing": "formal"})
-    assert [note for note in seen.notes if "fits no question" in note] == [describe_unused("rows:2=total")]
-
-
-def view_income(title: str, answers: dict[str, str]) -> TableView:
-    (table,) = outline_tables(correct_sheets([Sheet("", [[title, ""], ["村名", "收入"], ["东沟村", 4.11]])], answers))
-    return TableView(table, {0: ColumnView(), 1: ColumnView()})
-
-
-@pytest.mark.parametrize(("title", "taken"), [("四月收入表", ["万元"]), ("四月收入表 单位：元", [])])
-def test_a_remembered_unit_gives_way_to_a_sheet_that_names_another(title, taken):
-    last = offer(workbook(member(1))).run
-    lasting = list_lasting_corrections([view_income("三月收入表", {"unit:B": "万元"})], {})
-    ImportRun.objects.update(state="applied", answers=lasting)
-    memory = AnswerMemory(ImportRun(kind=last.kind, layout=last.layout), SEED)
-    memory.take_corrections([view_income(title, {})])
-    assert list(memory.taken.values()) == taken

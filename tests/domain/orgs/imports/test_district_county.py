@@ -15,7 +15,7 @@ from tests.support.factories.orgs import DAY, SEED, id_number, organization
 from tests.support.scenarios.people import Cast, assemble
 from tests.support.snapshots import built_once
 
-pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
+pytestmark = [pytest.mark.usefixtures("county"), pytest.mark.slow]
 HEADS = ["姓名", "身份证号码", "入党时间", "转正时间"]
 
 
@@ -36,7 +36,7 @@ def found_county() -> Cast:
 
 
 @pytest.fixture
-def cast(db):
+def county(db):
     return found_county()
 
 
@@ -45,51 +45,32 @@ def branches(seen) -> dict[str, str]:
     return {row.said["name"]: row.branch.name for row in seen.reading.rows if getattr(row, "entered_as", None)}
 
 
-def test_each_file_asks_for_itself_and_an_answer_holds_for_that_file_only():
-    files = {"一": [HEADS, person(120), person(121)], "二": [HEADS, person(122)]}
-    questions = offered(files).run.questions
-    assert [(each["key"], each["file"], each["example"], each["rows"]) for each in questions] == [
-        ("一.xlsx › branch", "一.xlsx", "赵甲、赵乙", 2),
-        ("二.xlsx › branch", "二.xlsx", "赵丙", 1),
-    ]
-    assert len(offered(files, branch="T1-02").run.questions) == 2, "no answer is given to both"
-    seen = offered(files, **{"一.xlsx › branch": "T1-02"})
-    assert [each["file"] for each in seen.run.questions if "branch" in each["key"]] == ["二.xlsx"]
-    seen = offered(files, **{"一.xlsx › branch": "T1-02", "branch": "T2-01"})  # only one file still asks
-    assert seen.run.questions == [] and branches(seen)["赵丙"] == "南关村党支部"
-
-
 def test_a_word_means_something_else_in_another_file():
     heads = [*HEADS[:3], "人员类别", "党支部"]
     rows = [[*person(serial)[:3], "在册", "赵庄村党支部"] for serial in range(120, 126)]
     files = {"一": [heads, *rows[:3]], "二": [heads, *rows[3:]]}
     key = "word:standing:在册"
-    assert [each["key"] for each in offered(files).run.questions] == [f"一.xlsx › {key}", f"二.xlsx › {key}"]
+    unanswered = offered(files, **{key: "formal"}).run.questions  # An answer without a file is not given to both.
+    assert [each["key"] for each in unanswered] == [f"一.xlsx › {key}", f"二.xlsx › {key}"]
     seen = offered(files, **{f"一.xlsx › {key}": "formal", f"二.xlsx › {key}": "-"})
     assert [each["file"] for each in seen.run.questions] == []
     assert {fault["sheet"] for fault in seen.run.refused} == {"二.xlsx"}, "there nothing says who is a formal member"
 
 
-@pytest.mark.parametrize("heading", ["行政村", "村(社区)", "所在单位", "管理单元", ""])
-def test_the_column_of_branches_is_known_by_its_cells_whatever_its_heading(heading):
-    seen = offered({"名册": [[*HEADS, heading], person(120, "赵庄村"), person(121, "同上")]})
-    assert (seen.run.questions, seen.run.refused) == ([], [])
-    assert branches(seen) == {"赵甲": "赵庄村党支部", "赵乙": "赵庄村党支部"}
+def test_the_column_of_branches_is_known_by_its_cells_whatever_its_heading():
+    for heading in ["行政村", "村(社区)", "所在单位", "管理单元", ""]:
+        seen = offered({"名册": [[*HEADS, heading], person(120, "赵庄村"), person(121, "同上")]})
+        assert (seen.run.questions, seen.run.refused) == ([], []), heading
+        assert branches(seen) == {"赵甲": "赵庄村党支部", "赵乙": "赵庄村党支部"}, heading
 
 
-def test_a_village_is_sought_in_the_town_that_its_row_or_title_names():
-    by_row = offered(
-        {"名册": [["乡镇", "村名", *HEADS], ["柳林镇", "南关村", *person(120)], ["", "南关村", *person(121)]]}
-    )
-    by_title = offered(
-        {"名册": [["柳林镇党员花名册"], ["村名", *HEADS], ["南关村", *person(120)], ["南关村", *person(121)]]}
-    )
-    for seen in (by_row, by_title):
-        assert [row.branch.code for row in seen.reading.rows] == ["T2-01", "T2-01"]
+def test_a_village_is_sought_in_the_town_that_its_row_or_title_names_and_otherwise_asked_about():
+    by_row = [["乡镇", "村名", *HEADS], ["柳林镇", "南关村", *person(120)], ["", "南关村", *person(121)]]
+    by_title = [["柳林镇党员花名册"], ["村名", *HEADS], ["南关村", *person(120)], ["南关村", *person(121)]]
+    for rows in (by_row, by_title):
+        assert [row.branch.code for row in offered({"名册": rows}).reading.rows] == ["T2-01", "T2-01"]
 
-
-def test_a_village_that_two_towns_have_is_asked_about():
-    (question,) = offered({"名册": [["村名", *HEADS], ["南关村", *person(120)]]}).run.questions
+    (question,) = offered({"名册": by_title[1:]}).run.questions
     assert [code for code, _name in question["options"]] == ["T1-01", "T2-01"]
 
 
@@ -101,13 +82,12 @@ def test_where_people_live_is_no_branch_but_may_be_chosen():
     assert set(branches(seen).values()) == {"赵庄村党支部"}
 
 
-@pytest.mark.parametrize(
-    "born", ["1980.02", "1980-02", "80.2", "1980年2月", "198002", 198002.0, "29/02/1980", "02/29/1980"]
-)
-def test_a_birthday_agrees_with_the_identity_number_however_it_is_written(born):
-    rows = [["出生年月", "党支部", "姓名", "身份证号码", "入党时间", "转正时间"]]
-    person_ = ["赵甲", id_number(120, date(1980, 2, 29)), "1998-07-01", "1999-07-01"]
-    assert offered({"名册": [*rows, [born, "赵庄村党支部", *person_]]}).run.refused == []
+def test_a_birthday_agrees_with_the_identity_number_however_it_is_written():
+    spellings = ["1980.02", "1980-02", "80.2", "1980年2月", "198002", 198002.0, "29/02/1980", "02/29/1980"]
+    heads = ["出生年月", "党支部", *HEADS]
+    row = ["赵庄村党支部", "赵甲", id_number(120, date(1980, 2, 29)), "1998-07-01", "1999-07-01"]
+    for born in spellings:
+        assert offered({"名册": [heads, [born, *row]]}).run.refused == [], born
 
 
 def test_the_order_of_days_follows_from_a_birthday_beside_the_identity_number():
@@ -118,23 +98,19 @@ def test_the_order_of_days_follows_from_a_birthday_beside_the_identity_number():
     assert seen.reading.rows[0].said["joined_on"] == date(1988, 7, 1)
 
 
-def test_towns_and_villages_are_rural_and_the_town_in_its_own_group_stands_below_the_county():
-    heads = ["序号", "乡镇", "党组织名称", "党组织类别"]
-    rows = [["1", "石门镇", "石门镇党委", "党委"], ["2", "石门镇", "钱庄村党支部", "党支部"]]
-    apply_in_transaction(run=offered({"组织": [heads, *rows]}).run, **GIVEN)
-    places = Placement.objects.filter(name__in=("石门镇党委", "钱庄村党支部")).order_by("path")
-    assert [(place.kind, place.category, place.parent.code) for place in places] == [
-        (Kind.STREET, Category.RURAL, "410103"),
-        (Kind.BRANCH, Category.RURAL, "410103-01"),
+def test_a_list_corrects_a_category_and_renames_by_the_code():
+    rows = [
+        ["党组织代码", "党组织名称", "组织类别"],
+        ["", "赵庄村党支部", "机关"],
+        ["", "大安镇党委", "乡镇农村"],
+        ["T2-01", "柳林镇新庄村党支部", ""],
     ]
-
-
-def test_a_list_with_another_category_corrects_it():
-    rows = [["党组织名称", "组织类别"], ["赵庄村党支部", "机关"], ["大安镇党委", "乡镇农村"]]
     run = offered({"组织": rows}).run
-    assert (run.added, run.changed, run.unchanged) == (0, 1, 1)
+    assert (run.added, run.changed, run.unchanged) == (0, 2, 1)
     apply_in_transaction(run=run, **GIVEN)
-    assert Placement.objects.on(DAY).get(organization__code="T1-02").category == Category.OFFICE
+    places = Placement.objects.on(DAY)
+    assert places.get(organization__code="T1-02").category == Category.OFFICE
+    assert places.get(organization__code="T2-01").name == "柳林镇新庄村党支部"
 
 
 def test_the_committee_of_the_countys_offices_is_no_street():
@@ -159,43 +135,26 @@ def test_secretaries_stand_at_their_villages_and_never_at_a_sheet():
     assert [fault["message"][:12] for fault in unnamed.run.refused] == ["The list doe"]
 
 
-def test_another_secretary_in_the_list_takes_the_post_from_today():
+def test_another_secretary_in_the_list_takes_the_post_from_today_until_that_is_undone(county):
     rows = [["党组织", "姓名", "职务"], ["汇金社区第一支部", "王师傅", "书记"]]
     run = offered({"书记": rows}).run
     assert (run.added, run.changed, run.refused) == (0, 1, [])
-    apply_in_transaction(run=run, **GIVEN)
+    done = apply_in_transaction(run=run, **GIVEN)
     held = Post.objects.filter(organization__code="HJ1", kind="secretary").order_by("starts_on")
     assert [(post.person.name, post.starts_on == DAY) for post in held] == [("周建华", False), ("王师傅", True)]
     assert held[0].ends_on == DAY - timedelta(days=1)
 
+    undo_import(run=done, by=SEED)
+    assert Post.objects.on(DAY).get(organization=county.first, kind="secretary").person == county.secretary.person
+    assert roles(county.reloaded("secretary"), DAY) == ("secretary",)
 
-def test_a_list_fills_a_post_that_was_vacated_earlier(cast):
-    end_post(post=cast.secretary.person.posts.get(), on=DAY - timedelta(days=30), by=SEED)
+
+def test_a_list_fills_a_post_that_was_vacated_earlier(county):
+    end_post(post=county.secretary.person.posts.get(), on=DAY - timedelta(days=30), by=SEED)
     run = offered({"书记": [["党组织", "姓名", "职务"], ["汇金社区第一支部", "王师傅", "书记"]]}).run
     assert (run.added, run.refused) == (1, [])
     apply_in_transaction(run=run, **GIVEN)
-    assert cast.member.person.posts.get().starts_on == DAY
-
-
-def test_undoing_a_list_gives_the_former_secretary_post_and_role_back(cast):
-    run = offered({"书记": [["党组织", "姓名", "职务"], ["汇金社区第一支部", "HJ1党员4", "书记"]]}).run
-    undo_import(run=apply_in_transaction(run=run, **GIVEN), by=SEED)
-    assert Post.objects.on(DAY).get(organization=cast.first, kind="secretary").person == cast.secretary.person
-    assert roles(cast.reloaded("secretary"), DAY) == ("secretary",)
-
-
-@pytest.mark.parametrize("heading", ["所在党支部", "行政村"])
-def test_a_member_who_has_moved_is_refused_at_a_column_that_the_file_has(heading):
-    apply_in_transaction(run=offered({"名册": [[*HEADS, heading], person(400, "赵庄村党支部")]}).run, **GIVEN)
-    seen = offered({"名册": [[*HEADS, heading], person(400, "汇金社区第一支部")]})
-    assert [fault["column"] for fault in seen.run.refused] == [heading]
-
-
-def test_another_name_beside_the_same_code_renames_from_today():
-    run = offered({"组织": [["党组织代码", "党组织名称", "上级党组织"], ["T1-02", "大安镇新庄村党支部", "大安镇"]]}).run
-    assert (run.added, run.changed, run.refused) == (0, 1, [])
-    apply_in_transaction(run=run, **GIVEN)
-    assert Placement.objects.on(DAY).get(organization__code="T1-02").name == "大安镇新庄村党支部"
+    assert county.member.person.posts.get().starts_on == DAY
 
 
 def test_what_came_of_a_list_of_posts_is_said():

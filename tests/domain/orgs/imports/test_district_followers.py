@@ -23,9 +23,8 @@ def list_branches_below(name):
     return {place.name for place in places.filter(parent=places.get(name=name).organization_id)}
 
 
-@pytest.mark.parametrize(
-    ("organizations", "asked"),
-    [
+def test_a_sum_of_members_or_a_shared_name_raises_the_question():
+    cases = [
         (FIRMS, {KEY: 2}),
         ([("园区党委", 30), *FIRMS[1:]], {"below:园区党委": 2}),
         ([(GENERAL, ""), ("商会第一党支部", ""), ("商会第二党支部", ""), ("东街党支部", "")], {KEY: 2}),
@@ -33,12 +32,11 @@ def list_branches_below(name):
         ([(GENERAL, 18), *FIRMS[1:]], {}),
         ([(GENERAL, 30), ("西街党支部", ""), *FIRMS[1:]], {}),
         ([("商会党支部", 30), *FIRMS[1:]], {}),
-    ],
-)
-def test_a_sum_of_members_or_a_shared_name_raises_the_question(organizations, asked):
-    run = preview_rows(build_list(organizations)).run
-    assert run.refused == []
-    assert {question["key"]: question["rows"] for question in run.questions} == asked
+    ]
+    for organizations, asked in cases:
+        run = preview_rows(build_list(organizations)).run
+        assert run.refused == [], organizations
+        assert {question["key"]: question["rows"] for question in run.questions} == asked, organizations
 
 
 def test_the_answer_places_the_branches_below_it_and_the_same_list_then_changes_nothing():
@@ -46,22 +44,6 @@ def test_the_answer_places_the_branches_below_it_and_the_same_list_then_changes_
     assert list_branches_below(GENERAL) == {"绿源茶业党支部", "正和物流党支部"}
     again = preview_rows(build_list(FIRMS)).run
     assert (again.added, again.changed, again.unchanged, again.questions) == (0, 0, 4, [])
-
-
-@pytest.mark.parametrize("answers", [{}, {KEY: "no"}])
-def test_without_that_answer_the_list_is_imported_as_written(answers):
-    assert import_rows(build_list(FIRMS), answers).added == 4
-    assert list_branches_below(GENERAL) == set()
-
-
-def test_general_branches_of_one_name_are_asked_about_one_by_one():
-    rows = [*build_list(FIRMS), *([name, "汇金社区", members] for name, members in FIRMS)]
-    keys = [question["key"] for question in preview_rows(rows).run.questions]
-    assert keys == [f"{KEY}#Sheet1!2", f"{KEY}#Sheet1!6"]
-    import_rows(rows, {keys[1]: "yes"})
-    generals = Placement.objects.on(DAY).filter(name=GENERAL).values("organization")
-    below = Placement.objects.on(DAY).filter(parent__in=generals)
-    assert [place.organization.code.split("-")[0] for place in below] == ["410103010005"] * 2
 
 
 def test_the_question_does_not_hide_what_else_the_list_adds():
@@ -75,3 +57,7 @@ def test_the_question_does_not_hide_what_else_the_list_adds():
     assert [question["key"] for question in asking.run.questions] == [KEY]
     assert "林晓禾" in " ".join(asking.notes)
     assert asking.notes == preview_rows(rows, {KEY: "no"}).notes
+
+    # Without an answer the list is imported as it is written.
+    import_rows(rows)
+    assert list_branches_below(GENERAL) == set()

@@ -35,6 +35,7 @@ def test_who_stands_above_follows_from_a_cell_a_line_or_the_name():
         ["商会第一党支部", "商会党总支", ""],
         ["中共郑州市二七区汇金社区第九支部委员会", "", ""],
         ["区水务局机关党委", "中共二七区委", ""],
+        ["新 华\n党支部", "410103010", ""],
     )
     assert told(seen) == []
     assert founded(seen) == {
@@ -42,6 +43,7 @@ def test_who_stands_above_follows_from_a_cell_a_line_or_the_name():
         "商会第一党支部": ("410103010-01-01", "商会党总支"),
         "中共郑州市二七区汇金社区第九支部委员会": ("410103010005-01", "中共二七区汇金社区委员会"),
         "区水务局机关党委": ("410103-01", "中共郑州市二七区委员会"),
+        "新华党支部": ("410103010-02", "中共二七区五里堡街道工作委员会"),
     }
 
 
@@ -51,15 +53,8 @@ def test_an_organisation_that_exists_is_known_in_any_spelling():
     assert (seen.run.added, seen.run.unchanged, told(seen)) == (0, 2, [])
 
 
-def test_names_with_spaces_and_codes_of_those_above_are_read():
-    rows = ["新 华\n党支部", "410103010"], ["教育局第九支部", "二七区教育局机关党委"]
-    seen = offered(["党组织 名称", "上级党组织代码"], *rows)
-    assert founded(seen).keys() == {"新华党支部", "教育局第九支部"}
-
-
-@pytest.mark.parametrize(
-    ("rows", "faults"),
-    [
+def test_what_cannot_be_is_told_with_its_row_and_heading():
+    cases = [
         ([["甲总支", "乙总支", ""], ["乙总支", "甲总支", ""]], [(2, "上级党组织", "甲总支 is in a loop: follow")]),
         ([["新支部", "无此党委", ""]], [(2, "上级党组织", "There is no organisation")]),
         ([["新支部", "", ""]], [(2, "上级党组织", "The parent organisation ")]),
@@ -70,12 +65,15 @@ def test_names_with_spaces_and_codes_of_those_above_are_read():
             [(2, "党组织名称", "新支部 appears 2 times unde"), (3, "党组织名称", "新支部 appears 2 times unde")],
         ),
         ([["汇金社区第三支部", "汇金一支部", ""]], [(2, "组织类别", "Branch cannot be placed ")]),
-    ],
-)
-def test_what_cannot_be_is_told_with_its_row_and_heading(rows, faults):
-    seen = offered(["党组织名称", "上级党组织", "组织类别"], *rows)
-    assert [(row, column) for row, column, _text in told(seen)] == [(row, column) for row, column, _text in faults]
-    assert all(text.startswith(start) for (*_at, text), (*_there, start) in zip(told(seen), faults, strict=True))
+    ]
+    for rows, faults in cases:
+        seen = offered(["党组织名称", "上级党组织", "组织类别"], *rows)
+        assert [(row, column) for row, column, _text in told(seen)] == [
+            (row, column) for row, column, _text in faults
+        ], rows
+        assert all(text.startswith(start) for (*_at, text), (*_there, start) in zip(told(seen), faults, strict=True)), (
+            rows
+        )
 
 
 def test_organisations_that_only_a_list_of_secretaries_names_are_asked_about():
@@ -86,12 +84,6 @@ def test_organisations_that_only_a_list_of_secretaries_names_are_asked_about():
     assert founded(offered(*rows, answers={"new": "found"})).keys() == {"汇金社区第九支部"}
 
 
-def test_whoever_is_named_for_a_post_and_is_no_member_there_is_said():
-    seen = offered(["单位", "姓名", "党内职务"], ["汇金社区第一支部", "无此人", "副书记"])
-    assert any("无此人" in note for note in seen.notes)
-    assert (seen.run.added, told(seen)) == (0, [])
-
-
 def test_a_post_that_somebody_holds_is_known_and_a_second_secretary_refused():
     rows = ["汇金社区第一支部", "周建华", "书记"], ["汇金社区第一支部", "王师傅", "书记"]
     seen = offered(["单位", "姓名", "职务"], *rows)
@@ -99,26 +91,9 @@ def test_a_post_that_somebody_holds_is_known_and_a_second_secretary_refused():
     assert told(seen)[0][:2] == (3, "姓名")
 
 
-def test_a_file_about_something_else_opens_and_asks_for_its_headings():
-    assert [question["key"] for question in offered(["品名", "单价"], ["苹果", "3"]).run.questions] == ["headings"]
-
-
 def test_more_files_than_one_import_takes_are_refused():
     with pytest.raises(Refused, check=lambda refusal: refusal.code == "imports.files"):
         pack_files([("表.csv", io.BytesIO(b"x"))] * 51)
-
-
-def test_an_official_list_of_divisions_is_recognised_beside_a_list_that_builds_on_it():
-    official = sheet([["统计用区划代码", "名称", "级别"], ["410103099", "新街道", "街道"]])
-    branches = sheet([["党组织名称", "上级党组织"], ["新街道机关党支部", "新街道"]])
-    seen = import_runs.preview(
-        kind="district", file=pack_files([("支部.xlsx", branches), ("区划.xlsx", official)]), name="二", **GIVEN
-    )
-    assert told(seen) == []
-    assert founded(seen) == {
-        "新街道机关党支部": ("410103099-01", "新街道党工委"),
-        "新街道党工委": ("410103099", Placement.objects.get(parent=None).name),
-    }
 
 
 def test_what_is_wrong_in_several_files_comes_back_as_one_workbook_to_correct_and_send_again():

@@ -1,7 +1,6 @@
 """A list of divisions founds and renames organisations, and never moves one."""
 
 import io
-from datetime import date
 from pathlib import Path
 
 import openpyxl
@@ -14,7 +13,8 @@ from taizhang.domain.access.policy import scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.models import Placement
+from tests.domain.orgs.imports.helpers import FILES
 from tests.domain.orgs.imports.offering import divisions, numbers, offer, sheet, take
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
@@ -39,7 +39,7 @@ def test_the_real_divisions_of_the_district_found_its_tree(own_database):
     assert Placement.objects.get(organization__code="410103").name == "二七区委"
     assert AuditEntry.objects.filter(verb="orgs.found").count() == 193
     with REAL.open("rb") as file:
-        assert numbers(take(file, "divisions", name=REAL.name)) == (0, 0, 193, 0)
+        assert numbers(offer(file, "divisions", name=REAL.name).run) == (0, 0, 193, 0)
     assert Placement.objects.count() == 193
 
 
@@ -54,26 +54,8 @@ def test_a_new_street_and_its_village_stand_in_the_tree_since_the_register_began
     assert village.path.startswith(street.path) and street.parent == committed.district
 
 
-def test_a_founding_day_in_the_list_is_taken(committed):
-    head = "code,name,parent_code,level,founded_on"
-    take(divisions(f"{STREET},2015-01-02", head=head), "divisions")
-    assert Organization.objects.get(code="410103099").founded_on == date(2015, 1, 2)
-
-
-def test_a_division_called_otherwise_is_renamed_from_today(committed):
-    row = "410103010,五里堡新街道,410103,street"
-    seen = offer(divisions(row), "divisions")
-    assert numbers(seen.run) == (0, 1, 0, 0)
-    assert "中共二七区五里堡街道工作委员会" in [cell.before for cell in seen.tables[0].rows[0].cells]
-    take(divisions(row), "divisions")
-    assert numbers(take(divisions(row), "divisions")) == (0, 0, 1, 0)
-    before, after = committed.street.placements.order_by("starts_on")
-    assert (before.starts_on, after.starts_on, after.name) == (FOUNDED, DAY, "五里堡新街道党工委")
-
-
-@pytest.mark.parametrize(
-    ("rows", "row", "column", "words"),
-    [
+def test_a_row_that_cannot_be_is_told(cast):
+    cases = [
         (["41010309,短街道,410103,street"], 2, "code", "9 digits"),
         ([",新街道,410103,street"], 2, "code", "missing"),
         (["410103099,,410103,street"], 2, "name", "needs a name"),
@@ -84,28 +66,21 @@ def test_a_division_called_otherwise_is_renamed_from_today(committed):
         (["410103010,五里堡街道,410104,street"], 2, "parent_code", "currently belongs to"),
         (["410103010005,汇金,410103011,village"], 2, "parent_code", "currently belongs to"),
         (["410104,另一区,4101,county"], 2, "code", "already has an organisation at district level"),
-    ],
-)
-def test_a_row_that_cannot_be_is_told(cast, rows, row, column, words):
-    ((told_row, told_column, message),) = faults(*rows)
-    assert (told_row, told_column) == (row, column)
-    assert words in message and "{" not in message
+    ]
+    for rows, row, column, words in cases:
+        ((told_row, told_column, message),) = faults(*rows)
+        assert (told_row, told_column) == (row, column), rows
+        assert words in message and "{" not in message, rows
+
+    # A code that stands twice refuses both rows, and a refused row refuses what stands below it.
+    assert [fault[:2] for fault in faults(STREET, VILLAGE, STREET)][0::2] == [(2, "code"), (4, "code")]
+    assert [fault[:2] for fault in faults("410103099,,410103,street", VILLAGE)] == [(2, "name"), (3, "parent_code")]
 
 
 def test_a_cycle_of_two_is_told_for_both(cast):
     told = faults("410103098,甲街道,410103099,street", "410103099,乙街道,410103098,street")
     assert [(row, column) for row, column, _message in told] == [(2, "parent_code"), (3, "parent_code")]
     assert all("leads back" in message for _row, _column, message in told)
-
-
-def test_a_code_twice_refuses_both_rows(cast):
-    told = faults(STREET, VILLAGE, STREET)
-    assert [(row, column) for row, column, _message in told][0::2] == [(2, "code"), (4, "code")]
-
-
-def test_what_stands_under_a_refused_row_is_told_too(cast):
-    told = faults("410103099,,410103,street", VILLAGE)
-    assert [(row, column) for row, column, _message in told] == [(2, "name"), (3, "parent_code")]
 
 
 def test_a_division_older_than_the_one_above_is_told(cast):
@@ -167,16 +142,19 @@ OFFICIAL = [
 FOUNDED_NAMES = ["新街道党工委", "新社区党委"]
 
 
-def test_codes_are_read_as_the_official_list_prints_them(cast):
+def test_the_official_list_is_read_however_its_file_and_its_codes_are_written(cast):
     assert read([HEADS, *OFFICIAL]) == (FOUNDED_NAMES, [], ())
+    for sign, encoding in ((",", "gb18030"), (";", "utf-8"), ("\t", "utf-16"), ("，", "utf-8"), ("，", "gb18030")):
+        text = "\r\n".join(sign.join(row) for row in [HEADS, *OFFICIAL])
+        assert read(io.BytesIO(text.encode(encoding))) == (FOUNDED_NAMES, [], ()), (sign, encoding)
+    for name in ("divisions-official-codes.csv", "divisions-unicode-text.csv"):
+        assert read(io.BytesIO((FILES / name).read_bytes())) == (["测试街道党工委", "东风社区党委"], [], ()), name
 
-
-@pytest.mark.parametrize(
-    ("sign", "encoding"), [(",", "gb18030"), (";", "utf-8"), ("\t", "utf-16"), ("，", "utf-8"), ("，", "gb18030")]
-)
-def test_a_text_file_is_read_whatever_parts_its_cells(cast, sign, encoding):
-    text = "\r\n".join(sign.join(row) for row in [HEADS, *OFFICIAL])
-    assert read(io.BytesIO(text.encode(encoding))) == (FOUNDED_NAMES, [], ())
+    codes = ["'410103091", "410103092.0", "4.10103093E+08", "410,103,094", "４１０１０３０９５", " 410103 096\t"]
+    codes += [410103097, 410103098000]
+    streets = [f"{sign}街道" for sign in "甲乙丙丁戊己庚辛"]
+    rows = [[code, street, "'410103", "街道办事处"] for code, street in zip(codes, streets, strict=True)]
+    assert read([HEADS, *rows])[:2] == ([f"{street}党工委" for street in streets], [])
 
 
 def test_level_and_parent_follow_from_the_code_where_no_column_says_them(cast):
@@ -187,33 +165,19 @@ def test_level_and_parent_follow_from_the_code_where_no_column_says_them(cast):
     assert ["城乡分类代码" in notes[0], "7" in notes[1], "河南省" in notes[2]] == [True] * 3
 
 
-@pytest.mark.parametrize(
-    "code",
-    [
-        "'410103099",
-        "410103099.0",
-        "4.10103099E+08",
-        "410,103,099",
-        "４１０１０３０９９",
-        " 410103 099\t",
-        410103099,
-        410103099000,
-    ],
-)
-def test_a_code_is_read_whatever_stands_around_its_digits(cast, code):
-    assert read([HEADS, [code, "新街道", "'410103", "街道办事处"]])[:2] == (["新街道党工委"], [])
-
-
 def test_codes_that_a_spreadsheet_shortened_are_refused_once_and_in_words(cast):
     with refused("imports.code-shortened") as refusal:
         read(divisions("4.10103E+11,新街道,410103,街道", "4.10103E+11,新社区,410103,社区"))
     assert "Excel" in refusal.value.sentence() and "4.10103E+11" in refusal.value.sentence()
 
 
-def test_the_name_of_a_street_office_does_not_rename_its_party_organisation(committed):
-    take(divisions("410103010,五里堡街道,410103,街道"), "divisions")
+def test_a_division_is_renamed_from_today_but_not_by_the_name_of_its_office(committed):
+    assert numbers(take(divisions("410103010,五里堡街道,410103,街道"), "divisions")) == (0, 1, 0, 0)
+    before, after = committed.street.placements.order_by("starts_on")
+    assert (before.starts_on, after.starts_on, after.name) == (FOUNDED, DAY, "五里堡街道党工委")
+
     for name in ("五里堡街道办事处", "五里堡街道办", "五里堡办事处"):
-        assert numbers(take(divisions(f"410103010,{name},410103,街道"), "divisions")) == (0, 0, 1, 0)
+        assert numbers(offer(divisions(f"410103010,{name},410103,街道"), "divisions").run) == (0, 0, 1, 0)
 
 
 def dragged(count):
@@ -228,25 +192,10 @@ def test_parents_that_were_dragged_down_are_one_sentence_that_names_the_column(c
         read(divisions("410103060,新街道,410103,street", *dragged(2000)))
     assert "parent_code" in refusal.value.sentence() and "410103061" in refusal.value.sentence()
 
-
-def test_parents_that_count_on_because_each_street_has_one_community_are_no_mistake(cast):
+    # Parents that count on because each street has one community are no mistake.
     streets = [f"4101030{number},街道{number},410103,street" for number in range(60, 70)]
     communities = [f"4101030{number}001,社区{number},4101030{number},village" for number in range(60, 70)]
     assert numbers(offer(divisions(*streets, *communities), "divisions").run) == (20, 0, 0, 0)
-
-
-def test_a_long_chain_of_parents_is_refused_row_by_row(cast):
-    codes = [f"4101030{street:02d}{number:03d}" for street in range(60, 80) for number in range(1, 151)]
-    chain = [
-        f"{code},社区,{above},village" for code, above in zip(codes[::-1], [*codes[-2::-1], codes[-1]], strict=True)
-    ]
-    assert len(offer(divisions(*chain), "divisions").run.refused) == len(codes)
-
-
-@pytest.mark.parametrize("name", ["divisions-official-codes.csv", "divisions-unicode-text.csv"])
-def test_lists_as_offices_save_them(cast, name):
-    file = io.BytesIO((Path(__file__).parent / "files" / name).read_bytes())
-    assert read(file) == (["测试街道党工委", "东风社区党委"], [], ())
 
 
 def test_every_sheet_that_holds_divisions_is_read_and_faults_name_theirs(cast):

@@ -6,12 +6,11 @@ import pytest
 
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.endings import find_departure
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import ImportRun, Person, Post
+from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.person import Ending
 from tests.domain.orgs.imports.helpers import apply
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, workbook
@@ -31,19 +30,32 @@ def answer(run: ImportRun, answers: dict[str, str]) -> ImportRun:
     return import_runs.answer(run=run, answers=answers, where=WholeTree(), by=SEED, fictional=True).run
 
 
-@pytest.mark.parametrize(
-    ("cells", "ground", "day"),
-    [
+def test_a_roster_ends_memberships_once_and_undoing_it_brings_back_posts_and_accounts(cast):
+    cases = [
         ({"registration": "死亡", "ended_on": APRIL}, Ending.DIED, APRIL),
         ({"registration": "2018年4月已去世"}, Ending.DIED, date(2018, 4, 30)),
         ({"registration": "已转出（2018-04-12）"}, Ending.MOVED_OUT, APRIL),
         ({"registration": "开除党籍 2018.4.12"}, Ending.LEFT_PARTY, APRIL),
-    ],
-)
-def test_a_roster_ends_a_membership_once(known, cells, ground, day):
-    apply(offer(workbook(member(1, **cells))).run)
-    assert (find_departure(known).ground, find_departure(known).on) == (ground, day)
-    assert numbers(offer(workbook(member(1, **cells), member(2))).run) == (1, 0, 1, 0)
+    ]
+    rows = [member(serial, **cells) for serial, (cells, _ground, _day) in enumerate(cases)]
+    people = [orgs.person(cast.first, name=row["name"], id_number=row["id_number"]) for row in rows]
+    account = access.account(people[0])
+    post = appoint_person(
+        person=people[0], organization=cast.first, kind=PostKind.DISCIPLINE, starts_on=orgs.FOUNDED, by=SEED
+    )
+
+    run = apply(offer(workbook(*rows)).run)
+    assert [(left.ground, left.on) for left in map(find_departure, people)] == [case[1:] for case in cases]
+    assert numbers(offer(workbook(*rows, member(5))).run) == (1, 0, 4, 0)
+
+    # Last year's roster brings nobody back who died or left the Party.
+    outdated = [member(serial, registration="正常") for serial in (0, 3)]
+    assert numbers(offer(workbook(*outdated)).run) == (0, 0, 0, 2)
+
+    undo_import(run=run, by=SEED)
+    account.refresh_from_db()
+    post.refresh_from_db()
+    assert (list(map(find_departure, people)), account.is_active, post.ends_on) == ([None] * 4, True, None)
 
 
 def test_an_ending_without_a_day_is_asked_about(known):
@@ -54,19 +66,8 @@ def test_an_ending_without_a_day_is_asked_about(known):
     assert (find_departure(known).ground, find_departure(known).on) == (Ending.SUSPENDED, DAY)
     assert not Person.objects.numbered(id_number(2, BORN)).exists()
 
-
-@pytest.mark.parametrize("ground", [Ending.DIED, Ending.LEFT_PARTY, Ending.SUSPENDED])
-def test_last_years_roster_brings_nobody_back(known, ground):
-    end_membership(person=known, on=APRIL, ground=ground, by=SEED)
+    # Last year's roster does not end the suspension.
     assert numbers(offer(workbook(member(1, registration="正常"))).run) == (0, 0, 0, 1)
-
-
-def test_undoing_the_import_undoes_the_death_and_reopens_the_account(cast, known):
-    account = access.account(known)
-    appoint_person(person=known, organization=cast.first, kind=PostKind.ORGANIZATION, starts_on=orgs.FOUNDED, by=SEED)
-    undo_import(run=apply(offer(workbook(member(1, registration="死亡", ended_on=APRIL))).run), by=SEED)
-    account.refresh_from_db()
-    assert (find_departure(known), account.is_active, Post.objects.get(person=known).ends_on) == (None, True, None)
 
 
 def test_an_unknown_word_for_schooling_is_asked_once(cast):

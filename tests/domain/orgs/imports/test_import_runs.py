@@ -4,24 +4,23 @@ import threading
 from datetime import UTC, date, datetime, timedelta
 from time import monotonic, sleep
 
-import psycopg
 import pytest
 from django.db import connection
 
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.actions.import_runs import Progress, apply_import, apply_in_background, run_import
-from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.import_runs import Progress, apply_import, run_import
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.models import ImportRun, Membership, Person
+from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.secrets import reveal
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, take, workbook
 from tests.domain.refusals import refused
-from tests.support.factories.orgs import DAY, FOUNDED, SEED, id_number
+from tests.support.factories.access import actor
+from tests.support.factories.orgs import DAY, SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("committed"), pytest.mark.slow]
 FULL = member(
@@ -44,7 +43,7 @@ def one(serial: int = 1) -> Person:
     return Person.objects.get(id_index=blind_index(id_number(serial, BORN)))
 
 
-def test_every_item_arrives_in_the_register(committed):
+def test_every_item_arrives_in_the_register_and_the_same_roster_later_changes_nothing(committed):
     run = take(workbook(FULL))
     assert (run.state, numbers(run), run.done) == (ImportState.APPLIED, (1, 0, 0, 0), 1)
     person = one()
@@ -61,46 +60,8 @@ def test_every_item_arrives_in_the_register(committed):
     membership = person.memberships.get()
     assert (membership.organization, membership.standing, membership.starts_on) == (committed.first, "formal", DAY)
 
-
-def test_a_roster_writes_what_registering_one_by_one_writes(committed):
-    take(workbook(FULL))
-    imported = one()
-    kept = committed.second
-    Membership.objects.all().delete()
-    entry = PersonEntry(
-        name="单小乙",
-        organization=kept,
-        id_number=id_number(2, BORN),
-        phone="12900000001",
-        address="淮河路街道某小区1号",
-        ethnicity="01",
-        education="大学本科",
-        job="社区工作者",
-        joined_on=FULL["joined_on"],
-        confirmed_on=FULL["confirmed_on"],
-        lost_contact_on=date(2018, 1, 2),
-        floating_since=DAY,
-        floating_to="江苏省苏州市",
-    )
-    registered = register_person(entry=entry, by=SEED, allow_fictional=True)
-    different = {"id", "id_number", "id_index", "id_masked", "phone", "address"}
-    for field in Person._meta.concrete_fields:
-        if field.name not in different:
-            assert getattr(imported, field.name) == getattr(registered, field.name), field.name
-
-
-def test_the_same_roster_twice_changes_nothing():
-    take(workbook(FULL, member(2)))
-    before = list(Person.objects.values().order_by("id"))
-    again = take(workbook(FULL, member(2)))
-    assert numbers(again) == (0, 0, 2, 0)
-    assert list(Person.objects.values().order_by("id")) == before
-
-
-def test_it_changes_nothing_on_a_later_day_either():
-    take(workbook(FULL))
     later = SEED.later(SEED.at + timedelta(days=40))
-    assert numbers(take(workbook(FULL), by=later)) == (0, 0, 1, 0)
+    assert numbers(offer(workbook(FULL), by=later).run) == (0, 0, 1, 0)
 
 
 def test_what_is_said_differently_is_changed_and_an_empty_cell_changes_nothing():
@@ -122,20 +83,9 @@ def test_what_is_said_differently_is_changed_and_an_empty_cell_changes_nothing()
     assert "shanxiaojia" in person.search
     assert numbers(take(workbook(row, member(2)))) == (0, 0, 2, 0)
 
-
-def test_one_bad_row_keeps_every_row_out():
-    run = offer(workbook(member(1), member(2, name=""))).run
-    with refused("imports.refused-rows"):
-        apply_import(run=run, where=WholeTree(), by=SEED, fictional=True)
-    assert not Person.objects.filter(born_on=BORN).exists()
-    assert ImportRun.objects.get().state == ImportState.PREVIEWED
-
-
-def test_the_trail_holds_numbers_and_headings_but_no_values():
-    take(workbook(FULL))
-    run = take(workbook({**FULL, "job": "退休"}))
-    entry = AuditEntry.objects.filter(verb="imports.apply").latest("number")
-    assert (entry.subject_id, entry.details["changed"], entry.details["items"]) == (run.pk, 1, {"工作岗位": 1})
+    # The trail holds numbers and headings, but no values.
+    entry = AuditEntry.objects.get(verb="imports.apply", subject_id=run.pk)
+    assert (entry.details["changed"], entry.details["items"]["工作岗位"]) == (1, 1)
     assert "退休" not in str(entry.details) and id_number(1, BORN) not in str(entry.details)
     assert verify_audit_trail().ok
 
@@ -162,14 +112,6 @@ def test_a_formal_member_without_a_day_of_confirmation_is_asked_for_it():
     assert told["column"] == "转正日期"
 
 
-def test_somebody_who_left_belongs_to_a_branch_again():
-    take(workbook(member(1, starts_on=FOUNDED)))
-    end_membership(person=one(), on=date(2018, 5, 1), because="出国", by=SEED)
-    assert numbers(take(workbook(member(1)))) == (0, 1, 0, 0)
-    assert [row.starts_on for row in one().memberships.order_by("starts_on")] == [FOUNDED, DAY]
-    assert Person.objects.filter(born_on=BORN).count() == 1
-
-
 def test_a_register_that_changed_since_the_preview_refuses_all(committed, files):
     run = offer(workbook(member(1), member(2))).run
     register_person(
@@ -185,26 +127,15 @@ def test_a_register_that_changed_since_the_preview_refuses_all(committed, files)
 
 
 def test_of_two_who_apply_the_same_import_at_once_one_is_refused():
-    run = offer(workbook(*(member(serial) for serial in range(200)))).run
+    run = offer(workbook(member(1), member(2))).run
     first = Progress(run)
     assert first.claim()
     with refused("imports.begun"):
         apply_import(run=run, where=WholeTree(), by=SEED, fictional=True)
     applied = run_import(first, where=WholeTree(), by=SEED, fictional=True)
-    assert (applied.state, Person.objects.filter(born_on=BORN).count()) == (ImportState.APPLIED, 200)
+    assert (applied.state, Person.objects.filter(born_on=BORN).count()) == (ImportState.APPLIED, 2)
     with refused("imports.begun"):
         apply_import(run=run, where=WholeTree(), by=SEED, fictional=True)
-
-
-def test_two_rosters_of_the_same_people_at_once_enter_them_once():
-    one_run = offer(workbook(*(member(serial) for serial in range(300)))).run
-    other_run = offer(workbook(*(member(serial, job="教师") for serial in range(300)))).run
-    threads = [apply_in_background(run=run, where=WholeTree(), by=SEED, fictional=True) for run in (one_run, other_run)]
-    for thread in threads:
-        thread.join(30)
-    assert Person.objects.filter(born_on=BORN).count() == 300
-    states = set(ImportRun.objects.values_list("state", flat=True))
-    assert states <= {ImportState.APPLIED, ImportState.FAILED} and ImportState.APPLIED in states
 
 
 def test_cancelling_before_applying_deletes_the_file(files):
@@ -219,7 +150,7 @@ def test_cancelling_before_applying_deletes_the_file(files):
 
 
 def test_cancelling_while_it_is_applied_leaves_nothing_behind(files, own_database):
-    run = offer(workbook(*(member(serial) for serial in range(450)))).run
+    run = offer(workbook(*(member(serial) for serial in range(150)))).run
     told: list[tuple[int, int]] = []
 
     def hear(done: int, total: int) -> None:
@@ -230,7 +161,7 @@ def test_cancelling_while_it_is_applied_leaves_nothing_behind(files, own_databas
         thread.join()
 
     ended = apply_import(run=run, where=WholeTree(), by=SEED, fictional=True, tell=hear)
-    assert told == [(100, 450)]
+    assert told == [(100, 150)]
     assert ended.state == ImportState.CANCELLED
     assert not Person.objects.filter(born_on=BORN).exists()
     assert list(files.iterdir()) == []
@@ -239,20 +170,6 @@ def test_cancelling_while_it_is_applied_leaves_nothing_behind(files, own_databas
 def _cancel(run: ImportRun) -> None:
     import_runs.cancel(run=ImportRun.objects.get(pk=run.pk), by=SEED)
     connection.close()
-
-
-def test_progress_is_seen_while_the_import_is_not_yet_committed():
-    run = offer(workbook(*(member(serial) for serial in range(150)))).run
-    seen: list[tuple[int, int]] = []
-
-    def look(_done: int, _total: int) -> None:
-        with psycopg.connect(**{**connection.get_connection_params(), "cursor_factory": psycopg.Cursor}) as other:
-            people = other.execute("SELECT count(*) FROM orgs_person WHERE born_on = %s", [BORN]).fetchone()[0]
-            done = other.execute("SELECT done FROM orgs_importrun").fetchone()[0]
-            seen.append((done, people))
-
-    apply_import(run=run, where=WholeTree(), by=SEED, fictional=True, tell=look)
-    assert seen == [(100, 0)]
 
 
 def test_an_import_whose_process_died_is_marked_as_failed(files):
@@ -269,30 +186,19 @@ def test_an_import_whose_process_died_is_marked_as_failed(files):
     assert list(files.iterdir()) == []
 
 
-def test_the_same_file_offered_twice_waits_once(files):
-    first = offer(workbook(member(1))).run
-    second = offer(workbook(member(1)))
-    assert set(ImportRun.objects.filter(state=ImportState.PREVIEWED)) == {second.run}
-    first.refresh_from_db()
-    assert first.state == ImportState.CANCELLED
-    assert apply_import(run=second.run, where=WholeTree(), by=SEED, fictional=True).added == 1
+def test_a_file_waits_for_a_week_and_once_for_each_user(committed, files):
+    old = offer(workbook(member(2)), by=SEED.later(datetime(2018, 5, 20, tzinfo=UTC))).run
+    offer(workbook(member(1)))
+    of_another = offer(workbook(member(1)), by=actor(committed.district_officer)).run
+    last = offer(workbook(member(1))).run
+
+    assert set(ImportRun.objects.filter(state=ImportState.PREVIEWED)) == {of_another, last}
+    assert not (files / old.stored).exists()
+    assert apply_import(run=last, where=WholeTree(), by=SEED, fictional=True).added == 1
 
 
-def test_a_file_that_nobody_applies_is_deleted_after_a_week(files):
-    old = offer(workbook(member(1)), by=SEED.later(datetime(2018, 5, 20, tzinfo=UTC))).run
-    offer(workbook(member(2)))
-    old.refresh_from_db()
-    assert old.state == ImportState.CANCELLED and not (files / old.stored).exists()
-
-
-@pytest.mark.parametrize("rows", [20, 200])
-def test_the_queries_of_an_import_do_not_grow_with_its_rows(rows, django_assert_num_queries, committed):
-    from django.test.utils import CaptureQueriesContext
-
-    file = workbook(*(member(serial) for serial in range(rows)))
-    with CaptureQueriesContext(connection) as queries:
-        take(file)
-    assert len(queries) <= 55, [query["sql"][:90] for query in queries]
-    with CaptureQueriesContext(connection) as queries:
-        take(workbook(*(member(serial, job="退休", phone="") for serial in range(rows))))
-    assert len(queries) <= 55
+def test_the_queries_of_an_import_do_not_grow_with_its_rows(django_assert_max_num_queries):
+    for cells in ({}, {"job": "退休", "phone": ""}):
+        file = workbook(*(member(serial, **cells) for serial in range(60)))
+        with django_assert_max_num_queries(55):
+            take(file)

@@ -30,15 +30,15 @@ def here():
     return branch(name="梅园社区第一支部")
 
 
-@pytest.mark.parametrize("hidden", [slice(3, 14), slice(6, 14), slice(6, 16)])
-def test_whoever_is_meant_is_found_and_only_what_changed_comes_in(here, offered, hidden):
+def test_whoever_is_meant_is_found_and_only_what_changed_comes_in(here, offered):
     number = id_number(411)
     person(here, name="张敏", id_number=number, phone="12900000001")
-    masked = number.replace(number[hidden], "*" * len(number[hidden]), 1)
-    same = offered(f"张敏,{masked},正式党员,梅园社区第一支部,129****0001,")
-    assert (same.refused, same.questions, same.added, same.changed, same.unchanged) == ([], [], 0, 0, 1)
-    other = offered(f"张敏,{masked},正式党员,梅园社区第一支部,129****0001,大学本科")
-    assert (other.refused, other.added, other.changed) == ([], 0, 1)
+    for hidden in [slice(3, 14), slice(6, 14), slice(6, 16)]:
+        masked = number.replace(number[hidden], "*" * len(number[hidden]), 1)
+        same = offered(f"张敏,{masked},正式党员,梅园社区第一支部,129****0001,")
+        assert (same.refused, same.questions, same.added, same.changed, same.unchanged) == ([], [], 0, 0, 1), hidden
+        other = offered(f"张敏,{masked},正式党员,梅园社区第一支部,129****0001,大学本科")
+        assert (other.refused, other.added, other.changed) == ([], 0, 1), hidden
 
 
 def test_two_people_called_alike_are_told_apart_by_their_branch(here, offered):

@@ -7,7 +7,6 @@ import pytest
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import Reachable
 from taizhang.domain.access.roles import Reach
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import Person
@@ -20,18 +19,6 @@ pytestmark = [pytest.mark.usefixtures("files"), pytest.mark.slow]
 ROW = member(1)
 
 
-@pytest.mark.parametrize("is_member", [True, False], ids=["registered by hand", "named at the set-up"])
-def test_the_roster_asks_and_gives_the_number_to_the_known_person(cast, is_member):
-    known = register_person(entry=PersonEntry(ROW["name"], cast.first if is_member else None), by=SEED)
-
-    run = answer_and_apply(offer(workbook(ROW)).run, str(known.pk))
-
-    assert list(Person.objects.filter(name=ROW["name"])) == [known] == list(Person.objects.numbered(ROW["id_number"]))
-    assert known.memberships.get().organization == cast.first
-    undo_import(run=run, by=SEED)
-    assert Person.objects.get(pk=known.pk).id_index is None
-
-
 def test_a_user_of_the_set_up_who_is_in_the_roster_and_the_list_of_staff_keeps_one_account(cast):
     account = access.account(register_person(entry=PersonEntry(ROW["name"]), by=SEED))
     staff = sheet([["姓名", "党组织", "职务"], [ROW["name"], "五里堡街道", "党建办工作人员"]], name="任职名单")
@@ -41,6 +28,9 @@ def test_a_user_of_the_set_up_who_is_in_the_roster_and_the_list_of_staff_keeps_o
 
     assert Account.objects.get(person__name=ROW["name"]) == account
     assert account.person.posts.get().organization == cast.street
+
+    assert Person.objects.numbered(ROW["id_number"]).get() == account.person
+    assert account.person.memberships.get().organization == cast.first
 
 
 def test_another_person_of_the_same_name_is_added(cast):

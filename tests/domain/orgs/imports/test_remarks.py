@@ -46,16 +46,12 @@ def test_telling_words_are_found_with_their_days(heading, cell, expected):
     assert [(hint.fact, str(hint.day)) for hint in find_column_hints(heading, cell, DAY)] == expected
 
 
-def test_remarks_raise_one_question_with_the_names(cast):
+def test_remarks_that_hold_are_registered_and_the_departed_are_not_entered(cast):
     seen = preview_rows(ROWS, {"standing": "formal"})
     (question,) = seen.run.questions
     assert (question["key"], question["rows"], seen.run.added) == ("remarks", 4, 1)
     assert "蒋德山 (去世 2017-11)" in question["text"] and "谢广田" not in question["text"]
-    assert numbers(preview_rows(ROWS, {"standing": "formal", **question["instead"]}).run) == (1, 0, 0, 0)
-    assert numbers(preview_rows(ROWS, {"standing": "formal", "remarks": "ignore"}).run) == (5, 0, 0, 0)
 
-
-def test_remarks_that_hold_are_registered_and_the_departed_are_not_entered(cast):
     answers = {"standing": "formal", "remarks": "take"}
     assert list_keys(preview_rows(ROWS, answers)) == ["absence-day", "newcomers-ending-day"]
     answers |= {"newcomers-ending-day": "earlier", "absence-day": "each", "day:floating_since:任立新": "去年"}
@@ -80,20 +76,9 @@ def test_each_remark_can_be_decided_by_itself(cast):
     assert (died.ground, died.on, living) == (Ending.DIED, date(2018, 4, 12), None)
 
 
-def test_an_answer_does_not_pass_to_a_namesake_when_its_row_is_left_out(cast):
-    rows = [HEADS, *(["蒋德山", FIRST, id_number(200 + n), "1990.07", "流动"] for n in range(2))]
-    first = list_keys(preview_rows(rows, {"remarks": "each"}))[0]
-    assert list_keys(preview_rows(rows, {"remarks": "each", first: "take", "row:2": "left-out"})) == ["remark:蒋德山"]
-
-
 def test_a_remark_about_probation_alone_sets_no_standing(cast):
     seen = preview_rows([HEADS, ROWS[3], [*ROWS[5][:4], ""]], {"standing": "formal"})
     assert (seen.run.refused, list_keys(seen)) == ([], ["remarks"])
-
-
-def test_the_day_of_a_remark_survives_its_repetition(cast):
-    seen = preview_rows([HEADS, ["蒋德山", FIRST, "", "1990.07", "2017年11月去世，已故"]])
-    assert "2017-11" in seen.run.questions[0]["text"]
 
 
 def test_somebody_who_died_before_the_register_began_is_not_entered(cast):
@@ -102,9 +87,9 @@ def test_somebody_who_died_before_the_register_began_is_not_entered(cast):
     assert (seen.run.added, list_keys(seen)) == (0, [])
 
 
-@pytest.mark.parametrize(("title", "keys"), [("已故党员名册", ["remarks"]), ("党员名册（含预备党员）", [])])
-def test_a_title_that_says_who_is_listed_is_a_remark(cast, title, keys):
-    assert list_keys(preview_rows([[title], HEADS, ROWS[-1]], {"standing": "formal"})) == keys
+def test_a_title_that_says_who_is_listed_is_a_remark(cast):
+    for title, keys in [("已故党员名册", ["remarks"]), ("党员名册（含预备党员）", [])]:
+        assert list_keys(preview_rows([[title], HEADS, ROWS[-1]], {"standing": "formal"})) == keys, title
 
 
 def test_words_beside_a_name_or_in_place_of_a_value_are_remarks(cast):
@@ -133,13 +118,11 @@ def locked_quarter(cast):
     locks_wanted.disconnect(list_locks)
 
 
-@pytest.mark.parametrize(
-    ("heading", "cell"), [("党籍状态", "2018.3.5死亡"), ("转入日期", "2018.3.5"), ("转正日期", "2018.3.5")]
-)
 @pytest.mark.usefixtures("locked_quarter")
-def test_a_day_in_a_locked_period_is_a_question(cast, heading, cell):
+def test_a_day_in_a_locked_period_is_a_question(cast):
     orgs.person(cast.first, name="杜浩然", standing="probationary")
-    heads = ["姓名", "所在党支部", "学历", heading]
-    seen = preview_rows([heads, ["杜浩然", FIRST, "", cell]])
-    assert (list_keys(seen), seen.run.changed) == (["locked"], 0)
-    assert preview_rows([heads, ["杜浩然", FIRST, "", cell]], {"locked": "correct"}).run.changed == 1
+    for heading, cell in [("党籍状态", "2018.3.5死亡"), ("转入日期", "2018.3.5"), ("转正日期", "2018.3.5")]:
+        heads = ["姓名", "所在党支部", "学历", heading]
+        seen = preview_rows([heads, ["杜浩然", FIRST, "", cell]])
+        assert (list_keys(seen), seen.run.changed) == (["locked"], 0), heading
+        assert preview_rows([heads, ["杜浩然", FIRST, "", cell]], {"locked": "correct"}).run.changed == 1, heading

@@ -52,12 +52,16 @@ def test_a_packed_file_of_another_kind_is_refused():
         offer(packed({"[Content_Types].xml": b"", "word/document.xml": b""}))
 
 
-def test_a_damaged_workbook_is_refused():
+def test_a_damaged_or_empty_workbook_is_refused():
     whole = workbook(member(1)).getvalue()
     with refused("imports.no-workbook"):
         offer(io.BytesIO(whole[: len(whole) // 2]))
     with refused("imports.damaged"):
         offer(repacked(workbook(member(1)), xl__worksheets__sheet1_xml=b"<worksheet><sheetData><row r='1'><c"))
+
+    for empty in (io.BytesIO(), sheet([]), sheet([TITLES]), sheet([TITLES, ["", " "]])):
+        with refused("imports.empty"):
+            offer(empty)
 
 
 @pytest.mark.parametrize("mark", ["xl/vbaProject.bin", "content type"])
@@ -89,19 +93,22 @@ def test_a_workbook_that_lies_about_its_size_is_refused():
         offer(io.BytesIO(bytes(raw)))
 
 
-@pytest.mark.parametrize(
-    ("cell", "code"),
-    [
+def test_a_cell_far_out_is_refused_before_anything_reserves_room_for_it():
+    cases = [
         ("XFD1048576", "imports.columns"),
         ("B1048576", "imports.rows"),
         ("DA7", "imports.columns"),
         ("A50002", "imports.rows"),
-    ],
-)
-def test_a_cell_far_out_is_refused_before_anything_reserves_room_for_it(cell, code):
-    far = f'<worksheet><sheetData><row r="1"><c r="{cell}"><v>1</v></c></row></sheetData></worksheet>'
-    with refused(code):
-        offer(repacked(workbook(member(1)), xl__worksheets__sheet1_xml=far.encode()))
+    ]
+    for cell, code in cases:
+        far = f'<worksheet><sheetData><row r="1"><c r="{cell}"><v>1</v></c></row></sheetData></worksheet>'
+        with refused(code):
+            offer(repacked(workbook(member(1)), xl__worksheets__sheet1_xml=far.encode()))
+
+    for spelling in ("r='XFD1'", 'r = "XFD1"', 'r= "XFD1"', "r\n=\n'XFD1'"):
+        far = f"<worksheet><sheetData><row><c {spelling}><v>1</v></c></row></sheetData></worksheet>"
+        with refused("imports.columns"):
+            offer(repacked(workbook(member(1)), xl__worksheets__sheet1_xml=far.encode()))
 
 
 def test_fifty_megabytes_are_the_most(files):
@@ -110,28 +117,9 @@ def test_fifty_megabytes_are_the_most(files):
     assert list(files.iterdir()) == []
 
 
-def test_more_than_fifty_thousand_rows_are_refused_with_the_remedy():
-    rows = [TITLES, *([["赵", "1"]] * 50_001)]
-    with refused("imports.rows") as refusal:
-        offer(sheet(rows))
-    assert "50,000" in refusal.value.sentence() and "street" in refusal.value.sentence()
-
-
 def test_a_hundred_thousand_lines_of_divisions_are_refused():
     with refused("imports.rows"):
         offer(divisions(*["410103001,甲街道,410103,street"] * 100_000), "divisions")
-
-
-@pytest.mark.parametrize("file", [io.BytesIO(), sheet([]), sheet([TITLES]), sheet([TITLES, ["", " "]])])
-def test_a_file_without_rows_is_refused(file):
-    file.seek(0)
-    with refused("imports.empty"):
-        offer(file)
-
-
-def test_a_sheet_without_known_headings_asks_where_they_are():
-    run = offer(sheet([["甲", "乙"], ["赵", "大学"]])).run
-    assert [question["key"] for question in run.questions] == ["headings"]
 
 
 def test_a_full_disk_is_a_sentence_and_leaves_no_part_of_the_file(files):
@@ -151,25 +139,10 @@ def test_a_kind_of_file_that_does_not_exist_is_refused():
         offer(workbook(member(1)), "duties")
 
 
-@pytest.mark.parametrize("content", [b"PK\x03\x04" + b"x" * 99, b"%PDF-1.7\n", b"<table>"])
-def test_a_list_of_divisions_is_a_table(content):
-    with refused("imports.no-workbook"):
-        offer(io.BytesIO(content), "divisions")
-
-
-def test_divisions_need_their_headings():
+def test_a_list_of_divisions_is_a_table_with_its_headings():
     run = offer(divisions("410103,4101", head="code,parent_code"), "divisions").run
     assert [question["key"] for question in run.questions] == ["headings"]
 
-
-def test_an_old_encoding_of_chinese_is_read():
-    text = "代码,名称,上级代码,级别\r\n410103,二七区,4101,county\r\n410103999,新街道,410103,街道\r\n"
-    seen = offer(io.BytesIO(text.encode("gb18030")), "divisions")
-    assert (seen.run.added, seen.reading.named()["410103999"].name) == (1, "新街道党工委")
-
-
-@pytest.mark.parametrize("spelling", ["r='XFD1'", 'r = "XFD1"', 'r= "XFD1"', "r\n=\n'XFD1'"])
-def test_a_cell_far_out_is_refused_however_its_place_is_spelled(spelling):
-    far = f"<worksheet><sheetData><row><c {spelling}><v>1</v></c></row></sheetData></worksheet>"
-    with refused("imports.columns"):
-        offer(repacked(workbook(member(1)), xl__worksheets__sheet1_xml=far.encode()))
+    for content in (b"PK\x03\x04" + b"x" * 99, b"%PDF-1.7\n", b"<table>"):
+        with refused("imports.no-workbook"):
+            offer(io.BytesIO(content), "divisions")

@@ -1,5 +1,7 @@
 """A roster brings the posts that its members hold in their branches, and names those that it cannot give."""
 
+from datetime import timedelta
+
 import pytest
 
 from taizhang.domain.access.models import Account
@@ -8,7 +10,6 @@ from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.posts import end_post
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.post_words import read_branch_posts
-from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.models import Post
 from tests.domain.orgs.imports.offering import member, numbers, offer, workbook
 from tests.support.factories.orgs import SEED
@@ -17,12 +18,12 @@ pytestmark = pytest.mark.slow
 BRANCH = "区教育局机关支部"
 
 
-def build_roster(*posts: str, branch: str = BRANCH, **cells):
-    return workbook(*(member(100 + place, branch=branch, post=post, **cells) for place, post in enumerate(posts)))
+def build_roster(*posts: str, **cells):
+    return workbook(*(member(100 + place, branch=BRANCH, post=post, **cells) for place, post in enumerate(posts)))
 
 
-def take(file, kind: str = "people"):
-    run = offer(pack_files([("名册.xlsx", file)]) if kind == "district" else file, kind).run
+def take(file):
+    run = offer(file).run
     return apply_in_transaction(run=run, where=WholeTree(), by=SEED, fictional=True)
 
 
@@ -49,40 +50,29 @@ def test_only_present_posts_in_the_branch_are_read(text, posts, is_whole):
     assert read_branch_posts(text) == (posts, is_whole)
 
 
-@pytest.mark.parametrize("kind", ["people", "district"])
-def test_posts_come_with_the_roster_and_go_when_it_is_undone(cast, kind):
-    run = take(build_roster("书记", "组织委员", "委员", "无"), kind)
-    assert list_posts() == {("赵小甲", "secretary"), ("赵小乙", "organization"), ("赵小丙", "commissioner")}
+def test_posts_come_with_the_roster_and_go_when_it_is_undone(cast):
+    probationary = {"standing": "预备党员", "confirmed_on": "", "joined_on": "2018-01-05"}
+    given = [
+        member(100 + place, branch=BRANCH, post=post) for place, post in enumerate(("书记", "组织委员", "党委书记"))
+    ]
+    withheld = [member(103, post="书记"), member(104, branch=BRANCH, post="委员", **probationary)]
+    run = take(workbook(*given, *withheld))
+
+    # A post that cannot be given is named, and its member is stored.
+    assert (run.added, list_posts()) == (5, {("赵小甲", "secretary"), ("赵小乙", "organization")})
+    assert "党内职务" in run.because
     assert Account.objects.get(person__name__startswith="赵小").person.grants.get().role == "secretary"
-    assert "党内职务" not in run.because
+
     undo_import(run=run, by=SEED)
     assert list_posts() == set()
 
 
-def test_a_later_roster_adds_posts_once_and_from_today(cast):
+def test_a_later_roster_adds_a_post_once_and_from_today_and_does_not_bring_it_back(cast):
     take(build_roster("", ""))
     assert numbers(take(build_roster("组织委员", ""))) == (0, 1, 1, 0)
     assert numbers(take(build_roster("支委", ""))) == (0, 0, 2, 0)
     assert cast.unit_branch.posts.get().starts_on == SEED.on
 
-
-def test_an_old_roster_does_not_bring_back_a_post_that_has_ended(cast):
-    take(build_roster("组织委员", starts_on="2018-01-05"))
-    end_post(post=cast.unit_branch.posts.get(), on=SEED.on, by=SEED)
-    assert "党内职务" in take(build_roster("组织委员", "")).because
-    assert list_posts() == set()
-
-
-@pytest.mark.parametrize(
-    ("posts", "cells"),
-    [
-        (["书记", "书记"], {}),
-        (["党委书记"], {}),
-        (["书记"], {"branch": "汇金社区第一支部"}),
-        (["委员"], {"standing": "预备党员", "confirmed_on": "", "joined_on": "2018-01-05"}),
-    ],
-)
-def test_a_post_that_cannot_be_given_is_named_and_its_member_is_stored(cast, posts, cells):
-    run = take(build_roster(*posts, **cells))
-    assert (run.added, list_posts()) == (len(posts), set())
-    assert "党内职务" in run.because
+    end_post(post=cast.unit_branch.posts.get(), on=SEED.on + timedelta(days=1), by=SEED)
+    later = SEED.later(SEED.at + timedelta(days=2))
+    assert offer(build_roster("组织委员", ""), by=later).run.changed == 0

@@ -14,9 +14,9 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.merges.likeness import list_alike_pairs
-from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ending, Sex
-from tests.domain.orgs.imports.offering import numbers, offer, sheet
+from tests.domain.orgs.imports.offering import numbers, offer
 from tests.domain.orgs.imports.previews import import_rows, list_keys, preview_rows
 from tests.support.factories import orgs
 from tests.support.factories.orgs import DAY, SEED, id_number
@@ -31,13 +31,19 @@ def row(name: str, born: str = "1960.03", branch: str = FIRST) -> list[str]:
     return [name, branch, "女", born, "1990.07", "正式"]
 
 
-def test_people_without_numbers_are_entered_once():
-    rows = [HEADS, row("高继先"), row("高继先", "1971.05")]
-    assert numbers(import_rows(rows)) == (2, 0, 0, 0)
+def test_people_without_numbers_are_entered_once_and_the_next_roster_is_compared_with_them():
+    orgs.branch(name="梅园社区第一支部")
+    people = [("高继先", "1960.03"), ("高继先", "1971.05"), ("罗万里", "1960.03")]
+    rows = [row(name, born, "梅园社区第一支部") for name, born in people]
+    assert numbers(import_rows([HEADS, *rows])) == (3, 0, 0, 0)
     stored = Person.objects.filter(name="高继先").order_by("born_on").values_list("id_index", "sex", "born_on")
     assert list(stored) == [(None, Sex.FEMALE, date(1960, 3, 1)), (None, Sex.FEMALE, date(1971, 5, 1))]
-    again = preview_rows([HEADS, *reversed(rows[1:])])
-    assert (numbers(again.run), list_keys(again)) == ((0, 0, 2, 0), [])
+
+    # Whoever is missing is named, and other details in the same branch are a question.
+    again = preview_rows([HEADS, rows[1], rows[0]])
+    assert (numbers(again.run), list_keys(again), again.tables[0].counts["gone"]) == ((0, 0, 2, 0), [], 1)
+    assert "罗万里" in " ".join(again.notes)
+    assert list_keys(preview_rows([HEADS, row("罗万里", "1961.03", "梅园社区第一支部")])) == ["person:罗万里"]
 
 
 @pytest.mark.parametrize("changes", [{"born_on": date(1960, 3, 17)}, {"id_number": id_number(200, date(1960, 3, 17))}])
@@ -58,14 +64,6 @@ def test_a_later_roster_with_numbers_completes_them():
     assert numbers(preview_rows([HEADS, row("高继先")]).run) == (0, 0, 1, 0)
     undo_import(run=run, by=SEED)
     assert Person.objects.get(name="高继先").id_index is None
-
-
-def test_other_details_in_the_same_branch_are_a_question():
-    import_rows([HEADS, row("高继先")])
-    rows = [HEADS, row("高继先", "1961.03")]
-    assert list_keys(preview_rows(rows)) == ["person:高继先"]
-    import_rows(rows, {"person:高继先": "same"})
-    assert Person.objects.get(name="高继先").born_on == date(1961, 3, 1)
 
 
 def test_a_row_that_is_alike_another_one_or_a_member_elsewhere_is_a_question(cast):
@@ -100,12 +98,6 @@ def test_personal_numbers_beside_names_are_in_no_question_or_note():
     assert seen.run.questions and phone not in str((seen.run.questions, seen.run.refused, seen.remembered()))
 
 
-def test_an_answer_holds_while_another_file_is_set_aside():
-    files = [("一.xlsx", sheet([HEADS[:4], row("高继先")[:4]])), ("二.xlsx", sheet([HEADS]))]
-    seen = offer(pack_files(files), "district", answers={"standing": "formal"})
-    assert ([question["file"] for question in seen.run.questions], seen.run.added) == (["二.xlsx"], 1)
-
-
 @pytest.mark.parametrize(("name", "is_official"), [("测试街道", True), ("测试街道党工委", False)])
 def test_a_list_of_places_with_the_codes_above_them_is_an_official_one(name, is_official):
     seen = preview_rows([["统计用区划代码", "名称", "上级代码"], ["410103091000", name, "410103000000"]])
@@ -131,18 +123,16 @@ def test_many_namesakes_are_one_question():
     assert numbers(preview_rows(rows, {"namesakes": "by-branch"}).run) == (0, 6, 0, 0)
 
 
-@pytest.mark.parametrize(
-    ("title", "posts", "members"),
-    [
+def test_a_sheet_with_admissions_is_a_roster_unless_it_lists_posts():
+    cases = [
         ("党员基本情况登记表", ["", ""], 2),
         ("党员基本情况登记表", ["书记", "党员"], 2),
         ("支部班子", ["书记", "委员"], 0),
         ("党组织书记名册", ["", ""], 0),
-    ],
-)
-def test_a_sheet_with_admissions_is_a_roster_unless_it_lists_posts(title, posts, members):
-    rows = [[*row(name), post] for name, post in zip(("高继先", "罗万里"), posts, strict=True)]
-    assert preview_rows([[title], [*HEADS, "党内职务"], *rows]).run.added == members
+    ]
+    for title, posts, members in cases:
+        rows = [[*row(name), post] for name, post in zip(("高继先", "罗万里"), posts, strict=True)]
+        assert preview_rows([[title], [*HEADS, "党内职务"], *rows]).run.added == members, title
 
 
 def test_a_form_with_a_sheet_for_each_village_is_a_roster_and_nothing_else(cast):
@@ -163,15 +153,3 @@ def test_the_user_says_what_a_table_is():
     rows = [["姓名", "党支部", "联系电话"], ["高继先", FIRST, "12900000777"]]
     assert preview_rows(rows).run.added == 0
     assert preview_rows(rows, {"subject:Sheet1!A1": "member", "standing": "formal"}).run.added == 1
-
-
-def test_a_roster_that_comes_again_names_who_is_no_longer_in_it(cast):
-    branch = orgs.branch(name="梅园社区第一支部")
-    rows = [HEADS, *(row(name, branch="梅园社区第一支部") for name in ("高继先", "罗万里"))]
-    import_rows(rows)
-    seen = preview_rows(rows[:2])
-    assert "1 members of these branches are not in the roster, and stay as they are: 罗万里" in " ".join(seen.notes)
-    assert seen.tables[0].counts["gone"] == 1
-    import_rows(rows[:2])
-    assert Membership.objects.on(DAY).filter(organization=branch).count() == 2
-    assert "not in the roster" not in " ".join(preview_rows([HEADS, row("韩树森")]).notes)

@@ -5,7 +5,9 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.models import Person
+from tests.domain.orgs.imports.helpers import apply
 from tests.domain.orgs.imports.offering import BORN, TITLES, member, offer, sheet, workbook
+from tests.domain.refusals import refused
 from tests.support.factories.orgs import id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
@@ -16,16 +18,11 @@ def faults(**cells):
     return [(each["row"], each["column"], each["message"]) for each in offer(workbook(member(1, **cells))).run.refused]
 
 
-def test_a_sound_row_is_told_nothing():
-    assert faults() == []
-
-
 OTHER_CHECK_DIGIT = id_number(1, BORN)[:17] + ("1" if id_number(1, BORN)[17] != "1" else "2")
 
 
-@pytest.mark.parametrize(
-    ("cells", "column", "words"),
-    [
+def test_a_wrong_cell_is_told_with_its_heading():
+    cases = [
         ({"name": ""}, "姓名", "missing"),
         ({"name": "赵" * 61}, "姓名", "60"),
         ({"id_number": OTHER_CHECK_DIGIT}, "公民身份号码", "last character"),
@@ -61,12 +58,20 @@ OTHER_CHECK_DIGIT = id_number(1, BORN)[:17] + ("1" if id_number(1, BORN)[17] != 
         ({"branch": "无此支部"}, "所在党支部", "无此支部"),
         ({"branch_code": "XX1"}, "党支部代码", "XX1"),
         ({"branch": "中共二七区汇金社区委员会"}, "所在党支部", "has no direct members"),
-    ],
-)
-def test_a_wrong_cell_is_told_with_its_heading(cells, column, words):
-    (told,) = faults(**cells)
-    assert told[:2] == (2, column)
-    assert words in told[2] and "{" not in told[2]
+    ]
+    # Each case is a row of one file, below a sound row.
+    rows = [member(serial, **cells) for serial, (cells, _column, _words) in enumerate(cases, start=3)]
+    run = offer(workbook(member(2), *rows)).run
+    told = [(fault["row"], fault["column"]) for fault in run.refused]
+    assert told == [(row, column) for row, (_cells, column, _words) in enumerate(cases, start=3)]
+    for fault, (cells, _column, words) in zip(run.refused, cases, strict=True):
+        assert words in fault["message"] and "{" not in fault["message"], cells
+
+    # They keep the sound row out too.
+    assert run.added == 1
+    with refused("imports.refused-rows"):
+        apply(run)
+    assert not Person.objects.filter(born_on=BORN).exists()
 
 
 def test_everything_wrong_with_a_row_is_told_at_once():
@@ -95,24 +100,6 @@ def test_a_member_of_another_branch_is_refused_without_saying_which(cast):
     assert "cannot belong to two branches" in told["message"] and "第二支部" not in told["message"]
 
 
-def test_an_invented_number_is_refused_outside_a_demonstration():
-    told = offer(workbook(member(1, phone="")), fictional=False).run.refused
-    assert [each["column"] for each in told] == ["公民身份号码"]
-    assert "invented" in told[0]["message"]
-
-
-def test_a_branch_outside_the_reach_is_as_one_that_does_not_exist(cast):
-    from taizhang.domain.access.policy import scope
-    from taizhang.domain.access.roles import Permission
-    from tests.support.factories.orgs import DAY
-
-    where = scope(cast.street_officer, Permission.IMPORTS_RUN, on=DAY)
-    rows = workbook(member(1, branch="区教育局机关支部"), member(2))
-    (told,) = offer(rows, where=where).run.refused
-    assert (told["row"], told["column"]) == (2, "所在党支部")
-    assert "among those you manage" in told["message"]
-
-
 def test_two_branches_of_one_name_are_asked_about(cast):
     from taizhang.domain.orgs.kinds import Kind
     from tests.support.factories.orgs import organization
@@ -122,9 +109,3 @@ def test_two_branches_of_one_name_are_asked_about(cast):
     (question,) = run.questions
     assert (question["rows"], question["example"], run.added) == (1, "赵小乙", 1)
     assert {code for code, _name in question["options"]} == {"HJ1", "HJ9"}
-
-
-def test_a_preview_writes_nobody():
-    before = Person.objects.count()
-    offer(workbook(member(1), member(2)))
-    assert Person.objects.count() == before

@@ -10,16 +10,17 @@ import pytest
 
 from taizhang.config import cli, file_imports
 from taizhang.config.commands import import_district, import_divisions, import_people, import_undo
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import ImportRun, Organization, Person
+from taizhang.domain.orgs.models import ImportRun, Membership, Office, Organization, Person, Post
 from tests.domain.orgs.imports.offering import BORN, divisions, member, workbook
 from tests.domain.refusals import refused
-from tests.support.factories.county import County
+from tests.support.factories.county import STREETS, County
 from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
-NOTHING_WRONG = {"refused": [], "questions": [], "notes": []}
 
 
 @pytest.fixture(autouse=True)
@@ -59,21 +60,20 @@ def test_a_district_is_imported_from_several_files_at_once(given, capsys):
     code, said = answer(import_district, capsys, *files, "--answer", "standing=formal", "--json")
     assert (code, said["refused"], Person.objects.count()) == (0, [], 40)
 
+    assert Post.objects.filter(kind="secretary").count() == 10
+    assert set(Office.objects.values_list("name", flat=True)) == {f"{street}党建办" for street in STREETS}
+    accounts = Account.objects.count()
+    assert accounts == 10 + Grant.objects.filter(role=Role.OFFICE).count()
+    assert Membership.objects.on(date(2018, 1, 1)).count() == 40
+
+    # The same files change nothing.
+    code, said = answer(import_district, capsys, *files, "--json")
+    assert (code, said["added"], said["changed"], Account.objects.count()) == (0, 0, 0, accounts)
+
 
 def test_the_two_commands_have_their_names():
     assert cli._split(["import", "people", "x.xlsx"]) == ("import_people", ["x.xlsx"])
     assert cli._split(["import", "divisions", "x.csv"]) == ("import_divisions", ["x.csv"])
-
-
-def test_a_roster_is_imported_and_answered_in_numbers(committed, given, capsys, files):
-    file = given(workbook(member(1), member(2)))
-    code, said = answer(import_people, capsys, file, "--json")
-    run = ImportRun.objects.get()
-    assert (code, said) == (0, {"added": 2, "changed": 0, "unchanged": 0, "id": str(run.pk), **NOTHING_WRONG})
-    assert Person.objects.filter(born_on=BORN).count() == 2
-    assert (run.offered_by_name, run.state, list(files.iterdir())) == ("system", "applied", [])
-    code, again = answer(import_people, capsys, file, "--json")
-    assert (code, again["added"], again["changed"], again["unchanged"]) == (0, 0, 0, 2)
 
 
 def test_an_import_is_undone_by_the_identifier_that_it_printed(committed, given, capsys):
@@ -86,33 +86,18 @@ def test_an_import_is_undone_by_the_identifier_that_it_printed(committed, given,
         answer(import_undo, capsys, key)
 
 
-def test_a_dry_run_tells_the_tables_of_the_file(committed, given, capsys):
-    _code, said = answer(import_people, capsys, given(workbook(member(1))), "--dry-run", "--json")
+def test_a_trial_and_a_refused_roster_leave_nothing(committed, given, capsys, files, settings):
+    file = given(workbook(member(1, phone="")))
+    code, said = answer(import_people, capsys, file, "--dry-run", "--json")
+    assert (code, said["added"], [row["state"] for row in said["tables"][0]["rows"]]) == (0, 1, ["added"])
     assert said.keys() >= {"tables", "questions", "changes", "left_out", "sums"}
-    assert [row["state"] for row in said["tables"][0]["rows"]] == ["added"]
+    assert not ImportRun.objects.exists() and not files.exists()
 
-
-def test_a_trial_leaves_nothing(committed, given, capsys, files):
-    code, numbers = answer(import_people, capsys, given(workbook(member(1))), "--dry-run", "--json")
-    assert (code, numbers["added"]) == (0, 1)
-    assert not Person.objects.filter(born_on=BORN).exists() and not ImportRun.objects.exists()
-    assert not files.exists()
-
-
-def test_refused_rows_are_answered_and_nothing_is_imported(committed, given, capsys, files):
-    file = given(workbook(member(1), member(2, name="")))
-    code, numbers = answer(import_people, capsys, file, "--json")
-    assert (code, numbers["added"]) == (1, 1)
-    assert numbers["refused"] == [
-        {
-            "row": 3,
-            "column": "姓名",
-            "message": "The name is missing. Enter the name as it appears on the identity card.",
-        }
-    ]
+    # Invented people are imported in a demonstration only.
+    settings.DEMO = False
+    code, said = answer(import_people, capsys, file, "--json")
+    assert (code, [(fault["row"], fault["column"]) for fault in said["refused"]]) == (1, [(2, "公民身份号码")])
     assert not Person.objects.filter(born_on=BORN).exists() and list(files.iterdir()) == []
-    code, words = answer(import_people, capsys, file)
-    assert code == 1 and "Row 3, 姓名" in words and "either completely or not at all" in words
 
 
 def test_a_file_that_is_none_is_answered_as_row_zero(committed, given, capsys):
@@ -123,12 +108,6 @@ def test_a_file_that_is_none_is_answered_as_row_zero(committed, given, capsys):
         answer(import_people, capsys, file)
     with refused("imports.no-file"):
         answer(import_people, capsys, "/nowhere.xlsx")
-
-
-def test_invented_people_are_imported_in_a_demonstration_only(committed, given, capsys, settings):
-    settings.DEMO = False
-    code, numbers = answer(import_people, capsys, given(workbook(member(1, phone=""))), "--json")
-    assert code == 1 and "invented" in numbers["refused"][0]["message"]
 
 
 def test_divisions_are_imported_and_a_long_list_of_faults_is_cut_in_words(committed, given, capsys):
@@ -147,4 +126,5 @@ def test_a_dry_run_prints_the_keys_that_correct_the_reading(committed, given, ca
     with refused("imports.correction"):
         answer(import_people, capsys, file, "--answer", "meaning:C=colour")
     code, said = answer(import_people, capsys, file, "--answer", "row:3=left-out", "--json")
-    assert (code, said["added"]) == (0, 1)
+    run = ImportRun.objects.get(state="applied", offered_by_name="system")
+    assert (code, said["added"], said["left_out_rows"], said["id"]) == (0, 1, 1, str(run.pk))

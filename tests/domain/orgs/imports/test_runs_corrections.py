@@ -7,54 +7,32 @@ import pytest
 
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.orgs.models import ImportRun
 from tests.domain.orgs.imports.helpers import corrections, sent_back
 from tests.domain.orgs.imports.offering import BORN, TITLES, divisions, member, numbers, offer, sheet, workbook
+from tests.support.factories.access import actor
 from tests.support.factories.orgs import SEED, id_number
 
 pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 
 
-def test_every_row_comes_back_with_what_is_wrong_beside_it():
-    run = offer(workbook(member(1), member(2, name="", phone="1"))).run
+def test_every_row_comes_back_with_its_faults_and_no_text_of_a_stranger_calculates():
+    texts = ["=cmd|' /C calc'!A0", "+1", "-1", "@SUM(A1)"]
+    rows = [member(serial, job=text) for serial, text in enumerate(texts)]
+    run = offer(workbook(*rows, member(5, name="", phone="1"))).run
+
     sheet = openpyxl.load_workbook(corrections(run)).worksheets[0]
     assert [cell.value for cell in sheet[1]] == [*TITLES, "错误说明", "原行号"]
-    assert sheet.cell(2, len(TITLES) + 1).value is None
-    told = sheet.cell(3, len(TITLES) + 1).value
-    assert "姓名: The name is missing." in told and "手机号码: " in told
-    assert (sheet["B2"].value, sheet["B2"].data_type, sheet["B2"].number_format) == (id_number(1, BORN), "s", "@")
-    assert sheet["I2"].value.date().isoformat() == "2005-07-01"
+    sound, wrong = (sheet.cell(row, len(TITLES) + 1).value for row in (2, 6))
+    assert sound is None and "姓名: " in wrong and "手机号码: " in wrong
+    assert (sheet["B2"].value, sheet["B2"].data_type, sheet["B2"].number_format) == (id_number(0, BORN), "s", "@")
+    jobs = [sheet.cell(row, TITLES.index("工作岗位") + 1) for row in range(2, 6)]
+    assert [(cell.value, cell.data_type) for cell in jobs] == [(text, "s") for text in texts]
 
-
-def test_the_sheet_can_be_corrected_and_sent_again():
-    run = offer(workbook(member(1), member(2, name=""))).run
-    book = openpyxl.load_workbook(corrections(run))
-    book.worksheets[0]["A3"] = "赵小乙"
-    again = io.BytesIO()
-    book.save(again)
-    again.seek(0)
-    seen = offer(again)
-    assert (numbers(seen.run), seen.notes) == ((2, 0, 0, 0), ())
-
-
-def test_a_sheet_that_is_still_wrong_has_one_column_of_faults():
-    run = offer(corrections(offer(workbook(member(1, name=""))).run)).run
-    sheet = openpyxl.load_workbook(corrections(run)).worksheets[0]
-    assert [cell.value for cell in sheet[1]].count("错误说明") == 1
-
-
-@pytest.mark.parametrize("text", ["=cmd|' /C calc'!A0", "+1", "-1", "@SUM(A1)"])
-def test_no_text_of_a_stranger_calculates_and_it_survives_the_round(text):
-    run = offer(workbook(member(1, name="", job=text))).run
-    sheet = openpyxl.load_workbook(corrections(run)).worksheets[0]
-    cell = sheet.cell(2, TITLES.index("工作岗位") + 1)
-    assert (cell.value, cell.data_type) == (text, "s")
-    book = openpyxl.load_workbook(corrections(run))
-    book.worksheets[0]["A2"] = "赵小甲"
-    again = io.BytesIO()
-    book.save(again)
-    again.seek(0)
-    (row,) = offer(again).reading.rows
-    assert row.said["job"] == text
+    # A wrong row that was deleted stays away, and the texts survive the round.
+    again = offer(sent_back(run, lambda sheet: sheet.delete_rows(6)))
+    assert [row.said["job"] for row in again.reading.rows] == texts
+    assert (numbers(again.run), again.notes) == ((4, 0, 0, 0), ())
 
 
 def test_divisions_come_back_as_a_workbook_that_keeps_their_codes():
@@ -76,22 +54,19 @@ def test_corrections_of_a_list_with_a_title_stand_beside_its_rows():
     assert rows[1][-2] == "错误说明" and "needs a name" in rows[2][-2]
 
 
-def test_sound_rows_that_were_deleted_from_the_corrections_are_not_lost():
+def test_sound_rows_that_were_deleted_from_the_corrections_are_not_lost_and_reach_no_other_user(cast):
     def keep_only_the_wrong_row(sheet):
         sheet["A4"] = "赵小丙"
         sheet.delete_rows(5)
         sheet.delete_rows(2, 2)
 
+    offer(workbook(member(7)))
     first = offer(workbook(member(0), member(1), member(2, name=""), member(3))).run
-    run = offer(sent_back(first, keep_only_the_wrong_row)).run
-    assert numbers(run) == (4, 0, 0, 0)
-    first.refresh_from_db()
-    assert (first.state, first.because) == ("cancelled", "Its corrections were uploaded.")
-
-
-def test_a_wrong_row_that_was_deleted_stays_away():
-    first = offer(workbook(member(0), member(1, name=""))).run
-    assert numbers(offer(sent_back(first, lambda sheet: sheet.delete_rows(3))).run) == (1, 0, 0, 0)
+    offer(workbook(member(8)))
+    file = sent_back(first, keep_only_the_wrong_row).getvalue()
+    assert offer(io.BytesIO(file), by=actor(cast.district_officer)).run.added == 1
+    assert numbers(offer(io.BytesIO(file)).run) == (4, 0, 0, 0)
+    assert list(ImportRun.objects.filter(state="cancelled")) == [first]
 
 
 def test_answers_hold_for_the_corrections():

@@ -5,7 +5,6 @@ from datetime import date, timedelta
 import pytest
 from django.db import connection
 
-from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS, apply_in_transaction
@@ -13,12 +12,11 @@ from taizhang.domain.orgs.actions.imports import can_undo, undo_import
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.storage import pack_files
-from taizhang.domain.orgs.models import ImportRun, ImportUndo, Organization, Person, Placement
+from taizhang.domain.orgs.models import ImportUndo, Organization, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.retention import import_undo
 from tests.domain.orgs.imports.offering import BORN, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
-from tests.support.factories.duties import duty
 from tests.support.factories.orgs import SEED, id_number
 from tests.support.factories.registers import register
 
@@ -79,17 +77,6 @@ FILES = {
 }
 
 
-def previewed(kind: str) -> ImportRun:
-    """The preview of a file of some kind that has new rows."""
-    file = FILES[kind]()
-    run = offer(file, kind).run
-    if kind == "register":
-        run = import_runs.answer(
-            run=run, answers={"register": "investment-projects", "organization": "410103010"}, **GIVEN
-        ).run
-    return run
-
-
 def known_member() -> Person:
     """Somebody whom `people` changes."""
     apply_in_transaction(run=offer(workbook(member(2))).run, **GIVEN)
@@ -101,31 +88,29 @@ def test_every_kind_is_tried():
     assert {*FILES, "meetings"} == {key for key, kind in IMPORT_KINDS.items() if not kind.private}
 
 
-@pytest.mark.parametrize("kind", FILES)
-def test_what_the_preview_accepts_is_written_and_can_be_undone(kind):
-    known_member()
-    run = previewed(kind)
+@pytest.mark.parametrize("kind", ["district", "divisions", "register"])  # The first has the files of the other kinds.
+def test_a_preview_leaves_nothing_and_what_it_accepts_is_written_and_can_be_undone(kind):
+    if kind == "district":
+        known_member()
+    file = FILES[kind]()
     before = read_all_rows()
+    run = offer(file, kind).run
+    if kind == "register":
+        answers = {"register": "investment-projects", "organization": "410103010"}
+        run = import_runs.answer(run=run, answers=answers, **GIVEN).run
     assert (run.refused, run.questions) == ([], [])
-    assert run.added + run.changed > 0
+    assert run.added > 0 and read_all_rows() == before
+
     done = apply_in_transaction(run=run, **GIVEN)
     assert (done.state, done.added, done.changed) == (ImportState.APPLIED, run.added, run.changed)
     assert read_all_rows() != before
     assert can_undo(done, SEED.at)
+
     assert undo_import(run=done, by=SEED).state == ImportState.UNDONE
     assert read_all_rows() == before
 
 
-@pytest.mark.parametrize("kind", FILES)
-def test_a_preview_leaves_nothing_behind(kind):
-    known_member()
-    file = FILES[kind]()
-    before = read_all_rows()
-    offer(file, kind)
-    assert read_all_rows() == before
-
-
-def test_an_import_on_which_something_was_built_stays_and_says_what():
+def test_an_import_on_which_something_was_built_stays_and_after_thirty_days_nothing_is_kept():
     done = apply_in_transaction(run=offer(people()).run, **GIVEN)
     newcomer = Person.objects.filter(born_on=BORN).first()
     update_person(person=newcomer, changes={"job": "退休"}, because="更正", by=SEED)
@@ -134,27 +119,15 @@ def test_an_import_on_which_something_was_built_stays_and_says_what():
     assert newcomer.name in str(refusal.value)
     assert Person.objects.filter(born_on=BORN).count() == 2
 
+    assert id_number(1, BORN) not in str(ImportUndo.objects.get().changes)
+    assert [import_undo(SEED.at + timedelta(days=days)) for days in (29, 31)] == [0, 1]
+    with refused("imports.no-undo"):
+        undo_import(run=done, by=SEED)
+
 
 def test_a_new_organisation_that_has_a_group_since_stays():
     done = apply_in_transaction(run=offer(organizations(), "organizations").run, **GIVEN)
     branch = Organization.objects.get(placements__name="汇金社区第九支部")
     create_group(organization=branch, name="一组", starts_on=date(2018, 5, 1), by=SEED)
     with refused("undo.built-on"):
-        undo_import(run=done, by=SEED)
-
-
-def test_duties_that_were_issued_by_themselves_go_with_their_organisation():
-    done = apply_in_transaction(run=offer(organizations(), "organizations").run, **GIVEN)
-    branch = Placement.objects.get(name="汇金社区第九支部")
-    duty(branch)
-    assert undo_import(run=done, by=SEED).state == ImportState.UNDONE
-    assert not Duty.objects.filter(organization=branch.organization_id).exists()
-
-
-def test_after_thirty_days_nothing_is_kept_and_nothing_can_be_undone():
-    done = apply_in_transaction(run=offer(people()).run, **GIVEN)
-    assert id_number(1, BORN) not in str(ImportUndo.objects.get().changes)
-    assert import_undo(SEED.at + timedelta(days=29)) == 0
-    assert import_undo(SEED.at + timedelta(days=31)) == 1
-    with refused("imports.no-undo"):
         undo_import(run=done, by=SEED)

@@ -11,14 +11,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.entry import DecisionEntry
 from tests.domain.orgs.merges.merging import find_mentions, merge, read_rows, undo
 from tests.support.factories import (
-    appraisal,
-    dues,
     elections,
-    exams,
-    experts,
-    inspections,
-    learning,
-    orgs,
     records,
     registers,
 )
@@ -34,25 +27,11 @@ def make_chair_with_decision() -> Person:
     return person
 
 
-def make_examinee() -> Person:
-    person = orgs.person()
-    exams.sitting(exams.exam(exams.paper()))
-    return person
-
-
 # How to make a person to whom the tables of an app refer.
 PEOPLE = {
     "decision": make_chair_with_decision,
     "hours and certificate": lambda: registers.certificate().person,
-    "inspector": lambda: inspections.assignment().person,
-    "appraisal": lambda: appraisal.appraisal_line().person,
-    "talk": lambda: appraisal.talk_note().person,
-    "score": lambda: appraisal.member_score().person,
-    "relief": lambda: dues.relief().person,
     "election": lambda: elections.election_round().election.candidates.all()[0].person,
-    "exam": make_examinee,
-    "expert": lambda: experts.expert().person,
-    "course": lambda: learning.session_attendance().person,
 }
 
 

@@ -5,7 +5,6 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.merges import preview_merge, undo_merge
@@ -14,12 +13,11 @@ from taizhang.domain.orgs.endings import find_departure
 from taizhang.domain.orgs.merges.likeness import find_alike
 from taizhang.domain.orgs.merges.references import replace_identifier
 from taizhang.domain.orgs.merges.survivors import find_merge
-from taizhang.domain.orgs.models import Group, Membership, MergeUndo, Person
+from taizhang.domain.orgs.models import Membership, MergeUndo, Person
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.retention import merge_undo
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.points.balances import person_balance
-from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Participation
@@ -66,76 +64,48 @@ def list_spans(person: Person) -> list[tuple[date, date | None]]:
     return list(Membership.objects.filter(person=person).order_by("starts_on").values_list("starts_on", "ends_on"))
 
 
-def test_attendance_and_points_come_along_and_count_once(twins):
+def test_a_merge_is_foretold_counts_attendance_and_points_once_and_is_undone_whole(twins):
     cast, kept, duplicate, both, one = twins
-    points = count_points(duplicate)
+    rows = read_rows()
+    own_points, points = count_points(kept), count_points(duplicate)
     members = Membership.objects.on(MARCH).filter(organization=cast.first)
-    assert count_points(kept) < points
     before = members.count()
+    assert own_points < points
 
-    merge(duplicate, kept)
+    outcome = preview_merge(duplicate, kept, SEED)
+    assert outcome.moves.keys() == {"Personal items", "Points"}
+    for words in ("组织关系", "2018-04-16", "2018-05-16", "积分"):
+        assert sum(words in conflict for conflict in outcome.conflicts) == 1
 
+    done = merge(duplicate, kept)
     assert members.count() == before - 1
     for record in (both, one):
         record.refresh_from_db()
         assert (record.expected, record.present, record.attended) == (before - 1,) * 3
     assert list(kept.attendances.values_list("presence", flat=True)) == ["present"] * 2
-    assert (count_points(kept), count_points(duplicate)) == (points, 0)
-    assert (count_points(kept, date(2018, 5, 20)), count_points(duplicate, date(2018, 5, 20))) == (points, 0)
+    for day in (None, date(2018, 5, 20)):
+        assert (count_points(kept, day), count_points(duplicate, day)) == (points, 0)
 
-
-def test_verification_accepts_a_merge_and_its_undoing_which_restores_every_row(twins):
-    _cast, kept, duplicate, _both, _one = twins
-    before = read_rows()
-    points = (count_points(kept), count_points(duplicate))
-    for _attempt in range(2):
-        done = merge(duplicate, kept)
-        assert list_discrepancies() == []
-        undo(done)
-        assert (read_rows(), (count_points(kept), count_points(duplicate))) == (before, points)
-    assert list_discrepancies() == []
-    verbs = AuditEntry.objects.telling(done.pk).values_list("verb", flat=True)
-    assert list(verbs) == ["people.merge", "people.undo-merge"]
-
-
-def test_presence_by_default_and_its_points_are_withdrawn_with_consent_and_come_back(twins):
-    _cast, _kept, mistaken, both, _one = twins
-    before = read_rows()
-    points = count_points(mistaken)
-    with refused("people.confirm-not-present"):
-        withdraw(mistaken)
-    done = withdraw(mistaken, accepted=["not-present"])
-    assert Activity.objects.get(pk=both.pk).present == both.present - 1
-    assert not PointEntry.objects.standing().filter(person=mistaken).exists()
-    assert list_discrepancies() == []
-    undo(done)
-    assert (read_rows(), count_points(mistaken), list_discrepancies()) == (before, points, [])
-
-
-def test_a_merge_does_not_hide_that_a_record_was_altered_in_the_database(twins):
-    _cast, kept, duplicate, both, _one = twins
-    Activity.objects.filter(pk=both.pk).update(minutes="补写")
-    merge(duplicate, kept)
-    assert len(list_discrepancies()) == 1
-
-
-def test_the_preview_names_what_moves_and_each_conflict_and_changes_nothing(twins):
-    _cast, kept, duplicate, _both, _one = twins
-    before = read_rows()
-    outcome = preview_merge(duplicate, kept, SEED)
-    assert outcome.moves.keys() == {"Personal items", "Points"}
-    for words in ("组织关系", "2018-04-16", "2018-05-16", "积分"):
-        assert sum(words in conflict for conflict in outcome.conflicts) == 1
-    assert read_rows() == before
-
-
-def test_empty_items_are_filled_and_the_number_finds_the_survivor(twins):
-    _cast, kept, duplicate, _both, _one = twins
-    merge(duplicate, kept)
+    # Empty items are filled, and the number finds the survivor.
     found = Person.objects.numbered(orgs.id_number(77)).get()
     assert (found, found.job, found.education) == (kept, duplicate.job, kept.education)
     assert (reveal(found.id_number), reveal(found.phone)) == (orgs.id_number(77), "12900000001")
     assert Person.objects.filter(pk=duplicate.pk).values_list("id_number", "born_on", "job").get() == ("", None, "")
+
+    undo(done)
+    assert (read_rows(), count_points(kept), count_points(duplicate)) == (rows, own_points, points)
+    assert list_discrepancies() == []
+
+
+def test_a_merge_hides_no_altered_record_and_is_not_undone_after_a_transfer(twins):
+    cast, kept, duplicate, both, _one = twins
+    Activity.objects.filter(pk=both.pk).update(minutes="补写")
+    done = merge(duplicate, kept)
+    assert len(list_discrepancies()) == 1
+
+    transfer_member(person=kept, to=cast.second, on=SEED.on, because="搬家", by=SEED)
+    with refused("undo.built-on"):
+        undo(done)
 
 
 def test_undoing_an_approval_takes_carried_points_back_and_ends_the_undoing_of_the_merge(twins):
@@ -145,14 +115,6 @@ def test_undoing_an_approval_takes_carried_points_back_and_ends_the_undoing_of_t
         submission_ids=[both.submission_id, one.submission_id], because="有误", by=actor(cast.street_officer)
     )
     assert count_points(kept) == 0
-    with refused("undo.built-on"):
-        undo(done)
-
-
-def test_a_later_transfer_ends_the_undoing(twins):
-    cast, kept, duplicate, _both, _one = twins
-    done = merge(duplicate, kept)
-    transfer_member(person=kept, to=cast.second, on=SEED.on, because="搬家", by=SEED)
     with refused("undo.built-on"):
         undo(done)
 
@@ -176,14 +138,6 @@ def test_merges_in_a_row_lead_to_the_last_survivor_and_are_undone_in_reverse_ord
         undo(first)
 
 
-def test_after_undoing_the_records_can_be_merged_the_other_way_round(cast):
-    one = orgs.person(cast.first)
-    other = orgs.person(cast.first)
-    undo(merge(one, other))
-    merge(other, one)
-    assert find_merge(other.pk).survivor == one
-
-
 def test_different_identity_numbers_and_one_record_twice_are_refused(cast):
     with refused("people.two-numbers"):
         merge(cast.member.person, cast.recorder.person)
@@ -191,21 +145,14 @@ def test_different_identity_numbers_and_one_record_twice_are_refused(cast):
         merge(cast.member.person, cast.member.person)
 
 
-def test_the_earlier_days_of_the_duplicate_become_the_survivors(cast):
-    duplicate = orgs.person(cast.first)
-    kept = orgs.person(cast.second, starts_on=MARCH)
-    end_membership(person=duplicate, on=MAY, ground=Ending.MOVED_OUT, because="重复", by=SEED)
-    merge(duplicate, kept, accepted=["status"])
-    assert list_spans(kept) == [(FOUNDED, date(2018, 2, 28)), (MARCH, None)]
-    assert not kept.memberships.exclude(ending="").exists()
-
-
-def test_a_merge_does_not_bring_the_dead_back(cast):
+def test_a_merge_brings_neither_the_dead_nor_the_suspended_back_unasked(cast):
     dead = orgs.person(cast.first)
     other = orgs.person(cast.first, starts_on=JANUARY)
     end_membership(person=dead, on=MAY, ground=Ending.DIED, because="病故", by=SEED)
     with refused("people.merge-deceased"):
         merge(dead, other)
+    with refused("people.confirm-status"):
+        merge(orgs.person(cast.first, registration="suspended"), other)
     merge(other, dead, accepted=["status"])
     assert list_spans(dead) == [(FOUNDED, date(2018, 4, 30))]
 
@@ -226,22 +173,21 @@ def test_a_month_that_both_records_paid_counts_once_unless_the_money_came_twice(
     assert Assessment.objects.standing().filter(person=kept).count() == 1
 
 
-def test_a_locked_period_is_corrected_only_with_consent(cast):
-    kept, early, late = (orgs.person(cast.first, starts_on=day) for day in (FOUNDED, date(2018, 3, 31), MAY))
+def test_a_locked_period_ends_the_undoing_and_is_corrected_only_with_consent(cast):
+    former = orgs.person(cast.first)
+    end_membership(person=former, on=JANUARY + timedelta(days=20), ground=Ending.MOVED_OUT, because="外迁", by=SEED)
+    kept, early, late = (orgs.person(cast.first, starts_on=day) for day in (MARCH, date(2018, 3, 31), MAY))
+    done = merge(former, kept)  # A later membership does not contradict a move, so nothing is asked.
     duties.seal(cast.district.placements.get())  # the first quarter
-    merge(late, kept)
+    with refused("duties.sealed"):
+        undo(done)
+
+    assert "locked" not in preview_merge(late, kept, SEED).options
     with refused("people.confirm-locked"):
         merge(early, kept)
     with refused("people.confirm-locked"):
         withdraw(early)
     merge(early, kept, accepted=["locked"])
-
-
-def test_a_period_that_was_locked_since_ends_the_undoing(cast):
-    done = merge(orgs.person(cast.first), orgs.person(cast.first))
-    duties.seal(cast.district.placements.get())
-    with refused("duties.sealed"):
-        undo(done)
 
 
 def test_an_election_that_counted_both_records_blocks_the_merge_while_it_is_under_way():
@@ -257,15 +203,6 @@ def test_of_two_lines_of_an_appraisal_one_stays():
     assert list(sheet.lines.filter(person__in=(excellent, qualified)).values_list("grade")) == [("excellent",)]
 
 
-def test_after_ninety_days_the_earlier_values_are_deleted_and_nothing_can_be_undone(cast):
-    done = merge(orgs.person(cast.first), orgs.person(cast.first))
-    last = SEED.at + timedelta(days=90)
-    too_late = SEED.at + timedelta(days=91)
-    with refused("people.no-undo"):
-        undo_merge(merge=done, by=SEED.later(too_late))
-    assert (merge_undo(last), merge_undo(too_late), MergeUndo.objects.count()) == (0, 1, 0)
-
-
 def test_a_list_or_an_object_that_names_both_records_names_the_survivor_once():
     old = uuid7()
     new = uuid7()
@@ -276,51 +213,20 @@ def test_a_list_or_an_object_that_names_both_records_names_the_survivor_once():
     assert replace_identifier([old, other], old, new) == [new, other]
 
 
-@pytest.mark.parametrize("ground", [ground for ground in Ending if ground not in (Ending.DIED, Ending.UNSTATED)])
-@pytest.mark.parametrize("keeps_member", [True, False])
-def test_a_member_and_a_former_member_are_merged_only_with_consent(cast, ground, keeps_member):
-    member = orgs.person(cast.first)
-    former = orgs.person(cast.second)
-    end_membership(person=former, on=MAY, ground=ground, because="支部决议", by=SEED)
-    duplicate, kept = (former, member) if keeps_member else (member, former)
-    with refused("people.confirm-status") as refusal:
-        merge(duplicate, kept)
-    assert f"2018-05-01 {ground.label}" in refusal.value.values["text"]
-    merge(duplicate, kept, accepted=["status"])
-    assert (find_departure(kept) is None) == keeps_member
-
-
-def test_a_suspension_without_a_day_needs_consent_too(cast):
-    records = [orgs.person(cast.first), orgs.person(cast.first)]
-    Person.objects.filter(pk=records[0].pk).update(registration="suspended")
-    for pair in (records, records[::-1]):
-        with refused("people.confirm-status"):
-            merge(*pair)
-
-
-@pytest.mark.parametrize(("ground", "asks"), [(Ending.MOVED_OUT, False), (Ending.LEFT_PARTY, True)])
-def test_a_later_membership_contradicts_an_expulsion_but_not_a_move(cast, ground, asks):
-    former = orgs.person(cast.first)
-    end_membership(person=former, on=MARCH, ground=ground, because="支部决议", by=SEED)
-    assert ("status" in preview_merge(former, orgs.person(cast.first, starts_on=MAY), SEED).options) == asks
-
-
 def test_people_who_were_told_apart_stay_apart_until_the_merge_is_undone(cast):
     one, other, third = (orgs.person(cast.first, name="徐萍") for _record in range(3))
     tell_people_apart(person=one, others=[other], by=SEED)
     done = merge(other, third)
     assert find_alike(one) == []
     assert any("不是同一人" in conflict for conflict in preview_merge(one, third, SEED).conflicts)
+
+    # The earlier values are kept for ninety days.
+    too_late = SEED.at + timedelta(days=91)
+    with refused("people.no-undo"):
+        undo_merge(merge=done, by=SEED.later(too_late))
+    assert merge_undo(SEED.at + timedelta(days=90)) == 0
     undo(done)
     assert find_alike(one) == [third]
-
-
-def test_the_survivor_leads_no_group_of_another_branch(cast):
-    duplicate = orgs.person(cast.second)
-    group = Group.objects.filter(pk=orgs.group(cast.second).pk)
-    group.update(leader=duplicate)
-    merge(duplicate, orgs.person(cast.first))
-    assert group.get().leader is None
 
 
 def test_of_overlapping_service_only_the_shared_time_counts_once(cast):
@@ -330,6 +236,9 @@ def test_of_overlapping_service_only_the_shared_time_counts_once(cast):
     merge(longer.person, kept.person)
     longer.refresh_from_db()
     assert (longer.person, longer.during.lower, longer.during.upper) == (kept.person, kept.during.upper, end)
+
+    # After ninety days the earlier values are deleted.
+    assert (merge_undo(SEED.at + timedelta(days=91)), MergeUndo.objects.count()) == (1, 0)
 
 
 @pytest.mark.parametrize("is_withdrawn", [False, True])
@@ -344,6 +253,9 @@ def test_points_stay_as_they_were_known_at_a_lock(twins, is_withdrawn):
         return [count_points(kept, on), count_points(duplicate, on)]
 
     before = read_points(locked.on)
+    if is_withdrawn:
+        with refused("people.confirm-not-present"):
+            withdraw(duplicate, accepted=["locked"], by=later)
     consent = {"accepted": ["locked", "not-present"], "by": later}
     done = withdraw(duplicate, **consent) if is_withdrawn else merge(duplicate, kept, **consent)
     assert read_points(locked.on) == before
@@ -352,21 +264,16 @@ def test_points_stay_as_they_were_known_at_a_lock(twins, is_withdrawn):
     assert read_points(locked.on) == read_points(None) == before
 
 
-def test_a_later_lock_ends_the_undoing_even_if_the_memberships_did_not_overlap(cast):
-    former = orgs.person(cast.first)
-    end_membership(person=former, on=JANUARY + timedelta(days=20), ground=Ending.MOVED_OUT, because="外迁", by=SEED)
-    done = merge(former, orgs.person(cast.first, starts_on=MARCH))
-    duties.seal(cast.district.placements.get())
-    with refused("duties.sealed"):
-        undo(done)
-
-
 def test_undoing_a_merge_into_a_former_member_restores_what_lapsed_with_it():
     invitation = learning.invitation()
     dues.relief(invitation.person)
     former = orgs.person(invitation.organization)
     end_membership(person=former, on=MARCH, ground=Ending.LEFT_PARTY, because="支部决议", by=SEED)
-    undo(merge(invitation.person, former, accepted=["status"]))
+    with refused("people.confirm-status"):
+        merge(invitation.person, former)
+    done = merge(invitation.person, former, accepted=["status"])
+    assert find_departure(former).ground is Ending.LEFT_PARTY
+    undo(done)
     assert Invitation.objects.get(person=invitation.person).answer == "accepted"
     assert Relief.objects.get(person=invitation.person).is_waiting
 

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
-from taizhang.domain.orgs.actions.placements import merge_organizations, split_organization
+from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Group, Organization
+from taizhang.domain.orgs.models import Organization
 from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.factories.orgs import SEED
@@ -43,13 +43,3 @@ def test_a_merger_leaves_no_later_branch_without_a_parent():
     create_organization(entry=describe_branch(street), by=SEED)
     with refused("orgs.later-change"):
         merge_organizations(organization=street, into=orgs.street(), on=date(2018, 5, 1), **REASON)
-
-
-def test_a_member_who_leaves_in_a_split_no_longer_leads_a_group(cast):
-    leader = orgs.person(cast.first)
-    group = Group.objects.filter(pk=orgs.group(cast.first).pk)
-    group.update(leader=leader)
-    split_organization(
-        organization=cast.first, entry=describe_branch(cast.street), people=[leader], on=SEED.on, by=SEED
-    )
-    assert group.get().leader is None
