@@ -38,28 +38,18 @@ def following(html: str) -> str:
     return re.search(r'href="([^"]*[?&;]after=[^"]*)"', html).group(1).replace("&amp;", "&")
 
 
-@pytest.mark.parametrize("address", ["/organizations/tree/?under=", "/organizations/"])
-def test_many_stand_in_parts_that_follow_each_other(many, signed_in, address):
+def test_many_stand_in_parts_that_follow_each_other_and_are_typed_instead_of_chosen(many, signed_in):
     client = signed_in("street_officer")
-    path = f"{address}{COMMUNITY}" if "?" in address else f"{address}{COMMUNITY}/"
-    first = client.get(path).content.decode()
-    link = following(first)
-    second = client.get((path if link.startswith("?") else "") + link.partition("#")[0]).content.decode()
-    assert len(names(first)) == len(names(second)) == SIZE
-    assert not names(first) & names(second)
+    for path in (f"/organizations/tree/?under={COMMUNITY}", f"/organizations/{COMMUNITY}/"):
+        first = client.get(path).content.decode()
+        link = following(first)
+        second = client.get((path if link.startswith("?") else "") + link.partition("#")[0]).content.decode()
+        assert len(names(first)) == len(names(second)) == SIZE
+        assert not names(first) & names(second)
+    assert int(re.search(r'tz-count">(\d+)<', first).group(1)) >= MANY
 
-
-def test_an_organisation_says_how_many_stand_below_whatever_part_is_shown(many, signed_in, cast):
-    first = signed_in("street_officer").get(f"/organizations/{COMMUNITY}/").content.decode()
-    total = int(re.search(r'tz-count">(\d+)<', first).group(1))
-    assert total >= MANY
-
-
-def test_more_organisations_than_anybody_looks_through_are_typed_and_suggested(many, signed_in):
-    client = signed_in("street_officer")
     assert CHOSEN.search(client.get("/calendar/?organization=HJ1").content.decode())
     page = client.get(f"/calendar/?organization={COMMUNITY}").content.decode()
     assert not CHOSEN.search(page)
     assert 'list="filter_organization-choices"' in page
-    offered = client.get("/organizations/choices/", {"organization": "何家001"}).content.decode()
-    assert '<option value="B1">' in offered
+    assert '<option value="B1">' in client.get("/organizations/choices/", {"organization": "何家001"}).text

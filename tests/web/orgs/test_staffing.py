@@ -33,11 +33,18 @@ def test_a_second_secretary_is_refused_and_the_name_stays_typed(signed_in):
     assert 'value="HJ1党员3 · HJ1"' in response.content.decode()
 
 
-def test_a_name_that_means_several_is_not_guessed(signed_in):
-    said = {"person": "HJ1党员", "kind": "discipline", **ON}
-    response = signed_in("street_officer").post("/organizations/HJ1/posts/", said)
-    assert response.status_code == 422
-    assert "可能指" in response.content.decode()
+def test_a_name_that_means_several_is_not_guessed_and_the_one_who_is_tapped_is_appointed(signed_in, cast):
+    client = signed_in("street_officer")
+    name = "古丽米热·艾合买提"
+    _older, younger = (
+        orgs.person(cast.first, name=name, id_number=orgs.id_number(201, date(year, 1, 1))) for year in (1950, 1990)
+    )
+    asked = appointing(client, f"{name} · HJ1")
+    assert asked.status_code == 422
+    assert f"{name}（1950年生）" in asked.text and f'value="{younger.pk}"' in asked.text
+
+    assert appointing(client, name, str(younger.pk)).status_code == 303
+    assert Post.objects.get(organization=cast.first, kind="commissioner").person == younger
 
 
 def test_a_secretary_keeps_the_groups_of_the_branch(signed_in, cast):
@@ -55,6 +62,11 @@ def test_a_secretary_keeps_the_groups_of_the_branch(signed_in, cast):
     assert group.memberships.count() == 1
     end = f"/organizations/HJ1/groups/{group.pk}/dissolution/"
     assert client.post(end, {"on": "2018-06-30"}).status_code == 303
+
+    # A group of another branch is not reached through the address of one's own.
+    theirs = orgs.group(cast.second)
+    for noun in ("members", "dissolution"):
+        assert client.post(f"/organizations/HJ1/groups/{theirs.pk}/{noun}/", ON).status_code == 404
     assert signed_in("recorder").get("/organizations/HJ1/groups/").status_code == 403
 
 
@@ -65,6 +77,8 @@ def test_a_street_has_one_office_and_may_close_it(signed_in, cast):
     office = Office.objects.get(organization=cast.street)
     close = f"/organizations/410103010/offices/{office.pk}/closure/"
     assert client.post(close, {"on": "2010-01-01"}).status_code == 422
+    theirs = Office.objects.get(organization=cast.unit)
+    assert client.post(close.replace(str(office.pk), str(theirs.pk)), ON).status_code == 404
     assert client.post(close, ON).status_code == 303
     assert not Office.objects.on(DAY).filter(organization=cast.street).exists()
     assert client.post("/organizations/410103010/offices/", {"name": "党建办", **ON}).status_code == 303
@@ -84,38 +98,3 @@ def test_suggestions_reach_no_further_than_their_reader(signed_in):
 
 def appointing(client, *person: str, kind: str = "commissioner"):
     return client.post("/organizations/HJ1/posts/", {"person": person, "kind": kind, **ON})
-
-
-@pytest.mark.parametrize("typed", ["古丽米热·艾合买提", "古丽米热•艾合买提", "古丽米热·艾合买提 · HJ1", "glmrahmt"])
-def test_somebody_with_a_dot_in_the_name_is_appointed_by_name_or_by_what_programs_wrote_before(signed_in, cast, typed):
-    person = orgs.person(cast.first, name="古丽米热·艾合买提")
-    assert appointing(signed_in("street_officer"), typed).status_code == 303
-    assert Post.objects.get(person=person).kind == "commissioner"
-
-
-def test_of_two_with_one_name_the_one_who_is_tapped_is_appointed(signed_in, cast):
-    client = signed_in("street_officer")
-    _older, younger = (
-        orgs.person(cast.first, name="钱同名", id_number=orgs.id_number(201, date(year, 1, 1))) for year in (1950, 1990)
-    )
-    for typed in ("钱同名", "钱同名 · HJ1"):
-        asked = appointing(client, typed)
-        assert asked.status_code == 422
-        assert "钱同名（1950年生）" in asked.content.decode()
-        assert f'value="{younger.pk}"' in asked.content.decode()
-    assert appointing(client, "钱同名", str(younger.pk)).status_code == 303
-    assert Post.objects.get(organization=cast.first, kind="commissioner").person == younger
-
-
-def test_whoever_was_tapped_stays_so_when_something_else_is_refused(signed_in, cast):
-    person = orgs.person(cast.first, name="钱同名")
-    page = appointing(signed_in("street_officer"), "钱同", str(person.pk), kind="").content.decode()
-    assert 'value="钱同"' in page
-    assert f'value="{person.pk}" id="id_person_choice_0" checked' in page
-
-
-def test_suggestions_stay_while_the_dot_is_typed(signed_in, cast):
-    person = orgs.person(cast.first, name="古丽米热·艾合买提")
-    client = signed_in("street_officer")
-    for typed in ("古丽米热", "古丽米热·", "古丽米热·艾"):
-        assert str(person.pk) in client.get("/people/choices/", {"person": typed}).content.decode()

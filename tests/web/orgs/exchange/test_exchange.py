@@ -53,21 +53,21 @@ def test_the_items_are_ten_of_an_organisation_and_sixteen_of_a_member():
 
 
 def test_what_goes_out_comes_back_alike(signed_in, cast):
+    Person.objects.filter(pk=cast.member.person_id).update(joined_on="1998-07-01", joined_month_only=True)
+    Person.objects.filter(pk=cast.recorder.person_id).update(job='=HYPERLINK("http://x")')
     browser = signed_in("secretary")
     sent = exported(browser)
     assert sent.headers["Cache-Control"] == "no-store"
     book = openpyxl.load_workbook(BytesIO(sent.content))
     assert [cell.value for cell in book["党组织"][2]][:2] == ["汇金社区第一支部", "周建华"]
+    members = list(book["党员名册"].iter_rows())
+    assert "1998-07" in [row[EXPORT_HEADINGS.index("入党日期")].value for row in members]
+    assert all(cell.data_type != "f" for row in members for cell in row)
+    assert AuditEntry.objects.filter(verb="people.reveal", details__what="exchange").count() == 9
+
     page = compared(browser, sent.content).content.decode()
     assert "<dt>一致</dt><dd>9</dd>" in page.replace("\n", "").replace("  ", "")
     assert "<dt>有差异</dt><dd>0</dd>" in page.replace("\n", "").replace("  ", "")
-
-
-def test_each_export_is_told_to_everybody_in_it(signed_in, cast):
-    exported(signed_in("secretary"))
-    looks = AuditEntry.objects.filter(verb="people.reveal", details__what="exchange")
-    assert looks.count() == 9
-    assert "与全国系统核对" in signed_in("member").get("/me/data/").content.decode()
 
 
 def test_differences_stand_side_by_side_and_nothing_is_written(signed_in, cast, tmp_path):
@@ -88,67 +88,27 @@ def test_who_stands_only_there_and_only_here_is_told(signed_in, cast):
     assert "周建华" in page.split("仅本系统有")[2]
 
 
-def test_somebody_of_another_branch_is_not_told_about(signed_in, cast):
+def test_somebody_of_another_branch_is_not_told_about(signed_in, django_assert_max_num_queries):
     content = exported(signed_in("district_officer"), "HJ2").content
-    page = compared(signed_in("secretary"), content).content.decode()
+    secretary = signed_in("secretary")
+    assert "陈玉梅" in str(list(openpyxl.load_workbook(BytesIO(content))["党员名册"].values))
+    with django_assert_max_num_queries(15):
+        page = compared(secretary, content).content.decode()
     assert "陈玉梅" not in page.split("<main")[1]
     assert "无法比对的行" in page
 
 
-@pytest.mark.parametrize("wrong", [{"入党日期": "不记得"}, {"公民身份号码": "1"}])
-def test_whoever_stands_in_a_row_that_cannot_be_read_does_not_stand_only_here(signed_in, cast, wrong):
-    browser = signed_in("secretary")
-    content = exported(browser).content
-    name = openpyxl.load_workbook(BytesIO(content))["党员名册"].cell(3, 1).value
-    page = compared(browser, changed(content, 3, **wrong)).content.decode()
-    assert "无法比对的行" in page
-    assert name not in page.split("仅本系统有")[-1].split("无法比对的行")[0]
-
-
-def test_a_month_goes_out_as_a_month_and_comes_back_alike(signed_in, cast):
-    Person.objects.filter(pk=cast.member.person_id).update(joined_on="1998-07-01", joined_month_only=True)
-    browser = signed_in("secretary")
-    content = exported(browser).content
-    joined = [
-        row[EXPORT_HEADINGS.index("入党日期")].value
-        for row in openpyxl.load_workbook(BytesIO(content))["党员名册"].iter_rows()
-    ]
-    assert "1998-07" in joined
-    assert "<dt>有差异</dt><dd>0</dd>" in compared(browser, content).content.decode().replace("\n", "").replace(
-        "  ", ""
-    )
-
-
-def test_what_is_out_of_reach_or_without_reason_does_not_go_out(signed_in):
+def test_nothing_goes_out_without_the_right_the_reach_and_a_reason(signed_in):
     browser = signed_in("secretary")
     for code, more in (("HJ2", {}), ("410103", {}), ("nowhere", {}), ("HJ1", {"because": ""})):
         assert exported(browser, code, **more).status_code == 422
+    for other in map(signed_in, ("recorder", "leader")):
+        assert (exported(other).status_code, compared(other, b"x").status_code) == (403, 403)
     assert not AuditEntry.objects.filter(verb="people.reveal").exists()
 
 
-@pytest.mark.parametrize("part", ["member", "recorder", "leader", "system_admin"])
-def test_who_may_open_no_numbers_enters_nothing(signed_in, part):
-    assert signed_in(part).get("/people/exchange/").status_code == 403
-    assert exported(signed_in(part)).status_code == 403
-    assert compared(signed_in(part), b"x").status_code == 403
-
-
-@pytest.mark.parametrize("content", [b"", b"PK\x03\x04broken", b"<html>", b"\0" * 100])
-def test_a_file_that_is_none_is_refused_in_a_sentence(signed_in, content):
-    assert compared(signed_in("secretary"), content).status_code == 422
-    assert signed_in("secretary").post("/people/exchange/differences/").status_code == 422
-
-
-def test_a_name_that_looks_like_a_formula_goes_out_as_text(signed_in, cast):
-    person = cast.member.person
-    person.name = '=HYPERLINK("http://x")'
-    person.save()
-    book = openpyxl.load_workbook(BytesIO(exported(signed_in("secretary")).content))
-    assert all(cell.data_type != "f" for row in book["党员名册"].iter_rows() for cell in row)
-
-
-def test_the_pages_ask_the_database_a_fixed_number_of_times(signed_in, cast, django_assert_max_num_queries):
-    browser = signed_in("district_officer")
-    content = exported(browser, "410103").content
-    with django_assert_max_num_queries(15):
-        assert compared(browser, content).status_code == 200
+def test_a_file_that_is_none_is_refused_in_a_sentence(signed_in):
+    browser = signed_in("secretary")
+    for content in (b"", b"PK\x03\x04broken", b"<html>", b"\0" * 100):
+        assert compared(browser, content).status_code == 422, content
+    assert browser.post("/people/exchange/differences/").status_code == 422

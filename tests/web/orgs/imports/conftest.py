@@ -24,5 +24,6 @@ def enter():
 def committed(own_database: str):
     """The cast in a database of its own: an import has two connections."""
     from tests.support.scenarios.people import assemble
+    from tests.support.snapshots import once_built
 
-    return assemble()
+    return once_built("cast", assemble)

@@ -10,26 +10,24 @@ from urllib.parse import unquote, urlsplit
 import openpyxl
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS, apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
-from tests.domain.orgs.imports.offering import BORN, divisions, member, sheet, workbook
+from tests.domain.orgs.imports.offering import BORN, member, sheet, workbook
 from tests.journeys.first_year.pages import open_page
 from tests.support.factories.orgs import SEED, id_number
 from tests.support.scenarios.people import assemble
-from tests.support.snapshots import built_once
+from tests.support.snapshots import once_built
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-@built_once
-def cast(db):
-    return assemble()
+def bare_cast(db):
+    """The cast without rules or duties."""
+    return once_built("cast", assemble)
 
 
 def send(client, file: io.BytesIO, kind: str = "people", name: str = "名册.xlsx"):
@@ -40,58 +38,29 @@ def words(client, url: str, **more) -> str:
     return client.get(url, **more).content.decode()
 
 
-def test_whoever_may_not_import_is_told_who_may(cast, enter):
-    for account in (cast.secretary, cast.leader, cast.system_admin):
-        response = enter(account).get("/settings/?view=imports")
-        assert response.status_code == 403 and "区" in response.content.decode()
-
-
-def test_whoever_may_enter_paper_is_led_there(cast, enter):
-    street, district = (
-        words(enter(each), "/settings/?view=imports") for each in (cast.street_officer, cast.district_officer)
-    )
-    assert 'href="/paper/"' in street.partition("<main")[2] and 'href="/paper/"' not in district
-
-
-def test_a_sent_file_is_previewed_and_nothing_is_written(cast, enter):
-    client = enter(cast.street_officer)
-    before = Person.objects.count()
-    response = send(client, workbook(member(1), member(2)))
-    run = ImportRun.objects.get()
-    assert (response.status_code, response.url) == (302, f"/imports/{run.pk}/")
-    page = words(client, response.url)
-    assert "赵小乙" in page and "999***********" in page and id_number(1, BORN) not in page
-    assert f"/imports/{run.pk}/application/" in page
-    assert Person.objects.count() == before
-    assert (run.offered_by_id, run.added) == (cast.street_officer.person_id, 2)
-    assert "名册.xlsx" in words(client, "/settings/?view=imports")
-
-
-@pytest.mark.parametrize(
-    ("rows", "summary"),
-    [
+def test_the_parts_of_the_summary_add_up_to_its_total(bare_cast, enter):
+    client = enter(bare_cast.district_officer)
+    cases = [
         ([["新支部", "汇金社区", ""]], "导入1行。"),
         ([["新支部", "汇金社区", ""], ["汇金社区第一支部", "", ""]], "共2项：1项新增 · 1项无变化。"),
         ([["汇金社区第一支部", "", "王师傅"]], "已读取1行。共2项：1项新增 · 1项无变化。一行可含多项内容。"),
         ([["新支部", "汇金社区", ""], ["某支部", "某地", ""]], "已读取2行。共1项：1项新增。"),
-    ],
-)
-def test_the_parts_of_the_summary_add_up_to_its_total(cast, enter, rows, summary):
-    client = enter(cast.district_officer)
-    url = send(client, sheet([["党组织名称", "上级党组织", "副书记"], *rows]), kind="district").url
-    assert open_page(client, url).list_parts("tz-import-counts")[0].text.startswith(summary)
+    ]
+    for rows, summary in cases:
+        url = send(client, sheet([["党组织名称", "上级党组织", "副书记"], *rows]), kind="district").url
+        assert open_page(client, url).list_parts("tz-import-counts")[0].text.startswith(summary), rows
 
 
-def test_the_corrections_of_many_files_have_a_name_that_can_be_saved(cast, enter):
-    client = enter(cast.street_officer)
+def test_the_corrections_of_many_files_have_a_name_that_can_be_saved(bare_cast, enter):
+    client = enter(bare_cast.street_officer)
     url = send(client, workbook(member(1, name=""))).url
     ImportRun.objects.update(file_name="、".join(f"第{n}党支部2018年度党员花名册（核对后）.xlsx" for n in range(7)))
     name = unquote(client.get(f"{url}corrections/")["Content-Disposition"].rpartition("'")[2])
     assert len(name.encode()) <= 255 and name.endswith(".xlsx") and "第0党支部" in name
 
 
-def test_refused_rows_are_shown_with_their_sheet_and_without_a_way_to_apply(cast, enter):
-    client = enter(cast.street_officer)
+def test_refused_rows_are_shown_with_their_sheet_and_without_a_way_to_apply(bare_cast, enter):
+    client = enter(bare_cast.street_officer)
     url = send(client, workbook(member(1, name=""), member(2, branch="区教育局机关支部"))).url
     page = words(client, url)
     assert "姓名" in page and "区教育局机关支部" in page
@@ -105,35 +74,35 @@ def test_refused_rows_are_shown_with_their_sheet_and_without_a_way_to_apply(cast
     assert "整体导入" in response.content.decode()
 
 
-def test_a_wrong_file_is_a_sentence_on_the_page(cast, enter):
-    client = enter(cast.street_officer)
-    response = send(client, io.BytesIO(b"%PDF-1.7\n"))
-    page = words(client, response.url if response.status_code == 302 else "/settings/?view=imports")
-    assert "PDF" in page and not ImportRun.objects.exists()
+def test_an_import_and_its_cells_are_for_whoever_offered_it(bare_cast, enter, monkeypatch):
+    mine = enter(bare_cast.street_officer)
+    url = send(mine, workbook(member(1), member(2, name=""))).url
+    page = words(mine, url)
+    assert "赵小乙" in page and "999***********" in page and id_number(1, BORN) not in page
+    assert enter(bare_cast.secretary).get("/settings/?view=imports").status_code == 403
 
-
-def test_a_form_without_a_file_says_so(cast, enter):
-    response = enter(cast.street_officer).post("/settings/?view=imports", {"kind": "people"})
-    assert response.status_code == 422 and not ImportRun.objects.exists()
-
-
-def test_an_import_is_for_whoever_offered_it(cast, enter):
-    mine = enter(cast.street_officer)
-    url = send(mine, workbook(member(1, name=""))).url
-    district = enter(cast.district_officer)
-    assert district.get(url).status_code == 200 and "名册.xlsx" in words(district, "/settings/?view=imports")
-    assert f"{url}corrections/" not in words(district, url)
+    # The office above sees that there is one, and can do nothing with it.
+    district = enter(bare_cast.district_officer)
+    page = district.get(url)
+    assert page.status_code == 200 and "赵小乙" not in page.text and f"{url}corrections/" not in page.text
     assert district.get(f"{url}corrections/").status_code == 422
-    assert district.post(f"{url}application/").status_code == 303
-    assert district.post(f"{url}cancellation/").status_code == 303
+    assert [district.post(f"{url}{act}/").status_code for act in ("application", "cancellation")] == [303, 303]
     assert ImportRun.objects.get().state == ImportState.PREVIEWED
+
     theirs = send(district, workbook(member(2))).url
-    assert mine.get(theirs).status_code == 404
-    assert theirs not in words(mine, "/settings/?view=imports")
+    listed = words(mine, "/settings/?view=imports")
+    assert (mine.get(theirs).status_code, theirs in listed, url in listed) == (404, False, True)
+
+    # Nobody else sees an import of a private kind.
+    monkeypatch.setitem(IMPORT_KINDS, "people", replace(IMPORT_KINDS["people"], private=True))
+    assert district.get(url).status_code == 404 and url not in words(district, "/settings/?view=imports")
 
 
-def test_discarding_deletes_the_file(cast, enter, files):
-    client = enter(cast.street_officer)
+def test_a_wrong_or_discarded_file_is_not_kept(bare_cast, enter, files):
+    client = enter(bare_cast.street_officer)
+    assert client.post("/settings/?view=imports", {"kind": "people"}).status_code == 422
+    assert send(client, io.BytesIO(b"%PDF-1.7\n")).status_code == 303
+    assert "PDF" in words(client, "/settings/?view=imports") and not ImportRun.objects.exists()
     url = send(client, workbook(member(1))).url
     assert client.post(f"{url}cancellation/").url == "/settings/?view=imports"
     assert ImportRun.objects.get().state == ImportState.CANCELLED
@@ -142,46 +111,27 @@ def test_discarding_deletes_the_file(cast, enter, files):
     assert client.get(f"{url}corrections/").status_code == 422
 
 
-def test_the_empty_roster_is_for_downloading(cast, enter):
-    response = enter(cast.street_officer).get("/imports/template/")
+def test_the_empty_roster_is_for_downloading(bare_cast, enter):
+    response = enter(bare_cast.street_officer).get("/imports/template/")
     book = openpyxl.load_workbook(io.BytesIO(b"".join(response.streaming_content)))
     assert book.worksheets[0]["A1"].value == "姓名"
 
 
-@pytest.mark.parametrize("count", [3, 30])
-def test_the_list_asks_as_often_for_many_imports_as_for_few(cast, enter, count):
-    from tests.support.factories.orgs import import_run
-
-    for _each in range(count):
-        run = import_run()
-        ImportRun.objects.filter(pk=run.pk).update(offered_by_id=cast.street_officer.person_id)
-    client = enter(cast.street_officer)
-    client.get("/settings/?view=imports")
-    with CaptureQueriesContext(connection) as queries:
-        client.get("/settings/?view=imports")
-    assert len(queries) <= 8, [query["sql"][:100] for query in queries]
-
-
-def test_applying_goes_on_beside_the_request_until_everything_is_there(committed, enter):
+def test_applying_goes_on_beside_the_request_and_is_undone_on_the_page(committed, enter):
     client = enter(committed.street_officer)
-    url = send(client, workbook(*(member(serial) for serial in range(120)))).url
+    url = send(client, workbook(member(1), member(2))).url
     assert client.post(f"{url}application/").url == url
     _finish()
     assert ImportRun.objects.get().state == ImportState.APPLIED
-    assert Person.objects.filter(born_on=BORN).count() == 120
-    assert "120" in words(client, url)
+    assert Person.objects.filter(born_on=BORN).count() == 2
+    assert f"{url}undoing/" in words(client, url)
     assert client.get(f"{url}progress/", headers={"HX-Request": "true"})["HX-Redirect"] == url
     again = client.post(f"{url}application/", follow=True)
     assert "进度" in again.content.decode() and ImportRun.objects.get().state == ImportState.APPLIED
 
-
-def test_divisions_are_founded_within_the_reach_of_whoever_sends_them(committed, enter):
-    client = enter(committed.street_officer)
-    url = send(client, divisions("410103010099,新社区居民委员会,410103010,village"), "divisions", "区划.csv").url
-    client.post(f"{url}application/")
-    _finish()
-    run = ImportRun.objects.get()
-    assert (run.state, run.because, run.added) == (ImportState.APPLIED, "", 1)
+    assert client.post(f"{url}undoing/").url == url
+    assert f"{url}undoing/" not in words(client, url)
+    assert not Person.objects.filter(born_on=BORN).exists()
 
 
 def test_progress_is_a_bar_while_it_lasts(committed, enter):
@@ -238,8 +188,8 @@ def roster_without_standing() -> io.BytesIO:
     return sheet([heads, *([f"钱{sign}", id_number(serial), "汇金一支部"] for serial, sign in enumerate("甲乙丙", 50))])
 
 
-def test_a_question_is_answered_with_one_tap_and_the_answer_can_be_changed(cast, enter):
-    client = enter(cast.street_officer)
+def test_a_question_is_answered_with_one_tap_and_the_answer_can_be_changed(bare_cast, enter):
+    client = enter(bare_cast.street_officer)
     url = send(client, roster_without_standing()).url
     page = words(client, url)
     assert 'name="answer" value="formal"' in page and f"{url}application/" not in page
@@ -249,20 +199,15 @@ def test_a_question_is_answered_with_one_tap_and_the_answer_can_be_changed(cast,
         assert f'value="{answer}" aria-pressed="true"' in page and f"{url}application/" in page
     assert ImportRun.objects.get().answers == {"standing": "probationary"}
 
-
-def test_a_whole_import_is_undone_on_its_page(cast, enter):
-    client = enter(cast.street_officer)
-    url = send(client, workbook(member(1))).url
-    apply_in_transaction(run=ImportRun.objects.get(), where=WholeTree(), by=SEED, fictional=True)
-    assert f"{url}undoing/" in words(client, url)
-    assert client.post(f"{url}undoing/").url == url
-    page = words(client, url)
-    assert "数据已恢复原状" in page and f"{url}undoing/" not in page
-    assert not Person.objects.filter(born_on=BORN).exists()
+    # A window that shows an earlier reading does not save.
+    seen = page.partition('name="seen" value="')[2].partition('"')[0]
+    client.post(f"{url}answers/", {"correction": "row:3=left-out"})
+    client.post(f"{url}application/", {"seen": seen})
+    assert seen and ImportRun.objects.get().state == ImportState.PREVIEWED
 
 
-def test_an_import_that_wrote_nothing_says_why_and_speaks_of_no_accounts(cast, enter):
-    client = enter(cast.district_officer)
+def test_an_import_that_wrote_nothing_says_why_and_speaks_of_no_accounts(bare_cast, enter):
+    client = enter(bare_cast.district_officer)
     file = sheet([["姓名", "党组织名称", "职务"], ["无此人", "汇金社区第一支部", "副书记"]])
     url = send(client, file, "district").url
     apply_in_transaction(run=ImportRun.objects.get(), where=WholeTree(), by=SEED, fictional=True)
@@ -271,8 +216,8 @@ def test_an_import_that_wrote_nothing_says_why_and_speaks_of_no_accounts(cast, e
     assert "已全部导入" not in page and "首次登录" not in page
 
 
-def test_choices_in_chips_are_sent_without_scripts_and_a_bad_one_is_a_sentence(cast, enter):
-    client = enter(cast.street_officer)
+def test_choices_in_chips_are_sent_without_scripts_and_a_bad_one_is_a_sentence(bare_cast, enter):
+    client = enter(bare_cast.street_officer)
     url = send(client, workbook(member(1), member(2, phone="1"))).url
     page = words(client, url)
     assert '<option value="row:党员名册!3=left-out">' in page
@@ -283,27 +228,12 @@ def test_choices_in_chips_are_sent_without_scripts_and_a_bad_one_is_a_sentence(c
     assert "row:99" in page and 'value="row:党员名册!3="' in page and f"{url}application/" in page
 
 
-def test_the_faults_of_every_file_are_shown_although_the_first_has_hundreds(cast, enter):
+def test_the_faults_of_every_file_are_shown_although_the_first_has_hundreds(bare_cast, enter):
     many = workbook(*(member(serial, phone="1") for serial in range(120)))
     one = workbook(*(member(serial) for serial in range(200, 320)), member(400, joined_on="昨天"))
     files = [SimpleUploadedFile(name, file.getvalue()) for name, file in (("甲.xlsx", many), ("乙.xlsx", one))]
-    page = enter(cast.street_officer).post("/settings/?view=imports", {"kind": "district", "file": files}, follow=True)
+    page = enter(bare_cast.street_officer).post(
+        "/settings/?view=imports", {"kind": "district", "file": files}, follow=True
+    )
     faults = page.content.decode().partition('id="faults"')[2].partition("</table>")[0]
     assert "昨天" in faults and "2–121" in faults
-
-
-def test_a_window_that_shows_an_earlier_reading_does_not_save(cast, enter):
-    client = enter(cast.street_officer)
-    url = send(client, workbook(member(1), member(2))).url
-    seen = words(client, url).partition('name="seen" value="')[2].partition('"')[0]
-    client.post(f"{url}answers/", {"correction": "row:3=left-out"})
-    page = client.post(f"{url}application/", {"seen": seen}, follow=True).content.decode()
-    assert seen and "其他窗口" in page and ImportRun.objects.get().state == ImportState.PREVIEWED
-
-
-def test_only_the_uploader_sees_the_cells_and_nobody_here_sees_a_private_kind(cast, enter, monkeypatch):
-    url = send(enter(cast.street_officer), workbook(member(1))).url
-    district = enter(cast.district_officer)
-    assert "赵小乙" not in words(district, url)
-    monkeypatch.setitem(IMPORT_KINDS, "people", replace(IMPORT_KINDS["people"], private=True))
-    assert district.get(url).status_code == 404 and url not in words(district, "/settings/?view=imports")

@@ -33,12 +33,6 @@ def count_namesakes() -> int:
     return Person.objects.filter(name="徐萍").count()
 
 
-@pytest.mark.parametrize(("user", "is_offered"), [("secretary", True), ("street_officer", True), ("recorder", False)])
-def test_the_roster_leads_those_who_keep_it_to_the_duplicates(town, user, is_offered):
-    page = browser_of(getattr(town, user)).get("/people/").text
-    assert ('href="/people/duplicates/"' in page) == is_offered
-
-
 def test_registering_a_likely_duplicate_asks_first_and_remembers_the_answer(town, known):
     asked = register(town, joined_on="1988-02-01")
     assert (asked.status_code, count_namesakes()) == (200, 1)
@@ -47,9 +41,9 @@ def test_registering_a_likely_duplicate_asks_first_and_remembers_the_answer(town
     assert "徐萍" not in browser_of(town.secretary).get("/people/duplicates/").text
 
 
-@pytest.mark.parametrize("differing", [{"sex": "1"}, {"joined_on": "1988-03-20"}])
-def test_a_namesake_whose_details_differ_is_registered_at_once(town, known, differing):
-    assert (register(town, **differing).status_code, count_namesakes()) == (303, 2)
+def test_a_namesake_whose_details_differ_is_registered_at_once(town, known):
+    assert (register(town, sex="1").status_code, count_namesakes()) == (303, 2)
+    assert (register(town, joined_on="1988-03-20").status_code, count_namesakes()) == (303, 3)
 
 
 def test_a_namesake_outside_the_scope_is_shown_only_to_the_office_above(town):
@@ -110,7 +104,15 @@ def test_a_user_must_manage_both_records_and_the_places_of_their_roles(town, kno
     for one, other in ((known, elsewhere), (elsewhere, known)):
         assert browser.post(f"/people/{one.pk}/merge/{other.pk}/", form).status_code == 404
     for address in (f"{officer.pk}/merge/{known.pk}", f"{known.pk}/merge/{officer.pk}", f"{officer.pk}/withdrawal"):
-        assert "管理范围以外" in browser.post(f"/people/{address}/", form).text
+        assert browser.post(f"/people/{address}/", form).status_code == 200
+    assert not PersonMerge.objects.exists()
+
+    # Only an office merges the user's own record, or two accounts.
+    own, member = town.secretary.person, town.member.person
+    like_own, like_member = (orgs.person(town.first, name=person.name) for person in (own, member))
+    access.account(like_member)
+    for duplicate, survivor in ((like_own, own), (own, like_own), (like_member, member)):
+        assert "支部不能自行合并" in browser.post(f"/people/{duplicate.pk}/merge/{survivor.pk}/", form).text
     assert not PersonMerge.objects.exists()
 
 
@@ -127,25 +129,21 @@ def test_a_branch_cannot_merge_an_account_into_somebody_who_has_a_seat_above_it(
     assert not PersonMerge.objects.exists()
 
 
-def test_only_an_office_merges_the_users_own_record_or_two_accounts(town):
-    own = town.secretary.person
-    member = town.member.person
-    form = {"because": "重复登记"}
-    like_own, like_member = (orgs.person(town.first, name=person.name) for person in (own, member))
-    access.account(like_member)
-    for duplicate, survivor in ((like_own, own), (own, like_own), (like_member, member)):
-        address = f"/people/{duplicate.pk}/merge/{survivor.pk}/"
-        assert "支部不能自行合并" in browser_of(town.secretary).post(address, form).text
-    assert browser_of(town.street_officer).post(address, form).status_code == 303
-
-
-def test_the_page_of_a_withdrawal_names_the_facts_and_offers_the_merge(town, known):
+def test_a_withdrawal_names_the_facts_and_only_the_collectors_of_the_branch_read_amounts(town, known):
     duplicate = orgs.person(town.first, name="徐萍")
+    dues.assessment(known)
+    dues.assessment(duplicate, "4321")
+    dues.collection(duplicate, "43.21")
     browser = browser_of(town.secretary)
-    dues.collection(duplicate, "200")
-    page = browser.get(f"/people/{duplicate.pk}/withdrawal/").text
-    assert "2018-05-31 200.00" in page
-    assert f"/merge/{known.pk}/" in page
+    withdrawal = f"/people/{duplicate.pk}/withdrawal/"
+    merger = f"/api/v1/people/{duplicate.pk}/merge/{known.pk}"
+    page = browser.get(withdrawal).text
+    assert "2018-05-31 43.21" in page and f"/merge/{known.pk}/" in page
+    assert "43.21" in browser.get(merger).text
+    for address in (withdrawal, merger):
+        response = browser_of(town.street_officer).get(address)
+        assert (response.status_code, "43.21" in response.text) == (200, False)
+
     browser.post(f"/people/{known.pk}/withdrawal/", {"because": "误登记"})
     assert "误登记" in browser.get(f"/people/{known.pk}/", follow=True).text
 
@@ -164,18 +162,3 @@ def test_a_program_previews_merges_once_and_undoes(town, known):
     assert undone.json()["undone_at"]
     withdrawn = {"id": str(uuid7()), "because": "误登记"}
     assert browser.post(f"/api/v1/people/{duplicate.pk}/withdrawal", withdrawn, "application/json").status_code == 201
-
-
-@pytest.mark.parametrize(
-    ("user", "sees"), [("secretary", True), ("street_officer", False), ("district_officer", False)]
-)
-def test_previews_show_amounts_of_dues_only_to_the_collectors_of_the_branch(town, known, user, sees):
-    duplicate = orgs.person(town.first, name="徐萍")
-    dues.assessment(known)
-    dues.assessment(duplicate, "4321")
-    dues.collection(duplicate, "43.21")
-    browser = browser_of(getattr(town, user))
-    for path in (f"people/{duplicate.pk}/withdrawal", f"people/{duplicate.pk}/merge/{known.pk}"):
-        for address in (f"/{path}/", f"/api/v1/{path}"):
-            response = browser.get(address)
-            assert (response.status_code, "43.21" in response.text) == (200, sees)

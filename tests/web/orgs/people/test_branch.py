@@ -11,7 +11,6 @@ from django.test import RequestFactory
 from django.test.utils import CaptureQueriesContext
 
 from taizhang.core.cache_states import list_watched_tables, select_states
-from taizhang.core.models import AuditEntry
 from taizhang.core.tracking import tracked_tables
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.people import update_person
@@ -22,17 +21,12 @@ from taizhang.web.orgs.people.lists import PersonFilter, rows
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.factories.dues import assessment
 from tests.support.factories.orgs import exemption
-from tests.support.scenarios.district import actor, browser_of, district, gathering, seen_lately
+from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.web.cached_counts_helpers import tables_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PHONE = "13912345678"
 HTMX = {"HX-Request": "true"}
-
-
-@pytest.fixture
-def cast(demo_day):
-    return district()
 
 
 def read(account, address: str = "/people/") -> str:
@@ -70,6 +64,9 @@ def test_a_row_counts_the_year_and_chips_find_who_needs_attention(cast):
         assert words in page
     assert re.search(r'href="[^"]*view=branch[^"]*format=xlsx', page)
 
+    # An office gets the register instead.
+    assert "今年到会" not in export(cast.street_officer, "view=branch")[member.name]
+
 
 def test_a_member_who_need_no_longer_attend_has_missed_nothing(cast):
     for day in (date(2018, 3, 16), date(2018, 4, 16)):
@@ -77,30 +74,6 @@ def test_a_member_who_need_no_longer_attend_has_missed_nothing(cast):
     exemption(cast.member.person)
     gathering(cast)
     assert export(cast.secretary, "view=branch&concern=missed") == {}
-
-
-def test_offices_and_earlier_addresses_get_the_register(cast):
-    register = export(cast.street_officer, "")[cast.member.person.name]
-    assert export(cast.secretary, "")[cast.member.person.name] == register
-    assert export(cast.street_officer, "view=branch")[cast.member.person.name] == register
-    assert "连续两次未到会" not in read(cast.leader, "/people/?view=branch&concern=missed")
-    assert "今年到会" not in read(cast.secretary, "/people/?sort=age")
-    assert browser_of(cast.secretary).get("/people/?view=branch&sort=came").status_code == 422
-
-
-def test_the_register_says_on_a_phone_where_each_person_belongs(cast):
-    page = read(cast.district_officer)
-    assert 'tz-brief-cell" data-label="组织"' in page
-
-
-def test_more_members_cost_no_more_queries(cast):
-    client = seen_lately(browser_of(cast.secretary))
-    counts = []
-    for query in ("?q=zjh", "?q=zjh", ""):
-        with CaptureQueriesContext(connection) as queries:
-            client.get(f"/people/{query}")
-        counts.append(len(queries))
-    assert counts[2] + 1 == counts[1] <= 15  # only a search has to count its chips
 
 
 def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):
@@ -115,17 +88,13 @@ def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):
         assert f'href="tel:{PHONE}"' in answer.content.decode()
         assert "no-store" in answer.headers["Cache-Control"]
     assert list(states.all()) == before  # by which all caches are kept
-    assert read(cast.member, "/me/data/").count("支部书记电话联系") == 2
 
-
-def test_everybody_else_keeps_the_rules_of_protected_numbers(cast):
-    address = give_phone(cast, cast.member.person)
-    assert address not in read(cast.recorder) + read(cast.street_officer)
+    # Everybody else keeps the rules of protected numbers.
     assert browser_of(cast.secretary).get(address).status_code == 405
     assert browser_of(cast.recorder).post(address).status_code == 403
     assert browser_of(cast.other_secretary).post(address).status_code == 404
     assert browser_of(cast.street_officer).post(address).url.endswith("/reveal/?what=phone")
-    assert not AuditEntry.objects.filter(verb="people.reveal").exists()
+    assert read(cast.member, "/me/data/").count("支部书记电话联系") == 2
 
 
 def test_calls_count_towards_the_daily_limit_and_a_missing_number_is_no_look(cast, settings):

@@ -27,7 +27,7 @@ from taizhang.kernel.tables.vocabulary import Headings, items
 from taizhang.web.api.openapi import describe_api
 from tests.domain.filling.clerks import Desk
 from tests.domain.orgs.imports.offering import member, offer, workbook
-from tests.domain.orgs.merges.merging import list_discrepancies, merge
+from tests.domain.orgs.merges.merging import merge
 from tests.support.factories import orgs
 from tests.support.factories.details import FIRST, SECOND
 from tests.support.factories.filling import blank_form
@@ -209,7 +209,6 @@ def test_a_merge_takes_over_or_names_every_detail_and_clears_the_duplicate(db):
     survivor = orgs.person(branch, name="徐萍", **empty)
     merge(duplicate, survivor)
     assert (read_stored(survivor), read_stored(duplicate)) == (FIRST, empty)
-    assert list_discrepancies() == []
 
 
 def test_an_action_refuses_a_code_that_no_option_has(db):

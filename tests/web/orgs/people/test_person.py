@@ -8,7 +8,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Exemption, Membership, Person
 from taizhang.kernel.ids import uuid7
-from tests.support.factories.orgs import SEED, id_number
+from tests.support.factories.orgs import SEED, exemption, id_number
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
@@ -33,23 +33,14 @@ def items(**changes) -> dict[str, str]:
     return {**said, **changes}
 
 
-def test_whoever_reaches_the_branch_sees_the_person_masked(signed_in, address, person):
-    for part in ("secretary", "recorder", "street_officer", "district_officer", "leader"):
-        page = signed_in(part).get(address).content.decode()
-        assert person.id_masked in page, part
-
-
-def test_a_person_outside_ones_reach_is_not_there(signed_in, address):
-    client = signed_in("other_secretary")
-    assert {client.get(address + noun).status_code for noun in ("", "history/")} == {404}
+def test_a_reader_sees_a_person_masked_and_changes_nothing_and_an_outsider_finds_nobody(signed_in, address, person):
+    leader = signed_in("leader")
+    outsider = signed_in("other_secretary")
+    assert person.id_masked in leader.get(address).text
+    assert {outsider.get(address + noun).status_code for noun in ("", "history/")} == {404}
     for noun in NOUNS:
-        assert client.post(f"{address}{noun}/", {"on": "2018-05-31", **REASON}).status_code == 404, noun
-
-
-def test_whoever_only_reads_changes_nothing(signed_in, address):
-    for noun in NOUNS:
-        assert signed_in("leader").post(f"{address}{noun}/", {}).status_code == 403, noun
-    assert "更正信息" not in signed_in("leader").get(address).content.decode()
+        answers = [client.post(f"{address}{noun}/", {"on": "2018-05-31", **REASON}) for client in (leader, outsider)]
+        assert [answer.status_code for answer in answers] == [403, 404], noun
 
 
 def test_a_former_member_is_no_longer_there_for_the_branch_even_as_of_an_earlier_day(signed_in, address, person, cast):
@@ -100,7 +91,7 @@ def test_a_street_takes_no_members_and_says_so_beside_the_field(signed_in, addre
     assert 'id="id_to-wrong"' in response.content.decode()
 
 
-def test_an_exemption_names_the_ground_and_the_approver_and_nothing_else(signed_in, address, person):
+def test_an_exemption_names_the_ground_and_the_approver_and_nothing_else(signed_in, cast, address, person):
     client = signed_in("secretary")
     said = {"ground": "article_23", "on": "2018-05-31", "illness": "never asked"}
     assert client.post(f"{address}exemptions/", said).status_code == 303
@@ -109,7 +100,8 @@ def test_an_exemption_names_the_ground_and_the_approver_and_nothing_else(signed_
     assert "周建华于2018年5月31日批准" in client.get(address).content.decode()
     lifting = f"{address}exemptions/{held.pk}/lifting/"
     assert client.post(lifting, {"on": "2018-06-30"}).status_code == 303
-    assert client.post(f"{address}exemptions/{uuid7()}/lifting/", {"on": "2018-06-30"}).status_code == 404
+    of_another = exemption(cast.other_secretary.person)
+    assert client.post(f"{address}exemptions/{of_another.pk}/lifting/", {"on": "2018-06-30"}).status_code == 404
 
 
 def test_a_departure_ends_the_membership_and_the_office_still_finds_the_history(signed_in, address, person):
@@ -124,32 +116,21 @@ def test_a_formal_member_is_not_confirmed_again(signed_in, address):
     assert response.status_code == 422
 
 
-def test_a_new_person_is_registered_once_however_often_the_form_is_sent(signed_in, cast):
+def test_what_is_wrong_with_a_new_person_stands_beside_its_field_and_a_form_sent_twice_counts_once(signed_in, cast):
     client = signed_in("secretary")
+    for field, wrong in (
+        ("id_number", "410103197001010011"),
+        ("phone", "12345"),
+        ("organization", "HJ2"),
+        ("starts_on", "2118-05-31"),
+        ("name", ""),
+    ):
+        response = client.post("/people/new/", items(**{field: wrong}))
+        assert (response.status_code, f'id="id_{field}-wrong"' in response.text) == (422, True), field
+
     said = items()
-    assert client.post("/people/new/", said).status_code == 303
-    assert client.post("/people/new/", said).status_code == 303
-    assert Person.objects.filter(name="方静").count() == 1
-    assert Membership.objects.on(DAY).get(person__name="方静").organization == cast.first
-
-
-@pytest.mark.parametrize(
-    ("wrong", "field"),
-    [
-        ({"id_number": "410103197001010011"}, "id_number"),
-        ({"id_number": "41010319700101"}, "id_number"),
-        ({"phone": "12345"}, "phone"),
-        ({"organization": "HJ2"}, "organization"),
-        ({"starts_on": "2118-05-31"}, "starts_on"),
-        ({"name": ""}, "name"),
-    ],
-)
-def test_what_is_wrong_with_a_new_person_stands_beside_its_field(signed_in, wrong, field):
-    response = signed_in("secretary").post("/people/new/", items(**wrong))
-    page = response.content.decode()
-    assert response.status_code == 422
-    assert f'id="id_{field}-wrong"' in page
-    assert not Person.objects.filter(name="方静").exists()
+    assert [client.post("/people/new/", said).status_code for _time in range(2)] == [303, 303]
+    assert Membership.objects.get(person__name="方静").organization == cast.first
 
 
 def test_the_number_of_another_is_refused_without_saying_whose(signed_in):

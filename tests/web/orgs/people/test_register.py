@@ -7,8 +7,10 @@ import openpyxl
 import pytest
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.orgs.actions.memberships import end_membership, exempt_person
 from taizhang.domain.orgs.models import Membership, Person
-from tests.support.factories.orgs import exemption, id_number
+from taizhang.domain.orgs.models.person import Ground
+from tests.support.factories.orgs import FOUNDED, SEED, exemption, id_number
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/people/"
@@ -25,22 +27,8 @@ def names(client, query: str = "?") -> set[str]:
     return {row[0].value for row in rows(client.get(f"{LIST}{query}&format=xlsx"))}
 
 
-def test_a_secretary_sees_the_people_of_the_branch_and_no_others(signed_in):
-    found = names(signed_in("secretary"))
-    assert len(found) == 9
-    assert "周建华" in found
-    assert "陈玉梅" not in found
-
-
-def test_an_office_sees_everyone_below_it_and_an_administrator_nobody(signed_in):
-    assert len(names(signed_in("street_officer"))) == 16
-    assert "赵敏" not in names(signed_in("street_officer"))
-    assert {signed_in(part).get(LIST).status_code for part in ("member", "system_admin", "audit_admin")} == {403}
-
-
-@pytest.mark.parametrize(
-    ("query", "found"),
-    [
+def test_a_filter_finds_by_pinyin_post_organisation_sex_and_age(signed_in):
+    cases = [
         ("?q=zjh", {"周建华"}),
         ("?q=zhoujian", {"周建华"}),
         ("?post=secretary", {"周建华", "陈玉梅", "DXL党员1"}),
@@ -51,31 +39,34 @@ def test_an_office_sees_everyone_below_it_and_an_administrator_nobody(signed_in)
         ("?standing=probationary", set()),
         ("?q=周建华&sex=2&age=46-60", {"周建华"}),
         ("?q=周建华&age=61", set()),
-    ],
-)
-def test_a_filter_finds_by_pinyin_post_organisation_sex_and_age(signed_in, query, found):
-    assert names(signed_in("district_officer"), query) == found
+    ]
+    client = signed_in("district_officer")
+    for query, found in cases:
+        assert names(client, query) == found, query
 
 
 def test_the_exempt_are_found_by_their_ground_and_marked(signed_in, cast):
     person = Membership.objects.filter(organization=cast.first).first().person
     exemption(person)
+    abroad = Membership.objects.filter(organization=cast.first).exclude(person=person).first().person
+    exempt_person(person=abroad, ground=Ground.ABROAD, starts_on=FOUNDED, ends_on=None, by=SEED)
     client = signed_in("secretary")
     assert names(client, "?exempt=article_23") == {person.name}
     assert "可不参加" in client.get(LIST).content.decode()
 
 
-def test_an_organisation_outside_ones_reach_is_no_filter(signed_in):
-    assert signed_in("secretary").get(f"{LIST}?organization=HJ2").status_code == 404
+def test_everyone_sees_the_people_within_reach_with_their_numbers_masked(signed_in):
+    Person.objects.filter(name="王师傅").update(name="=1+1")
+    secretary = signed_in("secretary")
+    table = rows(secretary.get(f"{LIST}?format=xlsx"))
+    values = {cell.value for row in table for cell in row}
+    assert len(table) == 9 and {"周建华", "=1+1"} <= values and "陈玉梅" not in values
+    assert id_number(0) not in values and Person.objects.get(name="周建华").id_masked in values
+    assert all(cell.data_type != "f" for row in table for cell in row)
 
-
-def test_numbers_are_masked_on_the_page_and_in_the_workbook(signed_in, cast):
-    number = id_number(0)
-    client = signed_in("secretary")
-    assert number not in client.get(LIST).content.decode()
-    cells = [cell for row in rows(client.get(f"{LIST}?format=xlsx")) for cell in row]
-    assert number not in {cell.value for cell in cells}
-    assert any("*" in str(cell.value) for cell in cells)
+    assert len(names(signed_in("street_officer"))) == 16
+    assert secretary.get(f"{LIST}?organization=HJ2").status_code == 404
+    assert {signed_in(part).get(LIST).status_code for part in ("member", "system_admin")} == {403}
 
 
 def test_a_list_with_numbers_needs_a_reason_and_keeps_one_look_for_each_person(signed_in, cast):
@@ -91,8 +82,6 @@ def test_a_list_with_numbers_needs_a_reason_and_keeps_one_look_for_each_person(s
 
 
 def test_numbers_are_counted_and_opened_of_those_who_belong_there_today(signed_in, cast):
-    from taizhang.domain.orgs.actions.memberships import end_membership
-    from tests.support.factories.orgs import SEED
 
     end_membership(person=Person.objects.get(name="HJ1党员3"), on=date(2018, 5, 10), because="转往外地", by=SEED)
     client = signed_in("secretary")
@@ -119,11 +108,6 @@ def test_members_are_filtered_by_the_conditions_that_count_them(signed_in, cast)
         assert [row[0].value for row in rows(client.get(f"{LIST}?format=xlsx&{query}"))] == ["周建华"], query
     for query in ("schooling=nothing", "youngest=99&oldest=98", "oldest=-1"):
         assert not rows(client.get(f"{LIST}?format=xlsx&{query}")), query
-
-
-def test_a_cell_is_never_a_formula(signed_in, cast):
-    Person.objects.filter(name="周建华").update(name="=1+1")
-    assert "=1+1" in names(signed_in("secretary"))
 
 
 def test_sorted_by_age_the_youngest_stand_first_and_the_oldest_when_turned(signed_in, cast):
