@@ -1,7 +1,5 @@
 """Members correct their own number at once, and it leaves a trace."""
 
-import pytest
-
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.secrets import reveal
@@ -22,13 +20,11 @@ def test_the_new_number_applies_at_once_and_stands_in_the_history(signed_in, cas
     assert "5678" not in str(AuditEntry.objects.get(verb="people.amend").details)
 
 
-@pytest.mark.parametrize(
-    ("typed", "answer"), [("", "请填写这一项"), ("1391234567", "该号码不是有效的中国大陆电话号码")]
-)
-def test_a_wrong_number_changes_nothing(signed_in, cast, typed, answer):
-    response = signed_in("member").post(ADDRESS, {"phone": typed})
-    assert (response.status_code, answer in response.content.decode()) == (422, True)
-    assert Person.objects.get(pk=cast.member.person_id).phone == cast.member.person.phone
+def test_a_wrong_number_changes_nothing(signed_in, cast):
+    for typed, answer in [("", "请填写这一项"), ("1391234567", "该号码不是有效的中国大陆电话号码")]:
+        response = signed_in("member").post(ADDRESS, {"phone": typed})
+        assert (response.status_code, answer in response.content.decode()) == (422, True), typed
+        assert Person.objects.get(pk=cast.member.person_id).phone == cast.member.person.phone, typed
 
 
 def test_periods_of_keeping_are_years_and_viewers_are_one_tap_away(signed_in):

@@ -1,5 +1,6 @@
 """Retention clocks, correction and a copy of one's own data."""
 
+from datetime import date
 from io import BytesIO
 
 import openpyxl
@@ -9,7 +10,11 @@ from django.utils import timezone
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import RETENTION_RULES
 from taizhang.domain.cases.models import Case
+from taizhang.domain.leaves.models import Leave
 from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.records.actions.reviews import approve_records
+from tests.support.factories.orgs import exemption
+from tests.support.scenarios.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PHONE = "13812345678"
@@ -52,10 +57,10 @@ def test_the_value_is_no_business_of_others(signed_in, cast):
         assert signed_in(part).post(f"/cases/{case.pk}/value/").status_code == status
 
 
-@pytest.mark.parametrize("change", [{"item": "points"}, {"value": ""}, {"value": "字" * 201}, {"token": "x"}])
-def test_a_forged_correction_is_refused(signed_in, change):
-    assert ask(signed_in("member"), **change).status_code == 422
-    assert not Case.objects.exists()
+def test_a_forged_correction_is_refused(signed_in):
+    for change in [{"item": "points"}, {"value": ""}, {"value": "字" * 201}, {"token": "x"}]:
+        assert ask(signed_in("member"), **change).status_code == 422, change
+        assert not Case.objects.exists(), change
 
 
 def test_a_correction_sent_twice_is_one(signed_in):
@@ -68,9 +73,10 @@ def test_a_correction_sent_twice_is_one(signed_in):
 
 
 def test_all_my_data_leave_as_a_workbook_and_nobody_else_s(signed_in, cast):
-    from tests.support.scenarios.district import actor, gathering
-
-    gathering(cast, "L05")
+    held = gathering(cast, "L05")
+    approve_records(submission_ids=[held.submission_id], by=actor(cast.street_officer))
+    exemption(cast.other_secretary.person)
+    Leave.objects.create(person=cast.recorder.person, day=date(2018, 5, 20), reason="1")
     update_person(person=cast.member.person, changes={"phone": PHONE}, because="换号", by=actor(cast.secretary))
     response = signed_in("member").post("/me/data/export/")
     assert response.headers["Cache-Control"] == "no-store"
@@ -80,6 +86,8 @@ def test_all_my_data_leave_as_a_workbook_and_nobody_else_s(signed_in, cast):
     assert PHONE in text
     assert "学习党的十九大精神" in text
     assert "陈玉梅" not in text
+    filled = {sheet.title: sheet.max_row - 1 for sheet in book if sheet.max_row > 1 and sheet.title != "党员信息"}
+    assert filled == {"组织关系": 1, "我的活动": 1, "积分": 1, "查看记录": 2}
     assert AuditEntry.objects.filter(verb="people.reveal", actor_id=cast.member.person_id).exists()
     assert signed_in("member").get("/me/data/export/").status_code == 405
 
