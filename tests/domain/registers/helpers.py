@@ -12,7 +12,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import write_sentence
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.entries import EntryInput, change_entry
+from taizhang.domain.registers.actions.entries import EntryInput
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import confirm_step, take_step
 from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
@@ -27,7 +27,7 @@ from tests.domain.registers.converting import convert
 from tests.domain.registers.offices import acting
 from tests.support.factories.office_files import OfficeList
 from tests.support.factories.orgs import DAY, SEED, organization, person, street
-from tests.support.factories.registers import entry, keeper_above, register, step_taken
+from tests.support.factories.registers import entry, keeper_above, register
 
 YARDS = """\
 register: yards
@@ -172,15 +172,6 @@ def at(day: date) -> Actor:
 
 def state(found: Entry, on: date = DAY):
     return load_states([Entry.objects.select_related("register").get(pk=found.pk)], on)[0]
-
-
-def grade(centre: Entry) -> None:
-    """Take a centre through its grading: it says its grade, the street checks it, the district decides."""
-    change_entry(entry=centre, values={"self_grade": "A", "street_grade": "A", "payee": "社区"}, by=SEED)
-    for step in ("planned", "built", "in_use", "self_graded", "checked", "graded"):
-        taken = step_taken(centre, step)
-        if not taken.confirmed:
-            confirm_step(step=taken, by=SEED)
 
 
 def read_notices(account):

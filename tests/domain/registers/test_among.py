@@ -85,18 +85,6 @@ def test_a_member_counts_as_on_the_day_of_the_row_or_the_step():
     assert [fault["row"] for fault in run.refused] == [2]
 
 
-def test_an_organisation_and_the_text_that_it_succeeds_follow_each_other():
-    here = street(code="A", name="淮河路街道")
-    street(code="B", name="建中街街道")
-    owner = "owner: {type: text, required: true, label: {zh: 牵头单位}}"
-    trial = publish(owner, "lead: {type: organization, filled_from: owner, label: {zh: 牵头党组织}}")
-    made = entry(trial, here, name="甲", lead="A")
-    assert made.values["owner"] == "淮河路街道"
-    assert change_entry(entry=made, values={"owner": "建中街街道"}, by=SEED).values["lead"] == "B"
-    assert "lead" not in change_entry(entry=made, values={"owner": "建中"}, by=SEED).values
-    assert change_entry(entry=made, values={"lead": "A"}, by=SEED).values["owner"] == "淮河路街道"
-
-
 @pytest.mark.parametrize(
     "keys",
     [

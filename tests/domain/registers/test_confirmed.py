@@ -21,6 +21,7 @@ from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.returns import find_returned_rows
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import Offices, acting, standing
 from tests.support.factories.orgs import DAY, SEED
@@ -60,17 +61,12 @@ def centre(offices) -> Entry:
     return once_built("graded centre", offices.grade_centre)
 
 
-@pytest.mark.parametrize(
-    "values", [{"grade": "A"}, {"audited": 2_500_000}, {"payee": "别人"}, {"kind": "non_public"}, {"audited": ""}]
-)
-def test_the_street_changes_nothing_that_the_grade_rests_on(offices, centre, values):
-    with pytest.raises(Refused, match="is closed: 二七区委 confirmed “Graded by the district”"):
-        change_entry(entry=centre, values=values, by=acting(offices.street))
-    assert state(centre).value("subsidy") == 720_000
-
-
-def test_the_street_neither_undoes_the_grade_nor_pays_nor_removes_the_centre(offices, centre):
+def test_the_street_neither_changes_the_grade_nor_pays_nor_removes_the_centre(offices, centre):
     street = acting(offices.street)
+    for values in ({"grade": "A"}, {"audited": 2_500_000}, {"payee": "别人"}, {"kind": "non_public"}, {"audited": ""}):
+        with pytest.raises(Refused, match="is closed"):
+            change_entry(entry=centre, values=values, by=street)
+    assert state(centre).value("subsidy") == 720_000
     with pytest.raises(Refused, match="only they can undo it"):
         undo_step(step=standing(centre, "graded"), because="重来", by=street)
     with pytest.raises(Refused, match="is filled in by"):
@@ -152,6 +148,8 @@ def test_paid_money_leaves_the_sums_only_by_its_repayment(offices, centre):
         undo_step(step=standing(centre, "graded"), because="重来", by=district)
     with pytest.raises(Refused, match="never exceed"):
         change_entry(entry=centre, values={"grade": "C"}, by=district)
+    with refused("registers.missing"):
+        change_entry(entry=centre, values={"audited": ""}, by=district)
     offices.pay(centre, -720_000)
     assert remove_entry(entry=centre, because="重复", by=district).proposes == "removal"
 
@@ -173,33 +171,11 @@ def test_only_its_author_adds_to_a_waiting_correction_or_withdraws_it(offices, c
     undo_step(step=second, because="", by=author)
     assert (state(centre).correction, state(centre).returned, state(centre).value("grade")) == (None, [], "B")
 
-
-def test_a_correction_that_is_returned_is_taken_back(offices, centre):
-    change_entry(entry=centre, values={"grade": "A", "name": "新名"}, by=acting(offices.district, JUNE))
-    return_step(
-        step=state(centre, JUNE).correction, because="没有依据", by=acting(offices.district_colleague, JUNE, 11)
-    )
-    now = state(centre, JUNE)
+    # A correction that is returned is taken back too, but a name needs no second person.
+    change_entry(entry=centre, values={"grade": "A", "name": "新名"}, by=author)
+    return_step(step=state(centre).correction, because="没有依据", by=other)
+    now = state(centre)
     assert (now.correction, now.value("grade"), now.entry.name, now.entry.step) == (None, "B", "新名", "graded")
-    assert measure_register("building-sites", JUNE).values["due"] == 720_000
-
-
-def test_a_step_that_is_taken_again_counts_once_on_every_day(offices, centre):
-    revocation = undo_step(step=standing(centre, "graded"), because="日期有误", by=acting(offices.district, JUNE))
-    assert "graded" in state(centre, JUNE).taken
-    confirm_step(step=revocation, by=acting(offices.district_colleague, JUNE))
-    for told in (offices.district, offices.street):
-        notice = Notice.objects.get(kind="step-revoked", person=told.person)
-        assert notice.values == {"name": "钱芳", "because": "日期有误"}
-    again = take_step(entry=centre, step="graded", on=DAY, by=acting(offices.district, JUNE))
-    confirm_step(step=again, by=acting(offices.district_colleague, JUNE))
-    for day in (DAY, JUNE):
-        assert [each.step for each in state(centre, day).steps].count("graded") == 1
-
-
-def test_a_needed_value_is_not_emptied(offices, centre):
-    with pytest.raises(Refused, match="is missing"):
-        change_entry(entry=centre, values={"audited": ""}, by=acting(offices.district))
 
 
 def test_what_the_district_confirmed_in_the_streets_place_is_closed_for_the_street(offices):

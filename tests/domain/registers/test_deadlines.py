@@ -6,14 +6,14 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.calendar import seed_calendar
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry, restore_entry
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
+from taizhang.domain.registers.actions.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.actions.upkeep import follow_registers
 from taizhang.domain.registers.remarks import list_remarks
 from taizhang.domain.reviews.models import Submission
-from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
-from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.orgs import SEED, street
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -49,24 +49,6 @@ def owed():
     return list(Duty.objects.unfinished().values_list("title", "due_on"))
 
 
-def test_the_day_in_the_row_is_a_duty_that_follows_name_and_day_and_ends_with_the_entry():
-    found = problem(deadline="2018-06-30")
-    assert owed() == [("路灯不亮 · 整改", date(2018, 6, 30))]
-    change_entry(entry=found, values={"name": "楼道灯不亮", "deadline": "2018-07-15"}, by=SEED)
-    assert owed() == [("楼道灯不亮 · 整改", date(2018, 7, 15))]
-    change_entry(entry=found, values={"deadline": ""}, by=SEED)
-    assert owed() == []
-    change_entry(entry=found, values={"deadline": "2017-12-01"}, by=SEED)
-    assert owed() == [("楼道灯不亮 · 整改", date(2017, 12, 1))]
-    remove_entry(entry=found, because="重复", by=SEED)
-    assert owed() == []
-    restore_entry(entry=found, by=SEED)
-    step_taken(found, "found")
-    assert len(owed()) == 2
-    step_taken(found, "dropped")
-    assert (owed(), state(found).entry.step) == ([], "dropped")
-
-
 def test_working_days_count_as_the_holidays_have_them_also_when_these_come_later():
     step_taken(problem(), "found", date(2018, 4, 3))
     assert owed() == [("路灯不亮 · 答复", date(2018, 4, 10))]
@@ -75,36 +57,23 @@ def test_working_days_count_as_the_holidays_have_them_also_when_these_come_later
     assert owed() == [("路灯不亮 · 答复", date(2018, 4, 11))]
 
 
-def test_what_waits_for_the_office_above_is_not_overdue():
-    found = problem(deadline="2018-06-10")
-    for step in ("found", "answered"):
-        step_taken(found, step)
-    assert Duty.objects.overdue(JULY).count() == 1
-    return_step(step=step_taken(found, "mended"), because="仍然不亮", by=SEED)
-    assert Duty.objects.overdue(JULY).count() == 1
-    waiting = step_taken(found, "mended")
-    assert (Duty.objects.overdue(JULY).count(), len(owed())) == (0, 1)
-    confirm_step(step=waiting, by=at(JULY))
-    assert owed() == []
+def test_the_day_in_the_row_is_a_duty_until_the_step_waits_for_the_office_above():
+    found = problem(deadline="2018-06-30")
+    assert owed() == [("路灯不亮 · 整改", date(2018, 6, 30))]
+    change_entry(entry=found, values={"name": "楼道灯不亮", "deadline": "2018-02-01"}, by=SEED)
+    assert owed() == [("楼道灯不亮 · 整改", date(2018, 2, 1))]
 
-
-def test_a_removed_entry_waits_for_nobody():
-    found = problem()
-    for step in ("found", "answered", "mended"):
-        step_taken(found, step)
-    remove_entry(entry=found, because="重复", by=SEED)
-    assert not Submission.objects.waiting().exists()
-
-
-def test_days_block_where_the_definition_says_so_and_are_marked_where_it_does_not():
-    found = problem(deadline="2018-02-01")
+    # An early day is marked, and a day after the latest is refused.
     step_taken(found, "found", date(2018, 1, 2))
     early = take_step(entry=found, step="answered", on=date(2018, 1, 3), by=at(date(2018, 1, 3)))
-    with pytest.raises(Refused, match="was possible until July 2, 2018"):
+    assert ["January 4, 2018" in str(each) for each in list_remarks(state(found), early)] == [True]
+    with refused("registers.late"):
         take_step(entry=found, step="mended", on=date(2018, 7, 3), by=at(date(2018, 7, 3)))
-    late = step_taken(found, "mended", date(2018, 3, 1))
-    assert [str(each) for each in list_remarks(state(found), early)] == ["It was not expected before January 4, 2018."]
-    assert [str(each) for each in list_remarks(state(found), late)] == [
-        f"Entered afterwards, on May {DAY.day}, 2018.",
-        "It was due by February 1, 2018.",
-    ]
+
+    assert Duty.objects.overdue(JULY).count() == 1
+    step_taken(found, "mended")
+    assert (Duty.objects.overdue(JULY).count(), len(owed()), Submission.objects.waiting().count()) == (0, 1, 1)
+
+    # A removed entry owes nothing and waits for nobody.
+    remove_entry(entry=found, because="重复", by=SEED)
+    assert (owed(), Submission.objects.waiting().count()) == ([], 0)

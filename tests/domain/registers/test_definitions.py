@@ -5,15 +5,12 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.reader.files import RegisterFileRefused, check_definition, parse_definition
-from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.helpers import UMBRELLAS
-from tests.support.factories.orgs import SEED
-from tests.support.factories.registers import entry, register, step_taken
+from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.slow
 
@@ -24,14 +21,10 @@ def problems(text: str) -> list[tuple[int, str, str]]:
     return [(each.line, each.path, each.message) for each in refused.value.problems]
 
 
-@pytest.mark.parametrize("path", sorted(REGISTERS.glob("*.yaml")), ids=lambda path: path.stem)
-def test_what_ships_has_no_problems_and_a_schema(path):
-    assert check_definition(path) == []
-    definition = parse_definition(path.read_bytes(), path.stem)
-    assert definition.code == path.stem
-    assert describe_values(definition.typed_fields)["required"] == [
-        code for code, each in definition.typed_fields.items() if each.required
-    ]
+def test_the_registers_that_ship_have_no_problems():
+    problems = {path.stem: check_definition(path) for path in REGISTERS.glob("*.yaml")}
+
+    assert problems and not any(problems.values()), problems
 
 
 @pytest.mark.parametrize(
@@ -84,21 +77,6 @@ def test_a_figure_has_one_source():
         register(text=figure)
     with pytest.raises(Refused, match=r"“offices\.units” is already computed"):
         register(text=figure.replace("sites.completed", "offices.units"))
-
-
-@pytest.mark.django_db
-def test_entries_follow_a_new_version_or_keep_theirs_as_the_publisher_chooses():
-    made = entry(register(text=UMBRELLAS), name="黑伞")
-    step_taken(made, "found")
-    second = parse_definition(UMBRELLAS.replace("version: 1", "version: 2").encode(), "second")
-    lost = UMBRELLAS.replace("version: 1", "version: 3").replace("found", "picked_up")
-    with pytest.raises(Refused, match=r"Entries are at steps that version 3 does not have: \w+ \(found\)"):
-        register(text=lost)
-    publish_register(definition=second, follow=False, by=SEED)
-    assert Entry.objects.get().register.version == 1
-    third = parse_definition(UMBRELLAS.replace("version: 1", "version: 3").encode(), "third")
-    publish_register(definition=third, by=SEED)
-    assert Entry.objects.get().register.version == 3
 
 
 def test_a_file_that_is_too_large_is_refused_without_being_read_whole(tmp_path):

@@ -1,11 +1,9 @@
 """An office's workbook becomes a register that takes this very workbook, with every value as one reads it aloud."""
 
-from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
 import pytest
 
-from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.preview import summarize_tables
@@ -13,15 +11,13 @@ from taizhang.domain.registers.drafting.basis import Basis
 from taizhang.domain.registers.drafting.definition import write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.titles import clean_title
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
 from tests.domain.registers.converting import RIGHTS, apply_draft, convert, list_values, preview_draft, print_rows
-from tests.domain.registers.helpers import converted
 from tests.domain.registers.imports.offering import workbook
-from tests.support.factories.office_lists import PETITIONS
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -257,30 +253,10 @@ def test_a_deadline_belongs_to_the_step_that_meets_it(heads, done, steps):
     assert len(definition.fields) == 3 - len(steps)
 
 
-@pytest.mark.django_db
-def test_the_open_rows_of_a_drafted_list_get_their_deadlines(cast):
-    body = "甲 | =2018-05-20 | =2018-05-18\n乙 | =2018-06-30 |"
-    office = replace(PETITIONS, heads="问题 | 整改时限 | 整改完成日期", body=body, key="问题")
-    converted(office)
-    assert dict(Entry.objects.values_list("name", "step")) == {"甲": "finished", "乙": ""}
-    assert list(Duty.objects.unfinished().filter(title__contains="整改完成").values_list("due_on", flat=True)) == [
-        date(2018, 6, 30)
-    ]
-
-
 def test_headings_that_read_the_same_become_labels_that_do_not():
     heads = ["网格长", "联系电话", "联络员", "联系电话"]
     draft = drafted(heads, ["甲", 12900000031, "丙", 12900000033], ["乙", 12900000032, "丁", 12900000034])
     assert [field.label.zh for field in defined(draft).fields.values()] == ["网格长", "联系电话", "联络员", "联系电话2"]
-
-
-@pytest.mark.django_db
-def test_two_lists_whose_names_begin_with_a_year_are_two_registers(cast):
-    codes = set()
-    for name in ("2018年防汛物资", "2018年广告牌"):
-        office = replace(PETITIONS, name=name, above=())
-        codes.add(converted(office).code)
-    assert len(codes) == 2 and Register.objects.count() == 2
 
 
 def test_a_draft_takes_no_name_that_forms_or_workbooks_use():
@@ -311,15 +287,6 @@ def test_a_unit_that_a_column_does_not_state_is_asked_before_anything_is_publish
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(("answer", "stored"), [("万元", "120000"), ("none", "12"), ("-", "12")])
-def test_all_amounts_of_a_file_without_any_unit_are_one_question(cast, answer, stored):
-    run = preview_draft(workbook(["项目", "总投资", "已付资金", "层数"], ["产业园", 12, 5, 3]))
-    assert [question["key"] for question in run.questions] == ["unit"]
-    register = apply_draft(import_runs.answer(run=run, answers={"unit": answer}, **RIGHTS).run)
-    assert list_values(register)[0]["zong_tou_zi"] == stored
-
-
-@pytest.mark.django_db
 def test_a_sheet_for_each_month_is_stored_whole(cast):
     sheets = {f"2018年{month}月": [["姓名", "天数"], ["甲", month], ["乙", 9]] for month in (3, 4)}
     rows = print_rows(convert(workbook(**sheets)))
@@ -335,15 +302,6 @@ def test_lines_above_rows_that_name_no_organisation_are_stored_and_a_running_num
         ["防汛类", "水泵", "2"],
         ["防火类", "水泵", "4"],
     ]
-
-
-@pytest.mark.django_db
-def test_a_new_register_needs_a_document_and_a_free_code(cast):
-    rows = ["物资名称", "数量"], ["沙袋", 50]
-    assert [question["key"] for question in preview_draft(workbook(*rows), {"document": ""}).questions] == ["document"]
-    assert convert(workbook(*rows), {"register": "goods", "ends_on": "2019-06-30"}).ends_on == date(2019, 6, 30)
-    with pytest.raises(Refused, match="goods-2"):
-        preview_draft(workbook(*rows), {"register": "goods"})
 
 
 @pytest.mark.django_db

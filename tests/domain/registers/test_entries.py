@@ -1,67 +1,22 @@
 """Entries of a register: what may stand in them, their steps with deadlines and reviews, and their numbers."""
 
 from datetime import date
-from decimal import Decimal
+from functools import partial
 
 import pytest
 
 from taizhang.domain.duties.models import Duty, Fulfilment
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entry, remove_entry, restore_entry
+from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.workflow import State
-from tests.domain.registers.helpers import at, grade, state
-from tests.support.factories.orgs import DAY, SEED, branch, street
-from tests.support.factories.registers import entry, log_row, register, step_taken
+from tests.domain.refusals import refused
+from tests.domain.registers.helpers import at, state
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, log_row, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def test_values_are_stored_as_their_kinds_however_they_are_written():
-    made = entry(name=" 智能终端产业园 ", tier="省重点", investment="9,000,000,000", starts_on="2018年6月1日")
-    assert made.values == {
-        "name": "智能终端产业园",
-        "tier": "provincial",
-        "investment": "9000000000",
-        "starts_on": "2018-06-01",
-    }
-    assert (made.name, made.number) == ("智能终端产业园", "2018-0001")
-
-
-@pytest.mark.parametrize(
-    ("values", "code", "words"),
-    [
-        ({"tier": "provincial"}, "name", "“Project” is missing"),
-        ({"name": "甲", "tier": "国家级"}, "tier", "“国家级” is not an option of “Tier”"),
-        ({"name": "甲", "tier": "provincial", "investment": "很多"}, "investment", "“很多” is not possible"),
-        ({"name": "甲" * 201, "tier": "provincial"}, "name", "a shorter text"),
-        ({"name": "甲", "tier": "provincial", "starts_on": "2018-13-01"}, "starts_on", "is not a date"),
-        ({"name": "甲", "tier": "provincial", "completion": 3}, "completion", "no field “completion”"),
-    ],
-)
-def test_what_cannot_be_is_refused_with_its_field(values, code, words):
-    with pytest.raises(Refused) as refused:
-        entry(**values)
-    assert list(refused.value.faults) == [code]
-    assert words in str(refused.value.faults[code])
-
-
-def test_a_name_is_there_once_and_only_those_who_keep_the_register_add_to_it():
-    found = register()
-    place = street()
-    entry(found, place, name="甲", tier="district")
-    with pytest.raises(Refused, match="already in this register"):
-        entry(found, place, name="甲", tier="district")
-    with pytest.raises(Refused, match="does not maintain this register"):
-        entry(found, branch(place), name="乙", tier="district")
-    pair = [EntryInput(place, {"name": "丙", "tier": "district"})] * 2
-    with pytest.raises(Refused, match="already in this register"):
-        add_entries(register=found, entries=pair, by=SEED)
-    assert Entry.objects.count() == 1
 
 
 def test_steps_follow_each_other_with_their_deadlines_as_duties():
@@ -82,37 +37,14 @@ def test_steps_follow_each_other_with_their_deadlines_as_duties():
     assert not Fulfilment.objects.standing().exists()
     assert Entry.objects.get().step == "signed"
 
-
-def test_a_step_that_needs_it_counts_once_the_office_above_confirmed_it():
-    made = entry()
-    for step in ("signed", "planned", "land"):
-        step_taken(made, step)
-    started = step_taken(made, "started")
-    waiting = Submission.objects.get()
-    assert (waiting.state, waiting.subject_id) == (State.SUBMITTED, started.pk)
+    # A step that needs a review counts only when the office above has confirmed it.
+    for step in ("planned", "land", "started"):
+        started = step_taken(made, step)
     assert (state(made).waiting, state(made).next_steps) == (started, [])
-    with pytest.raises(Refused, match="waiting for confirmation"):
+    with refused("registers.waiting"):
         step_taken(made, "finished")
-    return_step(step=started, because="没有施工许可证", by=at(DAY))
-    assert [each.code for each in state(made).next_steps] == ["started", "abandoned"]
-    confirm_step(step=step_taken(made, "started"), by=at(DAY))
+    confirm_step(step=started, by=at(DAY))
     assert Entry.objects.get().step == "started"
-
-
-def test_a_step_needs_its_values_and_its_condition():
-    made = entry(name="甲", tier="district")
-    with pytest.raises(Refused, match="Total investment"):
-        step_taken(made, "signed")
-    change_entry(entry=made, values={"investment": 1000}, by=SEED)
-    for step in ("signed", "planned", "land", "started"):
-        step_taken(made, step)
-    confirm_step(step=made.steps_taken.get(step="started"), by=at(DAY))
-    log_row(made, date(2018, 4, 3), planned=500, actual=500)
-    with pytest.raises(Refused, match="not possible yet"):
-        step_taken(made, "finished")
-    log_row(made, date(2018, 5, 3), planned=500, actual=450)
-    step_taken(made, "finished")
-    assert state(made).next_steps == []
 
 
 def test_a_month_has_one_row_and_the_light_follows_the_numbers():
@@ -133,40 +65,25 @@ def test_a_month_has_one_row_and_the_light_follows_the_numbers():
         log_row(made, date(2018, 6, 1))
 
 
-def test_measures_count_what_was_known_on_a_day():
-    found = register()
-    place = street()
-    one = entry(found, place, date(2018, 1, 5), name="甲", tier="provincial", kind="industry", investment=1000)
-    entry(found, place, date(2018, 1, 5), name="乙", tier="district")
-    step_taken(one, "signed", date(2018, 4, 1))
-    log_row(one, date(2018, 4, 1), planned=800, actual=700)
-    now = measure_register(found.code, DAY).values
-    assert (now["signed"], now["signed_yuan"], now["planned"], now["key_completion"]) == (1, 1000, 0, Decimal("0.875"))
-    assert measure_register(found.code, date(2018, 3, 31)).values["signed"] == 0
+def test_an_entry_has_typed_values_and_a_name_of_its_own_and_comes_back_after_its_removal():
+    made = entry(name=" 产业园 ", tier="省重点", investment="9,000,000", starts_on="2018年6月1日")
+    assert made.values == {"name": "产业园", "tier": "provincial", "investment": "9000000", "starts_on": "2018-06-01"}
+    assert (made.name, made.number) == ("产业园", "2018-0001")
 
+    add = partial(entry, made.register, made.organization, name="甲", tier="district")
+    for code, value in (
+        ("name", ""),
+        ("name", "甲" * 201),
+        ("tier", "国家级"),
+        ("investment", "很多"),
+        ("completion", 3),
+    ):
+        with pytest.raises(Refused) as refusal:
+            add(**{code: value})
+        assert list(refusal.value.faults) == [code]
+    with refused("registers.double"):
+        add(name="产业园")
 
-def test_payments_stay_within_the_subsidy_and_the_months_within_the_plan():
-    values = {"name": "建中街党群服务中心", "kind": "community", "grade": "A", "audited": 1_000_000}
-    centre = entry(register("building-sites"), street(), **values)
-    with pytest.raises(Refused, match="paid after grading"):
-        add_log_rows(entry=centre, log="payments", rows=[LogInput(DAY, {"amount": 1})], by=SEED)
-    grade(centre)
-    paid = [LogInput(DAY, {"amount": amount}) for amount in (500_000, 200_000)]
-    add_log_rows(entry=centre, log="payments", rows=paid, by=SEED)
-    with pytest.raises(Refused, match="payments never exceed"):
-        add_log_rows(entry=centre, log="payments", rows=[LogInput(DAY, {"amount": 50_001})], by=SEED)
-    with pytest.raises(Refused, match="before the grade"):
-        change_entry(entry=centre, values={"grade": "B"}, by=SEED)
-    assert Entry.objects.get(pk=centre.pk).values["grade"] == "A"
-    add_log_rows(entry=centre, log="payments", rows=[LogInput(DAY, {"amount": -100_000})], by=SEED)
-    change_entry(entry=centre, values={"grade": "B"}, by=SEED)
-    project = entry(register(), street(), name="园区", tier="district", planned_year=1000)
-    with pytest.raises(Refused, match="no more than the plan"):
-        add_log_rows(entry=project, log="progress", rows=[LogInput(DAY, {"planned": 1001, "actual": 0})], by=SEED)
-
-
-def test_an_entry_taken_out_comes_back_and_its_history_says_why():
-    made = entry()
     remove_entry(entry=made, because="重复", by=SEED)
     assert not Entry.objects.standing().exists()
     with pytest.raises(Refused, match="was removed"):

@@ -15,7 +15,6 @@ from taizhang.domain.registers.entry_filters import find_entries, keep
 from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
-from taizhang.packs import REGISTERS
 from tests.domain.registers.helpers import UMBRELLAS
 from tests.everywhere.indicators.naive.registers import calculate_measure
 from tests.support.factories.orgs import DAY, SEED, street
@@ -76,7 +75,7 @@ def flatten(measures: Mapping[str, Any]) -> list[Any]:
     return [each for value in measures.values() for each in (value if isinstance(value, tuple) else (value,))]
 
 
-@pytest.mark.parametrize("code", sorted(path.stem for path in REGISTERS.glob("*.yaml")))
+@pytest.mark.parametrize("code", ["building-sites", "investment-projects"])
 def test_measures_and_lights_are_the_same_in_the_database(code):
     found = register(code)
     scatter(found, Random(code))

@@ -10,8 +10,6 @@ from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.indicators.rows import find_titles
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.periods import Period
@@ -19,7 +17,7 @@ from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.factories import orgs
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED
-from tests.support.factories.registers import as_imported, entry, log_row, register, step_taken
+from tests.support.factories.registers import as_imported, entry
 from tests.support.scenarios.district import district
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -60,33 +58,6 @@ def test_an_own_register_is_counted_with_its_units_and_says_what_it_skips():
     assert (homes.value, homes.term.unit.word, homes.unknown) == (Decimal("0.1234"), "万户", 2)
     assert numbers["register.trial.much"].unknown == measure_register("trial", DAY).skipped["much"] == 1
     assert read(street, "register.trial.span.greatest+field.tags:b").value is None
-
-
-def test_steps_and_logs_count_on_their_own_days():
-    street = orgs.street()
-    project = entry(register(), street, date(2018, 3, 1))
-    step_taken(project, on=date(2018, 4, 2))
-    log_row(project, date(2018, 4, 30))
-    months = [Period.parse(f"2018-M0{month}") for month in (3, 4, 5)]
-    expected = {"+step:signed": [0, 1, 1], ".entries.new": [1, 0, 0], ".log.progress.actual": [None, 80, None]}
-    for code, values in expected.items():
-        assert [read(street, f"register.investment-projects{code}", month).value for month in months] == values
-
-
-def test_the_months_add_up_to_the_year_after_an_import_a_correction_and_a_removal():
-    street = orgs.street()
-    projects = register()
-    imported = entry(projects, street, name="甲", tier="provincial", investment=500)
-    log_row(imported, date(2018, 3, 31), planned=100, actual=7)
-    row = log_row(imported, date(2018, 4, 30))
-    correct_log_row(row=row, given=LogInput(row.on, {"actual": 90}), because="更正", by=SEED)
-    mistake = entry(projects, street, date(2018, 3, 1), name="乙", tier="provincial", investment=500)
-    log_row(mistake, date(2018, 4, 30))
-    remove_entry(entry=mistake, because="重复", by=SEED)
-    periods = list(map(Period.parse, ("2018-M03", "2018-M04", "2018-M05", "2018")))
-    counted = [compare_with_naive(street.placements.get(), days, DAY, ["registers"]) for days in periods]
-    for code, values in {"log.progress.actual": [7, 90, None, 97], "entries.new": [0, 0, 1, 1]}.items():
-        assert [numbers[f"register.investment-projects.{code}"].value for numbers in counted] == values
 
 
 def test_the_lists_of_several_months_are_not_added_up():

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
+from functools import partial
 
 import pytest
 
@@ -11,13 +12,13 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
 from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
+from tests.domain.refusals import refused
 from tests.domain.registers.logs_helpers import TEXT
 from tests.support.factories.access import account, actor, grant
 from tests.support.factories.orgs import DAY, SEED, district, street
@@ -69,28 +70,19 @@ def project() -> Grant:
     return Grant(made, *(officer(Role.DISTRICT_OFFICE, top) for _ in range(2)), officer(Role.OFFICE, keeper))
 
 
-def test_only_the_fillers_of_a_log_add_correct_remove_and_confirm(project):
-    row = project.pay(100, SEED)
-    waiting = project.pay(200)
-    for act in (
-        lambda: project.pay(300, project.street),
-        lambda: correct_log_row(row=row, given=LogInput(APRIL, {"amount": 1}), because="少记", by=project.street),
-        lambda: correct_log_row(row=row, given=LogInput(MARCH, {}), because="日期错", by=project.street),
-        lambda: remove_log_row(row=row, because="重复", by=project.street),
-        lambda: confirm_log_row(row=waiting, by=project.street),
-        lambda: return_log_row(row=waiting, because="不对", by=project.street),
-    ):
-        with pytest.raises(Refused, match="“Payments” is filled in by"):
-            act()
-    assert project.numbers() == [100]
-
-
 def test_a_payment_counts_once_another_person_has_confirmed_it(project):
     row = project.pay(600)
     assert project.numbers() == []
     assert list(Notice.objects.filter(about_id=row.pk).values_list("person_id", flat=True)) == [
         project.second.person_id
     ]
+    for act in (
+        lambda: project.pay(300, project.street),
+        lambda: confirm_log_row(row=row, by=project.street),
+        lambda: return_log_row(row=row, because="不对", by=project.street),
+    ):
+        with refused("registers.filler"):
+            act()
     with pytest.raises(Refused, match="You entered this yourself"):
         confirm_log_row(row=row, by=project.first)
     confirm_log_row(row=row, by=project.second)
@@ -101,34 +93,30 @@ def test_a_payment_counts_once_another_person_has_confirmed_it(project):
         confirm_log_row(row=row, by=project.second)
 
 
-def test_checks_are_tested_on_entry_and_again_on_confirmation(project):
-    with pytest.raises(Refused, match="never more than granted"):
-        project.pay(1001)
-    one = project.pay(600)
-    other = project.pay(500)
-    confirm_log_row(row=one, by=project.second)
-    with pytest.raises(Refused, match="never more than granted"):
-        confirm_log_row(row=other, by=project.second)
-    with pytest.raises(Refused, match="never more than granted"):
-        correct_log_row(row=one, given=LogInput(APRIL, {"amount": 1001}), because="少记", by=project.first)
-    change_entry(entry=project.entry, values={"granted": 1100}, by=SEED)
-    confirm_log_row(row=other, by=project.second)
-    assert project.numbers() == [600, 500]
-
-
-def test_a_correction_and_a_removal_wait_too_and_past_days_keep_what_they_had(project):
+def test_a_correction_and_a_removal_wait_too_are_checked_again_and_leave_past_days_alone(project):
+    other = project.pay(100)
     row = project.pay(900, SEED)
-    correction = correct_log_row(row=row, given=LogInput(APRIL, {"amount": 950}), because="少记", by=project.first)
-    assert project.numbers() == [900]
+    correct = partial(correct_log_row, row=row, because="少记")
+    for act in (partial(correct, given=LogInput(MARCH, {})), partial(remove_log_row, row=row, because="重复")):
+        with refused("registers.filler"):
+            act(by=project.street)
+    with pytest.raises(Refused, match="never more than granted"):
+        correct(given=LogInput(APRIL, {"amount": 1001}), by=project.first)
+
+    correction = correct(given=LogInput(APRIL, {"amount": 950}), by=project.first)
     with pytest.raises(Refused, match="is waiting for a second person"):
         remove_log_row(row=row, because="重复", by=project.second)
     confirm_log_row(row=correction, by=later(project.second, 2))
+    assert correction.values["purpose"] == "场地"
+
+    # The other payment fitted when it was entered, but does not fit beside the corrected one.
+    with pytest.raises(Refused, match="never more than granted"):
+        confirm_log_row(row=other, by=later(project.second, 2))
+
     request = remove_log_row(row=correction, because="重复", by=later(project.second, 3))
     confirm_log_row(row=request, by=later(project.first, 4))
     assert [project.numbers(on=DAY + timedelta(days)) for days in range(5)] == [[900], [900], [950], [950], []]
-    assert correction.values["purpose"] == "场地"
-    assert [LogRow.objects.get(pk=each.pk).removed_because for each in (row, correction)] == ["少记", "重复"]
-    assert not LogRow.objects.waiting().exists()
+    assert list(LogRow.objects.waiting()) == [other]
 
 
 def test_what_waits_is_returned_by_the_second_person_or_withdrawn_by_the_first(project):
@@ -173,18 +161,6 @@ def test_a_field_with_fillers_of_its_own_stays_when_others_enter_the_month(proje
             act()
 
 
-def test_a_month_counts_once_on_every_day_however_it_was_entered_again(project):
-    project.report(SEED, actual=1)
-    project.report(later(SEED, 1), actual=2)
-    again = EntryProgress(rows={"progress": [LogInput(MARCH, {"actual": 3})]})
-    take_over_progress(changes={project.entry.pk: again}, by=later(SEED, 2))
-    remove_log_row(row=LogRow.objects.standing().get(), because="重填", by=later(SEED, 3))
-    project.report(later(SEED, 4), actual=4)
-    days = [project.numbers("progress.actual", DAY + timedelta(days)) for days in range(5)]
-    assert days == [[1], [2], [3], [], [4]]
-    assert project.report(later(SEED, 5), actual=4) == []
-
-
 def test_a_correction_needs_a_change_and_a_period_that_is_free(project):
     march = project.report(SEED, actual=1)[0]
     _april = project.report(SEED, APRIL, actual=2)
@@ -194,3 +170,8 @@ def test_a_correction_needs_a_change_and_a_period_that_is_free(project):
         correct_log_row(row=march, given=LogInput(APRIL, {}), because="月份错", by=SEED)
     assert correct_log_row(row=march, given=LogInput(date(2018, 2, 9), {}), because="月份错", by=SEED).on.day == 1
     assert project.numbers("progress.actual") == [1, 2]
+
+    # A month that is entered again counts once on every day.
+    project.report(later(SEED, 1), APRIL, actual=3)
+    assert [project.numbers("progress.actual", DAY + timedelta(days)) for days in (0, 1)] == [[1, 2], [1, 3]]
+    assert project.report(later(SEED, 2), APRIL, actual=3) == []

@@ -12,14 +12,13 @@ from taizhang.domain.registers.log_changes import RowChange, build_log_rows
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from tests.domain.refusals import refused
-from tests.domain.registers.imports.offering import misfits, offer, take_in, workbook
+from tests.domain.registers.imports.offering import misfits, take_in, workbook
 from tests.support.factories.definitions import define
-from tests.support.factories.orgs import DAY, SEED, branch, id_number, person, street
+from tests.support.factories.orgs import DAY, SEED, branch, person, street
 from tests.support.factories.registers import entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PEOPLE = "people: {type: people, label: {zh: 联系人}}"
-AREA = "area: {type: whole, most: 10, label: {zh: 面积}}"
 LINK = "site: {type: entry, register: sites, label: {zh: 所在阵地}}"
 VISITS = "logs: {visits: {label: {zh: 走访}, fields: {who: {type: person, label: {zh: 走访人}}}}}"
 
@@ -33,30 +32,17 @@ def publish(*fields, **more):
     return publish_register(definition=define(*fields, **more), by=SEED)
 
 
-def test_the_row_of_a_log_names_no_stranger_by_identifier():
-    made = entry(publish(rest=VISITS), branch(), name="甲")
-    stranger = person()
-    with refused("registers.person"):
-        add_log_rows(entry=made, log="visits", rows=[LogInput(DAY, {"who": str(stranger.pk)})], by=SEED)
-
-
-def test_the_people_of_many_log_rows_are_looked_up_together():
+def test_the_people_of_many_log_rows_are_looked_up_together_and_no_stranger_is_among_them():
     place = branch()
     made = entry(publish(rest=VISITS), place, name="甲")
-    rows = [LogInput(DAY, {"who": str(person(place).pk)}) for _row in range(4)]
+    rows = [LogInput(DAY, {"who": str(person(place).pk)}) for _row in range(2)]
+
     with CaptureQueriesContext(connection) as queries:
         build_log_rows([RowChange(made, "visits", row) for row in rows], SEED)
     assert sum('FROM "orgs_membership"' in query["sql"] for query in queries) == 1
 
-
-def test_two_members_of_one_name_are_offered_and_each_can_be_chosen():
-    trial = publish(PEOPLE)
-    here = branch()
-    twins = [str(person(here, name="王伟", id_number=id_number(serial)).pk) for serial in (401, 402)]
-    with pytest.raises(Exception, match="has more than one match") as raised:
-        entry(trial, here, name="甲", people="王伟")
-    made = entry(trial, here, name="甲", people="、".join(raised.value.faults["people"].choices))
-    assert sorted(made.values["people"]) == sorted(twins)
+    with refused("registers.person"):
+        add_log_rows(entry=made, log="visits", rows=[LogInput(DAY, {"who": str(person().pk)})], by=SEED)
 
 
 def test_who_has_left_stays_where_named_but_is_named_nowhere_else():
@@ -74,17 +60,6 @@ def test_who_has_left_stays_where_named_but_is_named_nowhere_else():
         change_entry(entry=second, values={"people": [str(gone.pk)]}, by=SEED)
     take_in(workbook(["名称", "联系人"], ["甲", "张敏、李静"], ["乙", "张敏"], ["丙", "张敏"]), here, "trial")
     assert misfits("trial") == {"乙": {"people": "张敏"}, "丙": {"people": "张敏"}}
-
-
-def test_a_value_from_before_a_limit_may_stay_but_no_new_one_is_beyond_it():
-    here = street()
-    made = entry(publish(AREA.replace("10", "99")), here, name="甲", area=50)
-    publish(AREA, version=2)
-    assert change_entry(entry=made, values={"area": "50"}, by=SEED).values["area"] == 50
-    with refused("registers.limits"):
-        change_entry(entry=made, values={"area": 51}, by=SEED)
-    run = offer(workbook(["名称", "面积"], ["甲", 50], ["乙", 50], ["丙", 10]), here, "trial")
-    assert [(fault["row"], fault["column"]) for fault in run.refused] == [(3, "面积")]
 
 
 def test_a_link_leads_to_an_entry_of_the_organisation_or_below_by_name_or_number():

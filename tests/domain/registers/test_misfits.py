@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.expressions import EntryExpressions
@@ -17,7 +17,7 @@ from taizhang.domain.registers.written import list_misfits
 from tests.domain.refusals import refused
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, street
-from tests.support.factories.registers import as_imported, entry, register
+from tests.support.factories.registers import as_imported, entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIELDS = (
@@ -80,27 +80,10 @@ def test_a_formula_does_not_take_marked_text_for_zero_and_measures_count_what_th
     assert measure_register("trial", DAY).skipped == {"net": 1, "done": 1}
     assert list(Entry.objects.filter(match_text(trial.definition.fields["less"], "待", DAY))) == [marked]
 
-
-def test_marked_text_stays_until_its_own_field_is_changed(trial):
-    made = entry(trial, **as_imported(trial.definition.fields, {"name": "甲", "pay": "待定", "less": "另议"}))
-    assert list_misfits(change_entry(entry=made, values={"name": "乙"}, by=SEED).values) == {
-        "pay": "待定",
-        "less": "另议",
-    }
+    # Marked text stays until its own field is changed, and nobody can type it.
     with refused("registers.value"):
-        change_entry(entry=made, values={"pay": "再议"}, by=SEED)
-    assert change_entry(entry=made, values={"pay": 5, "less": None}, by=SEED).values == {"name": "乙", "pay": "5"}
-    assert [list_misfits(each.before) for each in made.corrections.all()] == [{"pay": "待定", "less": "另议"}] * 2
-
-
-def test_the_correction_of_a_log_row_keeps_the_marked_text_of_other_fields(trial):
-    row = add_progress(entry(trial, name="甲"), planned="3.30", actual="核实中")
-    with refused("registers.row.same"):
-        correct_log_row(row=row, given=LogInput(DAY, {"planned": "3.3"}), because="更正", by=SEED)
-    row = correct_log_row(row=row, given=LogInput(DAY, {"planned": 4}), because="更正", by=SEED)
-    assert list_misfits(row.values) == {"actual": "核实中"}
-    row = correct_log_row(row=row, given=LogInput(DAY, {"actual": None}), because="更正", by=SEED)
-    assert row.values == {"planned": "4"}
+        change_entry(entry=marked, values={"less": "再议"}, by=SEED)
+    assert list_misfits(change_entry(entry=marked, values={"less": 5}, by=SEED).values) == {"tags": "丙"}
 
 
 def test_durations_are_summed_in_hours_and_a_moment_counts_as_its_day(trial):
@@ -110,13 +93,3 @@ def test_durations_are_summed_in_hours_and_a_moment_counts_as_its_day(trial):
         entry(trial, place, name=name, away="20分钟")
     assert calculate(long, "twice", "since") == [Decimal("61.5"), 2]
     assert measure_register("trial", DAY).values["away"] == Decimal("31.75")
-
-
-def test_three_visits_of_twenty_minutes_are_one_hour():
-    station = entry(register("volunteer-stations"), name="建中街志愿者服务站")
-    visits = (
-        {"what": "探访", "begins": f"{hour}:00", "ends": f"{hour}:20", "volunteers": 1, "served": 1}
-        for hour in (9, 10, 11)
-    )
-    add_log_rows(entry=station, log="activities", rows=[LogInput(DAY, values) for values in visits], by=SEED)
-    assert calculate(station, "hours") == [1]

@@ -1,11 +1,10 @@
-"""A correction that waits survives imports and their undoing, new versions, and merges of people."""
+"""A correction that waits survives imports and their undoing, and new versions."""
 
 import pytest
 
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction, preview
 from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.actions.merges import merge_people
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.actions.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps import confirm_step
@@ -14,7 +13,7 @@ from taizhang.domain.reviews.models import Submission
 from tests.domain.registers.helpers import state
 from tests.domain.registers.imports.offering import WELLS, workbook
 from tests.domain.registers.offices import acting
-from tests.support.factories.orgs import SEED, person
+from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -32,7 +31,7 @@ def well(cast):
 
 def test_undoing_an_import_takes_back_its_proposal_and_its_notices(cast, well):
     by = acting(cast.district_officer)
-    change_entry(entry=well, values={"code": ""}, by=by)
+    change_entry(entry=well, values={"code": "13800000002"}, by=by)
     earlier = state(well).correction
     file = workbook(["机井名称", "造价（元）", "深度"], ["东井", 120, 30], ["西井", 90, 20])
     answers = {"register": "wells", "organization": cast.street.code}
@@ -45,22 +44,14 @@ def test_undoing_an_import_takes_back_its_proposal_and_its_notices(cast, well):
     undo_import(run=run, by=by)
     assert (state(well).correction, Submission.objects.waiting().get().subject_id) == (earlier, earlier.pk)
     assert not news.exists()
-    confirm_step(step=earlier, by=SEED)
-    assert (state(well).value("cost"), state(well).value("code")) == (100, None)
 
-
-def test_proposed_values_follow_a_new_version_and_a_merge_of_people(cast, well):
-    duplicate = person(cast.first, name="王师傅")
-    change_entry(
-        entry=well, values={"code": "13800000002", "keeper": str(duplicate.pk)}, by=acting(cast.district_officer)
-    )
+    # The earlier proposal follows a version that encrypts its field.
     register(text=REVIEWED.replace("version: 1", "version: 2").replace("code: {type: text", "code: {type: phone"))
-    merge_people(duplicate=duplicate, survivor=cast.member.person, because="重复", by=SEED)
     proposal = well.steps_taken.proposals().get()
     assert "13800000002" not in str(proposal.proposed_values)
     confirm_step(step=proposal, by=SEED)
     well.refresh_from_db()
-    assert (open_protected(well.values["code"]), well.values["keeper"]) == ("13800000002", str(cast.member.person_id))
+    assert (well.values["cost"], open_protected(well.values["code"])) == ("100", "13800000002")
 
 
 def test_the_only_reviewer_of_an_office_removes_what_the_office_confirmed_and_the_keeper_is_told(cast, well):

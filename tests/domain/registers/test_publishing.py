@@ -7,7 +7,6 @@ import pytest
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.publishing import find_open_entries, publish_register
 from taizhang.domain.registers.actions.succession import StoredValuesRefused
-from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
@@ -23,35 +22,27 @@ def kept(**values: Any) -> Entry:
     return entry(found, Entry.objects.first() and Entry.objects.first().organization, **values)
 
 
-def test_values_that_a_new_version_cannot_hold_are_named_and_nothing_changes():
-    some = kept(name="救生衣", count="若干")
-    sandbags = kept(name="沙袋", count="300")
-    with pytest.raises(StoredValuesRefused, match="2018-0001 救生衣 · 库存: 若干") as refused:
-        register(text=second(COUNTED))
-    assert [(each.entry, each.field, each.value) for each in refused.value.misfits] == [(some, "库存", "若干")]
-    assert (Register.objects.count(), values_of(sandbags)["count"]) == (1, "300")
-    found = find_open_entries(parse_definition(second(COUNTED).encode(), "second"))
-    assert (found.count, found.unfit, len(found.misfits)) == (2, 1, 1)
+def test_values_and_log_rows_are_read_by_the_new_version_or_named_and_other_registers_stay():
+    made = kept(name="沙袋", count="300.5", checked="yes")
+    other = entry(register(text=GOODS.replace("goods", "tools")), made.organization, name="铁锹", count="若干")
+    row, other_row = (
+        add_log_rows(entry=each, log="issued", rows=[LogInput(DAY, {"amount": "一些"})], by=SEED)[0]
+        for each in (made, other)
+    )
+    text = second(
+        COUNTED, ("amount: {type: text", "amount: {type: whole"), ("checked: {type: flag", "checked: {type: text")
+    )
 
+    with pytest.raises(StoredValuesRefused, match="发放 · 数额: 一些") as refusal:
+        register(text=text)
+    assert [each.entry for each in refusal.value.misfits] == [made]
 
-def test_rows_of_logs_are_read_too():
-    made = kept(name="沙袋")
-    row = add_log_rows(entry=made, log="issued", rows=[LogInput(DAY, {"amount": "一些"})], by=SEED)[0]
-    numbers = ("amount: {type: text", "amount: {type: whole")
-    with pytest.raises(StoredValuesRefused, match="发放 · 数额: 一些"):
-        register(text=second(numbers))
     row.values = {"amount": "12"}
     row.save()
-    register(text=second(numbers))
-    row.refresh_from_db()
-    assert row.values == {"amount": 12}
-
-
-def test_values_are_stored_as_the_new_version_reads_them():
-    made = kept(name="沙袋", count="300.5", kind="o1", checked="yes")
-    register(text=second(COUNTED, ("checked: {type: flag", "checked: {type: text")))
-    assert values_of(made) == {"name": "沙袋", "count": "300.5", "kind": "o1", "checked": "是"}
-    assert made.register.version == 2
+    register(text=text)
+    assert (values_of(made), values_of(row)) == ({"name": "沙袋", "count": "300.5", "checked": "是"}, {"amount": 12})
+    assert (values_of(other)["count"], values_of(other_row)) == ("若干", {"amount": "一些"})
+    assert (made.register.version, other.register.version) == (2, 1)
 
 
 def test_options_that_change_places_keep_their_meaning():
@@ -62,6 +53,10 @@ def test_options_that_change_places_keep_their_meaning():
     third = second(("version: 2", "version: 3"), ("{o1: {zh: 沙袋}, o2: {zh: 水泵}}", "{o1: {zh: 沙袋}}"))
     with pytest.raises(StoredValuesRefused, match="乙 · 种类: 水泵"):
         register(text=third)
+
+    # Entries that keep their version stay as they are.
+    publish_register(definition=parse_definition(third.encode(), "third"), follow=False, by=SEED)
+    assert (values_of(pump)["kind"], pump.register.version) == ("o1", 2)
 
 
 def test_a_field_with_another_code_keeps_its_values_and_one_that_is_left_out_is_named():
@@ -103,10 +98,3 @@ def test_another_list_does_not_become_the_next_version():
     ):
         register(text=boards)
     register(text=boards.replace("register: goods", "register: goods-2").replace("version: 2", "version: 1"))
-
-
-def test_entries_that_keep_their_version_stay_as_they_are():
-    made = kept(name="救生衣", count="若干")
-    publish_register(definition=parse_definition(second(COUNTED).encode(), "second"), follow=False, by=SEED)
-    assert (values_of(made)["count"], made.register.version) == ("若干", 1)
-    assert measure_register("goods", DAY).values == {}

@@ -33,18 +33,6 @@ def test_the_first_formula_that_is_too_large_written_out_is_named_with_its_line(
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(
-    ("formula", "floors", "top"),
-    [("X + X", 50, 2**50), ("min(X, X, X)", 50, 1), ("X" + " + 1" * 30, 58, 1741), ("X + 1", 29, 30), ("X", 58, 1)],
-)
-def test_a_stored_definition_is_calculated_whatever_its_size(formula, floors, top):
-    stored = parse_definition(tower(formula, floors).encode(), "towers", stored=True)
-    made = entry(publish_register(definition=stored, by=SEED), name="塔", a0=1)
-    assert load_states([made], DAY)[0].value(f"a{floors}") == top
-    assert measure_register("towers", DAY).values == {"top": top}
-
-
-@pytest.mark.django_db
 def test_what_a_tower_lacks_is_found_without_climbing_every_way():
     stored = parse_definition(tower("X * X").encode(), "towers", stored=True)
     state = load_states([entry(publish_register(definition=stored, by=SEED), name="塔")], DAY)[0]

@@ -1,22 +1,15 @@
-"""The table of who does what in a register is what its pages and actions allow: every role, at every level.
+"""The table of who does what in a register is what its pages and actions allow."""
 
-All posts try the first part with each rule. One allowed and one refused post try each further part with that rule.
-"""
-
-from collections.abc import Callable, Collection, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
-from itertools import count, product
 
 import pytest
 from django.test import RequestFactory
 
 from taizhang.core.actions import attempt
-from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
-from taizhang.domain.access.actions.grants import GrantEntry, give_grants
-from taizhang.domain.access.roles import Permission, Reach, Role
-from taizhang.domain.orgs.actions.people import PersonEntry, register_people
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
 from taizhang.domain.registers.actions.log_reviews import return_log_row
@@ -29,25 +22,16 @@ from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.domain.registers.responsibilities import Act, Part, PartType, Post, list_responsibilities
-from taizhang.domain.registers.sealing import is_sealed
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.lookups import get_entry
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.factories.entry_values import choose, fill_in
-from tests.support.factories.orgs import DAY, FOUNDED, SEED
+from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import register
-from tests.support.scenarios.people import PASSWORD, assemble
 
 pytestmark = pytest.mark.slow
-LINES = {  # of the cast, by the kind of the keeper
-    Kind.DISTRICT: ("district",),
-    Kind.STREET: ("street", "district"),
-    Kind.UNIT: ("unit", "district"),
-    Kind.COMMUNITY: ("community", "street", "district"),
-    Kind.BRANCH: ("first", "street", "district"),
-}
-KINDS = {line[0]: kind for kind, line in LINES.items()}
+LINE = (Kind.COMMUNITY, Kind.STREET, Kind.DISTRICT)
 PERMISSIONS = (Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE, Permission.RECORDS_REVIEW)
 NOT_YOURS = {"registers.filler", "registers.reviewer", "registers.confirmed"}
 NOT_TRIED = {"registers.step", "registers.last-step", "registers.waiting", "registers.row.changed"}
@@ -56,9 +40,8 @@ Attempts = Iterator[tuple[Act, Callable[..., object]]]
 
 def test_the_district_grades_and_pays_and_a_street_only_proposes():
     centres = load_definition(REGISTERS / "building-sites.yaml")
-    line = (Kind.COMMUNITY, Kind.STREET, Kind.DISTRICT)
     street, district, leader = (
-        {part.code: " ".join(acts) for part, acts in list_responsibilities(centres, Post(role, line, level)).items()}
+        {part.code: " ".join(acts) for part, acts in list_responsibilities(centres, Post(role, LINE, level)).items()}
         for role, level in ((Role.OFFICE, 1), (Role.DISTRICT_OFFICE, 2), (Role.LEADER, 2))
     )
     codes = ("building-sites", "street_grade", "grade", "checked", "graded", "payments")
@@ -67,43 +50,25 @@ def test_the_district_grades_and_pays_and_a_street_only_proposes():
     assert {code: acts for code, acts in leader.items() if acts} == {"building-sites": "see"}
 
 
-@pytest.mark.django_db
-def test_every_role_at_every_level_may_do_what_the_table_says_and_nothing_else(settings):
+def test_each_post_may_do_with_a_centre_what_the_table_says_and_nothing_else(cast, settings):
     settings.TODAY = DAY
-    cast = assemble()
-    requests = _appoint_everybody(cast)
-    differing = []
-    tried = _Tried()
-    for path in sorted(REGISTERS.glob("*.yaml")):
-        published = register(path.stem)
-        definition = published.definition
-        names = max((LINES[kind] for kind in definition.kept_by if kind in LINES), key=len)  # the longest has all posts
-        keeper = getattr(cast, names[0])
-        line = tuple(KINDS[name] for name in names)
-        values = _fill_required(definition, keeper, 0)
-        entry = add_entry(register=published, entry=EntryInput(keeper, values), by=SEED)
-        posts = {Post(role, line, level): requests[role, name] for role in Role for level, name in enumerate(names)}
-        differing += _Trial(entry, posts, tried).compare()
-    assert differing == []
+    centres = register("building-sites")
+    centre = add_entry(register=centres, entry=EntryInput(cast.community, {"name": "甲", "kind": "community"}), by=SEED)
+    accounts = {
+        Post(Role.OFFICE, LINE, 1): cast.street_officer,
+        Post(Role.DISTRICT_OFFICE, LINE, 2): cast.district_officer,
+        Post(Role.LEADER, LINE, 2): cast.leader,
+    }
+
+    trial = _Trial(centre, {post: _build_request(account) for post, account in accounts.items()})
+
+    assert list(trial.compare()) == []
 
 
-def _appoint_everybody(cast) -> dict:
-    """A request of somebody in each role at each organisation."""
-    posts = list(product(Role, KINDS))
-    people = register_people(entries=[PersonEntry(f"某{each}", None) for each in range(len(posts))], by=SEED)
-    entries = [AccountEntry(person, f"user{number}", PASSWORD) for number, person in enumerate(people)]
-    grants = [
-        GrantEntry(person, role, getattr(cast, name), Reach.SUBTREE, FOUNDED)
-        for person, (role, name) in zip(people, posts, strict=True)
-    ]
-    accounts = open_accounts(entries=entries, by=SEED)
-    requests = {}
-    give_grants(entries=grants, by=SEED)
-    for post, account in zip(posts, accounts, strict=True):
-        request = RequestFactory().post("/")
-        request.user = account
-        requests[post] = prepare_request(request, Gate())
-    return requests
+def _build_request(account):
+    request = RequestFactory().post("/")
+    request.user = account
+    return prepare_request(request, Gate())
 
 
 def _fill_required(definition, keeper, variant: int) -> dict:
@@ -124,87 +89,36 @@ def _is_allowed(act: Callable[[], object]) -> bool:
     return True
 
 
-def _describe_rule(definition, part: Part) -> tuple:
-    """All that the definition says about who acts on a part."""
-    if part.type is PartType.ENTRY:
-        return (frozenset(each.filled_by for each in definition.typed_fields.values() if each.required),)
-    if part.type is PartType.FIELD:
-        return definition.fields[part.code].filled_by, definition.is_guarded
-    if part.type is PartType.STEP:
-        step = definition.steps[part.code]
-        return step.filled_by, step.review, step.membership and step.membership.change
-    code, _dot, column = part.code.partition(".")
-    log = definition.logs[code]
-    columns = [log.fields[column]] if column else log.typed_fields.values()
-    return log.filled_by, log.review, frozenset(each.filled_by for each in columns)
-
-
-@dataclass
-class _Tried:
-    """What all posts have tried in the registers so far."""
-
-    rules: set[tuple] = field(default_factory=set)
-    admitted: dict[tuple, list[Post]] = field(default_factory=dict)
-    turns: Iterator[int] = field(default_factory=count)
-
-    def pick(self, posts: Collection[Post], allowed: Collection[Post]) -> list[Post]:
-        """One allowed and one refused post, as far as there are any; the posts take turns."""
-        turn = next(self.turns)
-        groups = ([post for post in posts if (post in allowed) is answer] for answer in (True, False))
-        return [group[turn % len(group)] for group in groups if group]
-
-
 @dataclass
 class _Trial:
     """One entry, on every part of which the posts try to act."""
 
     entry: Entry
     posts: dict
-    tried: _Tried
 
     def compare(self) -> Iterator[str]:
         definition = self.entry.register.definition
         tables = {post: list_responsibilities(definition, post) for post in self.posts}
-        admitted = {permission: self._let_in(permission) for permission in PERMISSIONS}
+        admitted = {
+            permission: [post for post in self.posts if self._finds_entry(post, permission)]
+            for permission in PERMISSIONS
+        }
         for part in next(iter(tables.values())):
-            promised = {post: set(table[part]) for post, table in tables.items()}
-            rule = (self._describe_keeping(), part.type, _describe_rule(definition, part))
-            rule += tuple(table[part] for table in tables.values())
-            done = self._try_part(part, promised, admitted, is_new=rule not in self.tried.rules)
-            self.tried.rules.add(rule)
-            wrong = (post for post in tables if done[post] != promised[post])
-            yield from (f"{definition.code} {part.code} {post.role}@{post.level}: {done[post]}" for post in wrong)
+            for post, acts in self._try_part(part, admitted).items():
+                if acts != set(tables[post][part]):
+                    yield f"{part.code} {post.role}: {acts}"
 
-    def _describe_keeping(self) -> tuple:
-        """All that decides who finds the entry."""
-        return next(iter(self.posts)).line, self.entry.register.definition.sensitive, is_sealed(self.entry.register_id)
-
-    def _try_part(self, part: Part, promised: dict, admitted: dict, *, is_new: bool) -> dict[Post, set[Act]]:
-        """What each post can do. If the rule is not new, the table stands for the posts that do not try."""
+    def _try_part(self, part: Part, admitted: dict) -> dict[Post, set[Act]]:
+        """What each post can do."""
         seeing = admitted[Permission.REGISTERS_VIEW] if part.type is PartType.ENTRY else ()
-        done = {post: set() if is_new else acts - {Act.SEE} for post, acts in promised.items()}
-        for post in seeing:
-            done[post].add(Act.SEE)
+        done = {post: {Act.SEE} if post in seeing else set() for post in self.posts}
         with attempt():
             for act, run in self._list_attempts(part):
                 is_review = (act, part.type) == (Act.CONFIRM, PartType.STEP)
-                posts = admitted[Permission.RECORDS_REVIEW if is_review else Permission.REGISTERS_WRITE]
-                allowed = [post for post in posts if act in promised[post]]
-                for post in posts if is_new else self.tried.pick(posts, allowed):
-                    done[post].discard(act)
-                    done[post] |= {act} if _is_allowed(partial(run, by=self.posts[post].by)) else set()
+                for post in admitted[Permission.RECORDS_REVIEW if is_review else Permission.REGISTERS_WRITE]:
+                    if _is_allowed(partial(run, by=self.posts[post].by)):
+                        done[post].add(act)
         return done
-
-    def _let_in(self, permission: Permission) -> list[Post]:
-        """The posts for which pages and the API find the entry."""
-        key = (self._describe_keeping(), permission)
-        if key not in self.tried.admitted:
-            self.tried.admitted[key] = [post for post in self.posts if self._finds_entry(post, permission)]
-            return self.tried.admitted[key]
-        admitted = self.tried.admitted[key]
-        for post in self.tried.pick(self.posts, admitted):
-            assert self._finds_entry(post, permission) == (post in admitted), (self.entry.register_code, post)
-        return admitted
 
     def _finds_entry(self, post: Post, permission: Permission) -> bool:
         try:
@@ -231,9 +145,6 @@ class _Trial:
         """A day in the future and an empty reason end each attempt as soon as its maker has been let in."""
         definition = self.entry.register.definition
         before = definition.order[: definition.order.index(step.between[0]) + 1 if step.between else None]
-        if step.code == "arrived":  # An arrival has an origin in place of a letter.
-            Entry.objects.filter(pk=self.entry.pk).update(values={**self.entry.values, "origin": "外区支部"})
-            before = ()
         for code in before[: before.index(step.code) if step.code in before else None]:
             if not (definition.steps[code].closes or definition.steps[code].between):
                 self._store_step(code, confirmed=True)

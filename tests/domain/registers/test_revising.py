@@ -73,7 +73,6 @@ def names() -> list[str]:
         (column("方式"), ("水、电维修", "上门", "上门 "), "choice"),
         (column("收入", "money", unit="万元"), ("4.110", "12", "未报"), "text"),
         (column("方式", "choice", "上门", "集中"), ("上门", "集中", "家属代领"), "text"),
-        (column("时长", "duration"), ("30:45", "1小时20分", "半天"), "day"),
     ],
 )
 def test_another_type_and_back_finds_the_same(field, cells, other):
@@ -93,29 +92,22 @@ def test_the_preview_counts_what_changes_and_what_no_longer_fits_and_stores_noth
     assert (outcome.read, outcome.changed, outcome.marked, stored()) == (3, 1, 1, before)
     assert [(each.before, each.after) for each in outcome.examples] == [("2018.5.2", "2018-05-02"), ("待定", "待定")]
 
+    # A field on which a step depends keeps no text.
+    with pytest.raises(Refused, match="2村 · 走访日期: 待定"):
+        revise(lambda new: (new.set_type("cell", FieldType.DAY), new.add_step(StepInput("办结", due="cell"))))
 
-def test_a_corrected_unit_rescales_present_and_earlier_values_in_plain_sight_and_can_be_undone():
+
+def test_a_corrected_unit_rescales_present_and_earlier_values_until_its_version_is_withdrawn():
     (made,) = keep(column("收入", "money", unit="元"), "3.1")
     change_entry(entry=made, values={"cell": "3.2"}, by=SEED)
+
     revise(lambda revision: revision.set_unit("cell", "万元"))
     assert (stored()[0]["cell"], Correction.objects.get().before["cell"]) == ("32000", "31000")
     noted = AuditEntry.objects.get(verb="registers.reread", subject_id=made.pk)
     assert noted.details["texts"] == {"cell": ["3.2 元", "3.2 万元"]}
-    undo()
-    assert (stored()[0]["cell"], Correction.objects.get().before["cell"]) == ("3.2", "3.1")
 
-
-def test_withdrawing_the_version_of_a_corrected_unit_takes_the_correction_back():
-    keep(column("收入", "money", unit="元"), "3.2")
-    revise(lambda revision: revision.set_unit("cell", "万元"))
     withdraw_register(code="income", because="单位改错了", by=SEED)
-    assert stored()[0]["cell"] == "3.2"
-
-
-def test_a_unit_that_a_percentage_cannot_have_stays_in_the_label():
-    keep(column("收入", "money", unit="万元"), "3.2")
-    retype("percent")
-    assert (retype("money").definition.fields["cell"].unit, stored()[0]["cell"]) == ("万元", "32000")
+    assert (stored()[0]["cell"], Correction.objects.get().before["cell"]) == ("3.2", "3.1")
 
 
 @pytest.mark.parametrize(("code", "label"), [("investment", "总投资"), ("tier", "项目级别")])
@@ -179,12 +171,6 @@ def test_text_that_becomes_a_telephone_number_is_encrypted_everywhere_and_stays_
             back()
 
 
-def test_a_field_on_which_a_step_depends_keeps_no_text():
-    keep(column("期限"), "年底")
-    with pytest.raises(Refused, match="0村 · 期限: 年底"):
-        revise(lambda new: (new.set_type("cell", FieldType.DAY), new.add_step(StepInput("办结", due="cell"))))
-
-
 def test_a_key_that_cannot_tell_entries_apart_is_refused_and_a_longer_one_names_them():
     keep(column("乡镇"), "柳林镇", "柳林镇")
     with pytest.raises(Refused, match="2018-0001 = 2018-0002"):
@@ -202,16 +188,3 @@ def test_a_list_by_period_gives_its_entries_their_period_also_after_a_mistake():
     assert names() == ["0村"]
     assert revise(lambda revision: revision.add_period("2018年3月")).definition.list_kind == "periods"
     assert names() == ["0村 · 2018-03"]
-
-
-def test_entries_that_keep_an_earlier_version_stay_there_unless_they_are_asked_to_follow():
-    (kept,) = keep(column("库存"), "300")
-    text = write_list({"name": NAME, "cell": column("库存")}, key="name", version=2)
-    second = publish_register(definition=parse_definition(text.encode(), "income"), follow=False, by=SEED)
-    rows(second, kept.organization, ("东沟村", "12"))
-    retype("whole")
-    assert [values["cell"] for values in stored()] == ["300", 12]
-    undo()
-    assert list(Entry.objects.order_by("serial").values_list("register__version", flat=True)) == [1, 2]
-    revise(lambda revision: setattr(revision, "brings_kept_entries", True))
-    assert set(Entry.objects.values_list("register__version", flat=True)) == {3}

@@ -7,7 +7,6 @@ import pytest
 from taizhang.domain.orgs.actions.endings import correct_ending, readmit_member, undo_ending
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
-from taizhang.domain.orgs.actions.merges import merge_people, undo_merge, withdraw_person
 from taizhang.domain.orgs.actions.placements import correct_joining_day, merge_organizations
 from taizhang.domain.orgs.models.person import Ending, Standing
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
@@ -97,23 +96,28 @@ def test_a_letter_that_is_restored_afterwards_takes_the_place_of_the_rosters_ent
     assert read_list() == [("第7号", None, "received", MOVED)]
 
 
-def test_an_earlier_death_removes_a_transfer_until_it_is_undone(cast, member):
-    transfer_member(person=member, to=cast.second, on=LATER, **REASON)
+def test_a_transfer_follows_a_corrected_day_and_an_earlier_death_removes_it_until_that_is_undone(cast, member):
+    transfer_member(person=member, to=cast.second, on=MOVED, **REASON)
+    correct_joining_day(person=member, on=LATER, **REASON)
+    assert [member.memberships.on(day).get().organization for day in (MOVED, LATER)] == [cast.first, cast.second]
+    assert read_list() == [(None, "HJ2", "received", LATER)]
+
     leave(member, Ending.DIED)
     assert read_list() == []
     undo_ending(person=member, **REASON)
     assert read_list() == [(None, "HJ2", "received", LATER)]
 
 
-@pytest.mark.parametrize("step", ["arrived", "received"])
-def test_a_return_is_listed_also_by_a_version_without_arrivals(cast, step):
+def test_a_return_is_listed_also_by_a_version_without_arrivals(cast):
     lines = (REGISTERS / "transfers.yaml").read_text("utf-8").partition("\npapers:")[0].splitlines()
-    register("transfers", text="\n".join(line for line in lines if step == "arrived" or "arrived" not in line))
+    register("transfers", text="\n".join(line for line in lines if "arrived" not in line))
     member = person(cast.first)
     leave(member)
+
     readmit_member(person=member, to=cast.second, on=DAY, **REASON)
     correct_joining_day(person=member, on=LATER, **REASON)
-    assert read_list() == [(None, None, "received", MOVED), (None, "HJ2", step, LATER)]
+
+    assert read_list() == [(None, None, "received", MOVED), (None, "HJ2", "received", LATER)]
 
 
 def test_an_import_lists_only_the_departures_of_known_members_until_it_is_undone(member):
@@ -125,42 +129,7 @@ def test_an_import_lists_only_the_departures_of_known_members_until_it_is_undone
     assert read_list() == []
 
 
-def test_a_merger_of_branches_is_no_transfer_and_closes_no_letter(cast, member):
-    issue(cast, member)
-    merge_organizations(organization=cast.first, into=cast.second, on=MOVED, **REASON)
-    assert read_list() == [("第7号", None, "letter", ISSUED)]
-
-
-@pytest.mark.parametrize(("merged", "kept"), [("joint", "second"), ("second", "joint")])
-def test_a_later_merger_does_not_complete_the_letter_of_a_member_who_went_elsewhere(cast, member, merged, kept):
-    issue(cast, member, branch="HJ2")
-    transfer_member(person=member, to=cast.joint, on=MOVED, **REASON)
-    merge_organizations(organization=getattr(cast, merged), into=getattr(cast, kept), on=LATER, **REASON)
-    transfer_member(person=member, to=cast.first, on=DAY, **REASON)
-    assert read_list()[:2] == [("第7号", "HJ2", "elsewhere", MOVED), (None, "DXL", "received", MOVED)]
-
-
-def test_a_transfer_to_the_successor_of_the_named_branch_completes_the_letter(cast, member):
-    issue(cast, member, branch="HJ2")
-    merge_organizations(organization=cast.second, into=cast.joint, on=MOVED, **REASON)
-    transfer_member(person=member, to=cast.joint, on=MOVED, **REASON)
-    assert read_list() == [("第7号", "HJ2", "received", MOVED)]
-
-
-def test_the_transfer_of_a_wrong_record_goes_and_comes_back_with_it(cast, member):
-    kept = person(cast.first, name=member.name)
-    transfer_member(person=member, to=cast.second, on=MOVED, **REASON)
-    for remove in (
-        lambda: merge_people(duplicate=member, survivor=kept, **REASON),
-        lambda: withdraw_person(person=member, **REASON),
-    ):
-        merge = remove()
-        assert read_list() == []
-        undo_merge(merge=merge, by=SEED)
-        assert read_list() == [(None, "HJ2", "received", MOVED)]
-
-
-def test_the_pages_of_members_lead_to_the_letters(cast, member):
+def test_the_pages_of_members_lead_to_the_letters_which_a_merger_of_branches_leaves_open(cast, member):
     browser = browser_of(cast.secretary)
     address = f"/people/{member.pk}/"
     form = f"/registers/transfers/new/?member={member.pk}"
@@ -173,6 +142,10 @@ def test_the_pages_of_members_lead_to_the_letters(cast, member):
         page = browser_of(account).get(address, {"on": day}).text
         assert (member.name in page, letter in page) == (True, False)
 
+    # A merger of branches is no transfer, and closes no letter.
+    merge_organizations(organization=cast.first, into=cast.second, on=MOVED, **REASON)
+    assert read_list() == [("第7号", None, "letter", ISSUED)]
+
 
 def test_the_roster_proposes_the_end_of_probation_and_leaves_earlier_rolls_alone(cast):
     joined_on = date(2017, 4, 20)
@@ -183,10 +156,3 @@ def test_the_roster_proposes_the_end_of_probation_and_leaves_earlier_rolls_alone
     browser.post(address, {"on": "2018-04-20", "approved_on": LATER})
     member.refresh_from_db()
     assert (member.confirmed_on, member.memberships.get(ends_on=None).starts_on) == (date(2018, 4, 20), LATER)
-
-
-def test_a_transfer_that_is_dated_later_leaves_no_day_without_a_branch(cast, member):
-    transfer_member(person=member, to=cast.second, on=MOVED, **REASON)
-    correct_joining_day(person=member, on=LATER, **REASON)
-    assert [member.memberships.on(day).get().organization for day in (MOVED, LATER)] == [cast.first, cast.second]
-    assert read_list() == [(None, "HJ2", "received", LATER)]

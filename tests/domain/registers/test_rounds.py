@@ -52,6 +52,14 @@ def vacated(db):
 
 
 def test_a_new_round_keeps_the_last_one_and_has_its_own_deadline(vacated):
+    # A refused round leaves the last one as it was.
+    for month, values, code in ((2, {"tenant": "周宁"}, "registers.day"), (4, {}, "registers.missing")):
+        with pytest.raises(Refused) as refused:
+            record(vacated, "let", month, **values)
+        vacated.refresh_from_db()
+        assert refused.value.code == code
+        assert (vacated.step, vacated.values["tenant"], vacated.log_rows.count()) == ("left", "林晓", 0)
+
     record(vacated, "let", 4, tenant="周宁")
     undo_step(step=record(vacated, "left", 5), because="登记有误", by=SEED)
 
@@ -63,18 +71,6 @@ def test_a_new_round_keeps_the_last_one_and_has_its_own_deadline(vacated):
     assert (lease.on, lease.values) == (date(2018, 3, 1), {"tenant": "林晓", "remark": "带车位", "let": "2018-01-01"})
     duties = Duty.objects.filter(source_id__in=vacated.deadlines.values("pk")).order_by("due_on")
     assert [(duty.due_on.month, hasattr(duty, "fulfilment")) for duty in duties] == [(7, True), (10, False)]
-
-
-@pytest.mark.parametrize(
-    ("month", "values", "code"), [(2, {"tenant": "周宁"}, "registers.day"), (4, {}, "registers.missing")]
-)
-def test_a_refused_round_leaves_the_last_one_as_it_was(vacated, month, values, code):
-    with pytest.raises(Refused) as refused:
-        record(vacated, "let", month, **values)
-
-    vacated.refresh_from_db()
-    assert refused.value.code == code
-    assert (vacated.step, vacated.values["tenant"], vacated.log_rows.count()) == ("left", "林晓", 0)
 
 
 def test_a_log_that_would_lose_a_value_of_the_round_is_refused():

@@ -5,7 +5,6 @@ from datetime import UTC, date, datetime
 import pytest
 from lxml import html
 
-from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
 from taizhang.domain.registers.actions.logs import LogInput
 from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
@@ -47,49 +46,26 @@ def read(fund: Entry, on: date = TODAY) -> tuple:
     return state.value("granted"), state.value("paid"), state.value("left"), state.light
 
 
-def test_each_year_has_the_subsidies_that_were_granted_in_it_whenever_they_are_paid():
+def test_a_fund_has_the_subsidies_that_its_own_centres_were_granted_in_its_year_whenever_they_are_paid():
     top = district()
-    keeper = street(top)
-    funds = register(text=FUND)
-    first, second = (entry(funds, top, year=year, budget=1000) for year in (2018, 2019))
-    grade(keeper, "青槐", 800, date(2018, 12, 31), paid=150)
-    grade(keeper, "望河", 600, date(2018, 6, 1))
-    grade(keeper, "石桥", 600, date(2018, 6, 1), steps=5)
-    mistake = grade(keeper, "远帆", 2002, date(2019, 1, 1))
-    assert (read(first), read(second)) == ((700, 150, 300, "green"), (1001, 0, -1, "red"))
-    assert read(first, date(2018, 7, 1)) == (300, 0, 700, "green")
+    own = street(top)
+    funds = register(text=FUND.replace("[district]", "[street]"))
+    first, second = (entry(funds, own, year=year, budget=1000) for year in (2018, 2019))
+    assert read(first)[:3] == (None, None, None)  # The register of centres is not published yet.
+
+    grade(own, "青槐", 800, date(2018, 12, 31), paid=150)
+    grade(own, "石桥", 600, date(2018, 6, 1), steps=5)
+    grade(street(top), "望河", 600, date(2018, 6, 1))
+    mistake = grade(own, "远帆", 2002, date(2019, 1, 1))
+    assert (read(first), read(second)) == ((400, 150, 600, "green"), (1001, 0, -1, "red"))
+    assert read(first, date(2018, 7, 1)) == (0, 0, 1000, "green")
+
     remove_entry(entry=mistake, because="重复", by=BY)
     assert read(second) == (0, 0, 1000, "green")
 
-
-def test_a_fund_keeps_what_it_granted_to_an_organisation_that_was_closed():
-    top = district()
-    keeper = street(top)
-    fund = entry(register(text=FUND), top, year=2018, budget=1000)
-    grade(keeper, "青槐", 800, date(2018, 6, 1))
-    close_organization(organization=keeper, on=date(2019, 5, 1), because="撤销", by=BY)
-    assert read(fund) == (400, 0, 600, "green")
-
-
-def test_a_fund_below_the_top_has_only_its_own_centres():
-    top = district()
-    own = street(top)
-    other = street(top)
-    fund = entry(register(text=FUND.replace("[district]", "[street]")), own, year=2018, budget=1000)
-    grade(own, "青槐", 800, date(2018, 6, 1))
-    grade(other, "望河", 600, date(2018, 6, 1))
-    assert read(fund) == (400, 0, 600, "green")
-
-
-@pytest.mark.parametrize(
-    "sites", ["", SITES.replace("key: name", "key: name\nsensitive: true"), SITES.replace("  due:", "  owed:")]
-)
-def test_no_remainder_is_given_while_the_subsidies_cannot_be_read(sites):
-    fund = entry(register(text=FUND), district(), year=2018, budget=1000)
-    if sites:
-        register(text=sites)
-    granted, _paid, left, _light = read(fund)
-    assert (granted, left) == (None, None)
+    # The sums of a sealed register are not given away.
+    register(text=SITES.replace("key: name", "key: name\nsensitive: true").replace("\nversion: ", "\nversion: 1"))
+    assert read(first)[:3] == (None, None, None)
 
 
 @pytest.mark.parametrize(

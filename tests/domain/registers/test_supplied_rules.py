@@ -1,159 +1,229 @@
 """The rules of the registers that ship: allotted once, to the cent, in time, and by the right office."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
+from functools import cache, partial
+from uuid import UUID
 
 import pytest
 
-from taizhang.core.doubts import collect_doubts
-from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.closures import find_basis
+from taizhang.domain.registers.definitions.fields import NUMBERS
+from taizhang.domain.registers.definitions.fillers import Filler
+from taizhang.domain.registers.formula_checks import require_row_checks
 from taizhang.domain.registers.lights import list_alerts
-from taizhang.domain.registers.measures import measure_register
-from taizhang.domain.registers.models import Entry
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+from taizhang.domain.registers.reader.files import load_definition
 from taizhang.kernel.errors import Refused
-from tests.domain.refusals import refused
-from tests.domain.registers.helpers import UMBRELLAS, at, grade, state
-from tests.support.factories.orgs import DAY, SEED, branch, district, organization, person, street
-from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import actor
+from taizhang.packs import REGISTERS
+from tests.domain.registers.helpers import UMBRELLAS, state
+from tests.everywhere.indicators.naive.registers import calculate_measure
+from tests.support.factories.orgs import DAY, street
+from tests.support.factories.registers import entry, register
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def say(found: Entry, on: date = DAY) -> list[tuple[str, str, str]]:
-    return [(alert.colour, alert.sentence.zh, alert.action) for alert in list_alerts(state(found, on))]
+pytestmark = pytest.mark.slow
 
 
-def count(code: str, *names: str) -> list:
-    values = measure_register(code, DAY).values
-    return [values[name] for name in names]
+@cache
+def load(code: str):
+    return load_definition(REGISTERS / f"{code}.yaml")
 
 
-def test_a_vacated_apartment_is_free_and_is_let_again_without_being_built_again():
-    lease = {"tenant": "孟书瑶", "unit": "区医院", "let_until": "2018-06-09"}
-    flat = entry(register("talent-apartments"), district(), name="1号楼0101", **lease)
-    step_taken(flat, "built")
-    step_taken(flat, "allotted")
-    assert say(flat) == [("yellow", "租期还剩9天；续租的请修改租期截止日，不续租的请登记退出", "returned")]
-    assert say(flat, date(2018, 6, 10)) == [
-        ("red", "租期已过1天；续租的请修改租期截止日，不续租的请登记退出", "returned")
+def imagine(code: str, steps: dict | None = None, logs: dict | None = None, on: date = DAY, **values) -> EntryState:
+    """An entry without a database: its confirmed steps with their days, and its log rows by their days."""
+    definition = load(code)
+    taken = [
+        StepTaken(step=step, place=definition.order.index(step), on=day, confirmed=True)
+        for step, day in (steps or {}).items()
     ]
-    flat = change_entry(entry=flat, values={"let_until": "2018-01-30"}, by=SEED)
-    assert say(flat) == [("red", "租期截止日早于入住日期，请核对并更正", "")]
-    with pytest.raises(Refused, match="Possible now: Returned"):
-        step_taken(flat, "allotted")
-    step_taken(flat, "returned")
-    assert (count("talent-apartments", "apartments", "free", "let"), say(flat)) == ([1, 1, 0], [])
-    with pytest.raises(Refused, match="already in this register"):
-        entry(flat.register, flat.organization, name="1号楼0101")
-    assert [step.code for step in state(flat).next_steps] == ["allotted", "retired"]
-    step_taken(flat, "retired")
-    assert count("talent-apartments", "apartments", "free", "let") == [1, 0, 0]
+    rows = {log: [LogRow(on=day, values=row) for day, row in days.items()] for log, days in (logs or {}).items()}
+    return EntryState(Entry(values=values), definition, on, taken, rows)
 
 
-def test_a_unit_with_two_partnerships_counts_once(cast):
-    pairings = register("pairings")
-    for name in ("四点半课堂", "楼院整治"):
-        pairing = entry(pairings, cast.unit, name=name, with_whom="汇金社区")
-        step_taken(pairing, "paired")
-    step_taken(pairing, "ended")
-    assert count("pairings", "units", "communities", "running") == [1, 1, 1]
+def done(*steps: str, on: date = DAY) -> dict[str, date]:
+    return dict.fromkeys(steps, on)
 
 
-def test_an_applicant_cannot_decide_on_its_own_exemption(cast):
-    case = entry(register("error-tolerance"), cast.street, name="先行施工", facts="手续已补办", result="exempt")
-    for step in ("applied", "evidence", "panel"):
-        step_taken(case, step)
-    with refused("registers.filler"):
-        take_step(entry=case, step="decided", on=DAY, by=actor(cast.street_officer, SEED.at))
-    assert not take_step(entry=case, step="decided", on=DAY, by=actor(cast.district_officer, SEED.at)).confirmed
+def say(found: EntryState) -> list[tuple[str, str, str]]:
+    return [(alert.colour, alert.sentence.zh, alert.action) for alert in list_alerts(found)]
 
 
-def test_a_commitment_is_yellow_while_its_last_follow_up_finds_it_behind():
-    values = {"name": "摸排党员", "secretary": "周建华", "talked_on": "2018-05-02", "due_on": "2018-08-30"}
-    commitment = entry(register("secretary-talks"), street(), date(2018, 5, 2), **values)
-    rows = [LogInput(date(2018, 5, 14), {"result": "behind"}), LogInput(DAY, {"result": "under_way"})]
-    add_log_rows(entry=commitment, log="follow_ups", rows=rows, by=SEED)
-    assert [state(commitment, row.on).light for row in rows] == ["yellow", "green"]
+def list_next(found: EntryState) -> list[str]:
+    return [step.code for step in found.next_steps]
 
 
-def test_the_fund_book_balances_to_the_cent_and_the_cap_holds():
-    found = register("building-sites")
-    place = street()
-    odd = entry(found, place, name="甲", kind="community", grade="B", audited="1000001.01", payee="甲")
-    large = entry(found, place, name="乙", kind="non_public", grade="A", audited=900_000, payee="乙")
-    for centre in (odd, large):
-        grade(centre)
-    assert [state(centre).value("subsidy") for centre in (odd, large)] == [Decimal("600000.61"), 500_000]
-    paid = [LogInput(DAY, {"amount": amount}) for amount in ("300000.30", "300000.31")]
-    add_log_rows(entry=odd, log="payments", rows=paid, by=SEED)
-    book = measure_register("building-sites", DAY).values
-    assert (book["due"], book["paid"], book["unpaid"]) == (Decimal("1100000.61"), Decimal("600000.61"), 500_000)
-    with pytest.raises(Refused, match="payments never exceed"):
-        add_log_rows(entry=odd, log="payments", rows=[LogInput(DAY, {"amount": "0.01"})], by=SEED)
-    assert step_taken(odd, "subsidised").confirmed
-    with pytest.raises(Refused, match="not possible yet"):
-        step_taken(large, "subsidised")
+def list_broken(found: EntryState) -> list[str]:
+    return [check.code for check in found.definition.checks if check.refuse_if.holds(found)]
 
 
-def test_the_street_checks_a_centre_and_the_district_grades_it():
-    centre = entry(register("building-sites"), organization(Kind.COMMUNITY, street()), name="甲", kind="community")
-    change_entry(entry=centre, values={"self_grade": "A", "street_grade": "A", "grade": "A", "audited": 1}, by=SEED)
-    for step in ("planned", "built", "in_use", "self_graded"):
-        step_taken(centre, step)
-    step_taken(centre, "checked")
-    assert Submission.objects.get().reviewer.placements.get().kind == Kind.STREET
+def meets(found: EntryState, step: str) -> bool:
+    return found.definition.steps[step].requires.holds(found)
 
 
-@pytest.mark.parametrize(
-    ("starts_on", "light"), [("2018-05-01", "green"), ("2018-04-30", "yellow"), ("2018-03-01", "red")]
-)
-def test_a_project_that_has_not_started_changes_its_light_after_a_month_and_after_three(starts_on, light):
-    late = entry(name="甲", tier="district", starts_on=starts_on)
-    add_log_rows(entry=late, log="progress", rows=[LogInput(DAY, {"planned": 0, "actual": 0})], by=SEED)
-    assert state(late).light == light
-    change_entry(entry=late, values={"investment": 100}, by=SEED)
-    for step in ("signed", "abandoned"):
-        step_taken(late, step)
-    assert state(late).light == "green"
-    ahead = entry(name="乙", tier="district")
-    add_log_rows(entry=ahead, log="progress", rows=[LogInput(DAY, {"planned": 100, "actual": 90})], by=SEED)
-    assert state(ahead).light == "yellow"
+def count(states: list[EntryState], *names: str) -> list:
+    return [calculate_measure(states[0].definition.measures[name], states) for name in names]
 
 
-def test_a_floating_member_is_recognised_as_a_person_and_called_twice_a_year():
-    home = branch()
-    away = person(home, name="李静")
-    other = person(home, name="李静")
-    found = register("floating-members")
-    gone = entry(found, home, member=str(away.pk), where="上海市")
-    assert (gone.name, gone.person) == ("李静", away)
-    entry(found, home, member=str(other.pk))  # of the same name
-    with pytest.raises(Refused, match="already in this register"):
-        entry(found, home, member=str(away.pk))
-    step_taken(gone, "left", date(2017, 10, 1))
-    assert say(gone) == [("red", "已242天未联系", "contacts")]
-    add_log_rows(entry=gone, log="contacts", rows=[LogInput(date(2018, 2, 1), {"words": "平安"})], by=SEED)
-    assert [state(gone, on).light for on in (DAY, date(2018, 7, 10), date(2018, 8, 10))] == ["green", "yellow", "red"]
+def centre(*payments: str, steps: tuple = ("in_use", "graded"), **values) -> EntryState:
+    rows = {date(2018, 5, day): {"amount": amount} for day, amount in enumerate(payments, 1)}
+    return imagine("building-sites", done(*steps), {"payments": rows}, **{"kind": "community", **values})
 
 
-def test_a_transfer_ends_with_a_receipt_or_a_refusal_but_not_before_the_letter():
-    home = branch()
-    letter = entry(register("transfers"), home, name="1号", member=str(person(home).pk), to="外区支部")
-    assert [each.code for each in state(letter).next_steps] == ["letter"]
-    step_taken(letter, "letter", date(2018, 5, 10))
-    assert [each.code for each in state(letter).next_steps] == ["received", "refused", "expired", "withdrawn"]
-    with pytest.raises(Refused, match="possible from May 10, 2018"):
-        take_step(entry=letter, step="refused", on=date(2018, 5, 9), by=at(DAY))
-    step_taken(letter, "refused", date(2018, 5, 20))
-    assert state(letter).next_steps == []
+def project(steps: dict | None = None, *months: tuple[int, int], on: date = DAY, **values) -> EntryState:
+    """A project with the planned and the actual investment of the months up to May."""
+    rows = {
+        date(2018, month, 1): {"planned": planned, "actual": actual}
+        for month, (planned, actual) in enumerate(months, 6 - len(months))
+    }
+    values = {"kind": "industry", "tier": "provincial", "investment": 1000, "planned_year": 800, **values}
+    return imagine("investment-projects", steps, {"progress": rows}, on, **values)
 
 
+def test_only_a_payment_that_is_claimed_back_may_be_negative():
+    unlimited = {
+        f"{path.stem}.{owner.code}.{field.code}"
+        for path in REGISTERS.glob("*.yaml")
+        for definition in [load_definition(path)]
+        for owner in (definition, *definition.logs.values())
+        for field in owner.typed_fields.values()
+        if field.type in NUMBERS and field.least is None
+    }
+    assert unlimited == {"building-sites.payments.amount"}
+
+
+def test_a_subsidy_is_the_share_of_its_grade_up_to_the_cap_of_its_kind():
+    subsidies = [centre(grade=grade, audited="1000001.01").value("subsidy") for grade in "ABC"]
+    assert subsidies == [Decimal("750000.76"), Decimal("600000.61"), Decimal("500000.51")]
+
+    capped = [centre(grade="A", audited=9_000_000, kind=kind).value("subsidy") for kind in ("community", "non_public")]
+    assert capped == [2_000_000, 500_000]
+
+
+def test_a_subsidy_is_paid_after_grading_and_to_the_cent_and_the_book_balances():
+    values = {"grade": "B", "audited": "1000001.01"}
+    paid = centre("300000.30", "300000.31", **values)
+    short = centre("600000.60", **values)
+    ungraded = centre("1", steps=("in_use",), **values)
+
+    assert (list_broken(paid), meets(paid, "subsidised"), meets(short, "subsidised")) == ([], True, False)
+    assert list_broken(centre("600000.62", **values)) == ["paid"]
+    assert list_broken(centre("1", "-1.01", **values)) == ["positive"]
+    assert list_broken(ungraded) == ["graded"]
+    book = count([paid, short, ungraded], "due", "paid", "unpaid")
+    assert book == [Decimal("1200001.22"), Decimal("1200001.21"), Decimal("0.01")]
+
+
+def test_a_project_stays_within_its_plan_and_its_cost_and_is_finished_with_95_percent():
+    assert list_broken(project({}, (400, 500), (400, 500))) == []
+    assert list_broken(project({}, (400, 0), (401, 0))) == ["months"]
+    assert list_broken(project({}, (0, 500), (0, 501))) == ["invested"]
+    assert [meets(project({}, (0, actual)), "finished") for actual in (949, 950)] == [False, True]
+
+
+def test_a_project_changes_its_light_when_it_starts_late_lags_or_reports_nothing():
+    days = ("2018-05-01", "2018-04-30", "2018-03-02", "2018-03-01")
+    assert [project({}, (0, 0), starts_on=day).light for day in days] == ["green", "yellow", "yellow", "red"]
+    assert project(done("signed", "abandoned"), (100, 0), starts_on="2018-03-01").light == "green"
+    assert [project({}, (100, actual)).light for actual in (91, 90, 70, 69)] == ["green", "yellow", "yellow", "red"]
+
+    # The first report has 45 days, and the next is missed after 75.
+    assert [project(done("signed"), on=date(2018, 7, day)).light for day in (15, 16)] == ["green", "yellow"]
+    assert [project({}, (1, 1), on=date(2018, 7, day)).light for day in (15, 16)] == ["green", "yellow"]
+
+
+def test_the_least_completion_is_that_of_a_key_project_that_has_reported():
+    projects = [project(done("signed"), (500, 370)), project(), project({}, (500, 1), tier="district")]
+
+    assert count(projects, "signed", "signed_yuan", "key_completion") == [1, 1000, Decimal("0.74")]
+
+
+def test_an_application_that_has_ended_is_green_and_is_not_counted():
+    activist = done("applied", "talked", "chosen")
+    ended = [
+        imagine("joining-the-party", activist | done(end), on=date(2020, 1, 1)) for end in ("withdrawn", "refused")
+    ]
+
+    assert [(each.next_steps, each.light) for each in ended] == [([], "green")] * 2
+    assert count([imagine("joining-the-party", activist), *ended], "activists") == [1]
+
+
+def test_a_transfer_begins_with_its_letter_and_ends_with_one_answer_within_three_months():
+    letter = done("letter", on=date(2018, 5, 10))
+    assert list_next(imagine("transfers")) == ["letter"]
+    assert list_next(imagine("transfers", letter)) == ["received", "refused", "expired", "withdrawn"]
+    assert [imagine("transfers", letter, on=date(2018, 8, day)).light for day in (10, 11)] == ["green", "red"]
+
+    ended = [imagine("transfers", letter | done(end)) for end in ("received", "refused", "expired", "withdrawn")]
+    assert [each.closed for each in ended] == [True] * 4
+    assert count([imagine("transfers", letter), *ended], "open") == [1]
+
+
+def test_a_floating_member_is_called_twice_a_year():
+    left = done("left", on=date(2017, 10, 1))
+    assert say(imagine("floating-members", left)) == [("red", "已242天未联系", "contacts")]
+
+    contacts = {"contacts": {date(2018, 2, 1): {"words": "平安"}}}
+    days = [date(2018, 2, 1) + timedelta(days) for days in (150, 151, 183, 184)]
+    lights = [imagine("floating-members", left, contacts, on).light for on in days]
+    assert lights == ["green", "yellow", "yellow", "red"]
+
+
+def test_an_apartment_warns_of_the_end_of_its_lease_and_is_free_once_it_is_vacated():
+    flat = partial(imagine, "talent-apartments", let_until="2018-06-09")
+    let = done("built", "allotted")
+    assert [(colour, action) for colour, _words, action in say(flat(let))] == [("yellow", "returned")]
+    assert [flat(let, on=date(2018, 6, day)).light for day in (9, 10)] == ["yellow", "red"]
+    assert [(colour, action) for colour, _words, action in say(flat(let, let_until="2018-01-30"))] == [("red", "")]
+
+    vacated = flat(let | done("returned"))
+    retired = flat(let | done("returned", "retired"))
+    assert (meets(flat(let), "retired"), meets(vacated, "retired")) == (False, True)
+    assert (list_next(vacated), say(vacated)) == (["allotted", "retired"], [])
+    assert count([flat(let), vacated, retired], "apartments", "free", "let") == [3, 1, 1]
+
+
+def test_a_unit_with_two_partnerships_in_one_community_counts_once():
+    pairings = [imagine("pairings", done(*steps), with_whom="汇金社区") for steps in (["paired"], ["paired", "ended"])]
+    for pairing in pairings:
+        pairing.entry.organization_id = UUID(int=1)
+
+    assert count(pairings, "units", "communities", "running") == [1, 1, 1]
+
+
+def test_only_the_district_decides_on_an_exemption_and_a_second_person_confirms_it():
+    decided = load("error-tolerance").steps["decided"]
+
+    assert (decided.filled_by, bool(decided.review)) == (Filler(("district",)), True)
+
+
+def test_a_commitment_is_yellow_while_its_latest_follow_up_finds_it_behind():
+    behind = {date(2018, 5, 14): {"result": "behind"}}
+    commitment = partial(imagine, "secretary-talks", talked_on="2018-05-02", due_on="2018-08-30")
+
+    assert commitment(logs={"follow_ups": behind}).light == "yellow"
+    assert commitment(logs={"follow_ups": behind | {DAY: {"result": "under_way"}}}).light == "green"
+
+
+def test_a_running_course_counts_its_attendances_but_not_as_held():
+    course = imagine("trainings", logs={"sessions": {DAY: {"people": 80}}}, kind="rotation")
+
+    assert count([course], "rotations", "rotation_people") == [0, 80]
+
+
+def test_the_day_of_a_target_is_its_deadline():
+    assert imagine("annual-targets", done("agreed"), due_on="2018-09-30").deadlines == [date(2018, 9, 30)]
+
+
+def test_there_are_at_least_as_many_volunteers_as_members_among_them():
+    activities = load("volunteer-stations").logs["activities"]
+
+    require_row_checks(activities, {"volunteers": 2, "members": ["a", "b"]})
+    with pytest.raises(Refused, match="the volunteers include the members"):
+        require_row_checks(activities, {"volunteers": 1, "members": ["a", "b"]})
+
+
+@pytest.mark.django_db
 def test_a_known_fact_is_shown_and_never_asked():
     text = UMBRELLAS.replace(
         "  worth: {type: money,",
@@ -168,24 +238,6 @@ def test_a_known_fact_is_shown_and_never_asked():
     assert Entry.objects.count() == 1
 
 
-def test_a_running_course_adds_its_attendances_and_is_not_yet_held():
-    course = entry(register("trainings"), street(), name="书记轮训", kind="rotation")
-    add_log_rows(entry=course, log="sessions", rows=[LogInput(DAY, {"people": 80})], by=SEED)
-    counts = measure_register("trainings", DAY).values
-    assert (counts["rotations"], counts["rotation_people"]) == (0, 80)
-
-
 def test_the_start_of_a_project_locks_no_optional_field():
-    definition = register("investment-projects").definition
+    definition = load("investment-projects")
     assert find_basis(definition, definition.steps["started"]) == {"tier", "investment"}
-
-
-def test_a_first_report_has_time_and_is_compared_with_its_plan_and_not_with_the_row_that_it_replaces():
-    project = entry(name="甲", tier="district", kind="industry", investment=90_000_000)
-    step_taken(project, "signed")
-    assert [state(project, on).light for on in (DAY, date(2018, 7, 16))] == ["green", "yellow"]
-    for actual, expected in ((400, ["registers.magnitude"]), (4_800_000, [])):
-        row = LogInput(DAY, {"planned": 5_000_000, "actual": actual})
-        with collect_doubts() as doubts:
-            add_log_rows(entry=project, log="progress", rows=[row], by=SEED)
-        assert [doubt.code for doubt in doubts] == expected

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.core.models import AuditEntry
+from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.registers.actions.entries import change_entry, restore_entry
@@ -12,7 +13,7 @@ from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.actions.succession import StoredValuesRefused
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
 from taizhang.domain.registers.drafting.codes import find_free_code
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.queries import find_register
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.reviews.models import Submission
@@ -20,7 +21,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import COUNTED, GOODS, UMBRELLAS, second, values_of
-from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = pytest.mark.django_db
@@ -62,12 +63,20 @@ def test_with_entries_it_ends_that_day_with_its_deadlines_and_stays_readable():
         withdraw("lost-umbrellas")
 
 
-def test_nobody_is_asked_any_longer_to_confirm_its_steps():
-    reviewed = UMBRELLAS.replace("found: {label: {zh: 拾到}}", "found: {label: {zh: 拾到}, review: true}")
-    step_taken(entry(register(text=reviewed), name="黑伞"), "found")
-    assert Submission.objects.get().state == State.SUBMITTED
+def test_nobody_is_asked_to_confirm_its_steps_while_another_register_goes_on():
+    reviewed = UMBRELLAS.replace("closes: true", "closes: true, review: true")
+    place = street()
+    for code in ("lost-umbrellas", "found-umbrellas"):
+        made = entry(register(text=reviewed.replace("lost-umbrellas", code)), place, name="黑伞")
+        step_taken(made, "found")
+        waiting = step_taken(made, "returned")
+
     withdraw("lost-umbrellas")
-    assert Submission.objects.get().state == State.WITHDRAWN
+
+    assert Submission.objects.get(state=State.SUBMITTED).subject_id == waiting.pk
+    assert Submission.objects.filter(state=State.WITHDRAWN).count() == 1
+    assert list(StepTaken.objects.waiting()) == [waiting]
+    assert Duty.objects.unfinished().get().source_id == made.deadlines.get().pk
 
 
 def test_without_its_latest_version_the_one_before_counts_with_all_entries():
@@ -79,6 +88,7 @@ def test_without_its_latest_version_the_one_before_counts_with_all_entries():
     assert [values_of(each)["count"] for each in (old, new)] == ["300", "12.5"]
     assert {each.register for each in (old, new)} == {first}
     assert Register.objects.get() == first
+    assert not list(compare_rows())
 
 
 def test_a_version_that_cannot_hold_what_was_added_since_does_not_come_back():

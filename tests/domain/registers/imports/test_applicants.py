@@ -29,10 +29,9 @@ from tests.domain.registers.imports.helpers import (
 from tests.domain.registers.imports.offering import keys, misfits, offer, take_in, workbook
 from tests.support.factories.orgs import SEED, person
 from tests.support.factories.registers import register, step_taken
-from tests.support.scenarios.district import actor, browser_of
+from tests.support.scenarios.district import actor
 from tests.support.scenarios.people import Cast, assemble
 from tests.support.snapshots import built_once
-from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -156,19 +155,6 @@ def test_stages_come_from_sheets_and_columns_and_plans_are_no_facts(cast):
     assert list_days("韩雪松") == {"applied": date(2015, 3, 4)}
     assert list_days("乔安宁") == {"applied": date(2014, 3, 12), "chosen": date(2014, 3, 12), "admitted": JOINED}
     assert len(Entry.objects.get(name="杜云川").values["contacts"]) == 2
-
-
-def test_a_titled_list_is_tidied_and_its_past_days_are_facts(cast):
-    heads = ["姓名", "民族", "出生年月", "申请入党时间", "确定积极分子时间"]
-    row = ["张 明", "回", "1992.07", "2017.3.5", "2017.10.9"]
-    take_in(workbook(["2018年入党申请人名册"], heads, row), cast.first, CODE)
-    case = Entry.objects.get()
-    assert (case.name, case.values["ethnicity"], case.step) == ("张明", "回族", "chosen")
-    browser = browser_of(cast.secretary)
-    for text in (browser.get(f"/registers/entries/{case.pk}/").text, download(browser, case)):
-        assert "1992年7月" in text and "1992年7月1日" not in text
-    again = offer(workbook([*heads, "发展阶段"], [*row, "申请人"]), cast.first, CODE)
-    assert (again.unchanged, again.questions) == (1, [])
 
 
 def test_a_wrong_order_is_refused_and_a_short_wait_is_doubted(cast):

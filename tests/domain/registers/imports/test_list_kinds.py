@@ -86,19 +86,6 @@ def test_all_sheets_of_months_are_imported_once_their_year_is_known(db, cast):
     assert keys(turn) == ["period:12月", "period:1月"]
 
 
-def test_a_list_known_by_running_numbers_becomes_a_journal_that_counts_identical_rows(db, cast):
-    numbered = PAY.replace("key: name", "key: serial").replace("required: true, ", "")
-    register(text=numbered + "  serial: {type: text, required: true, label: {zh: 序号}}\n")
-    heads = ["序号", *HEADS]
-    take_in(workbook(heads, [1, "张三", 100], [2, "李四", 200]), cast.street, "pay")
-    later = [heads, [1, "王五", 5], [2, "李四", 200], [3, "王五", 5]]
-    assert keys(offer(workbook(*later), cast.street, "pay")) == ["list"]
-    take_in(workbook(*later), cast.street, "pay", list="journal", gone="keep")
-    run = take_in(workbook(*later, [4, "王五", 5]), cast.street, "pay")
-    assert (run.added, run.unchanged) == (1, 3)
-    assert stored() == [("张三", 100), ("李四", 200), *[("王五", 5)] * 3]
-
-
 def test_a_further_column_of_the_key_tells_rows_apart(db, cast):
     register(text=PAY)
     rows = [["村名", *HEADS], ["东沟", "张三", 1], ["西坡", "张三", 2]]

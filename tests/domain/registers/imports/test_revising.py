@@ -7,12 +7,12 @@ from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.imports.recognition import rank_registers
-from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.imports.offering import PAY, entries, keys, misfits, offer, take_in, workbook
+from tests.domain.registers.imports.offering import PAY, WELLS, entries, keys, misfits, offer, take_in, workbook
 from tests.domain.registers.offices import acting
 from tests.support.factories.orgs import DAY, SEED
-from tests.support.factories.registers import register
+from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["姓名", "发放方式"]
@@ -31,26 +31,22 @@ def list_options() -> list[str]:
     return [label.zh for label in Register.objects.first().definition.fields["way"].options.values()]
 
 
-def test_a_new_word_becomes_an_option_with_the_import_and_goes_with_its_undoing(cast):
-    rows = [HEADS, ["张三", "家属代领"]]
-    assert list_answers(offer(workbook(*rows), cast.street, "pay"))[:4] == ["+", "bank", "cash", "="]
-    offer(workbook(*rows), cast.street, "pay", **{"word:way:家属代领": "+"})
-    assert list_options() == ["转账", "现金"]
-    run = take_in(workbook(*rows), cast.street, "pay", **{"word:way:家属代领": "+"})
-    assert (list_options(), entries("pay")) == (["转账", "现金", "家属代领"], {"张三": {"way": "o3"}})
-    undo_import(run=run, by=SEED)
-    assert (list_options(), entries("pay")) == (["转账", "现金"], {})
-
-
-def test_several_new_words_are_one_question_and_the_preview_shows_what_is_written(cast):
+def test_several_new_words_are_one_question_and_become_options_until_the_import_is_undone(cast):
     rows = [HEADS, ["张三", "代领"], ["李四", "打卡"]]
     assert keys(offer(workbook(*rows), cast.street, "pay")) == ["words:way"]
     answers = {"words:way": "each", "word:way:打卡": "bank"}
     run = offer(workbook(*rows), cast.street, "pay", **answers)
     assert keys(run) == ["word:way:代领"]
     assert storage.remembered(run)["tables"][0]["rows"][1]["cells"][1]["text"] == "转账"
-    take_in(workbook(*rows), cast.street, "pay", **{"words:way": "+"})
+    run = take_in(workbook(*rows), cast.street, "pay", **{"words:way": "+"})
     assert list_options()[2:] == ["代领", "打卡"]
+    assert entries("pay") == {"张三": {"way": "o3"}, "李四": {"way": "o4"}}
+
+    # Undoing the import takes its options away, and leaves another register alone.
+    other = entry(register(text=WELLS), cast.street, name="东井")
+    undo_import(run=run, by=SEED)
+    assert [each.version for each in Register.objects.filter(code="pay")] == [1]
+    assert list(Entry.objects.standing()) == [other]
 
 
 def test_who_may_not_publish_keeps_a_new_word_as_written(cast):
@@ -66,16 +62,6 @@ def test_who_may_not_publish_keeps_a_new_word_as_written(cast):
     import_runs.answer(run=run, answers={"word:way:代领": "="}, **given)
     import_runs.apply_in_transaction(run=run, **given)
     assert (misfits("pay"), Register.objects.count()) == ({"张三": {"way": "代领"}}, 1)
-
-
-def test_a_column_gets_another_field_another_type_or_a_new_field(cast):
-    take_in(workbook(HEADS, ["张三", "转账"]), cast.street, "pay")
-    rows = [[*HEADS, "住处", "补贴（万元）"], ["张三", "转账"], ["李四", "代领", "东沟", 1.5]]
-    answers = {"type:B": "text", "meaning:C": "village", "meaning:D": "new"}
-    run = take_in(workbook(*rows), cast.street, "pay", **answers)
-    assert entries("pay") == {"张三": {"way": "转账"}, "李四": {"way": "代领", "village": "东沟", "bu_tie": "15000"}}
-    undo_import(run=run, by=SEED)
-    assert entries("pay") == {"张三": {"way": "bank"}}
 
 
 def test_a_file_fits_a_register_only_if_most_headings_agree_both_ways(cast):

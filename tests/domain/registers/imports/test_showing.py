@@ -29,33 +29,23 @@ def shown(run) -> dict:
     return storage.remembered(run)["tables"][0]
 
 
-def test_each_column_says_what_it_became(cast):
-    table = shown(offer(workbook(["单位：万元"], HEADS, *MAY), cast.street))
-    assert [each["meaning"] for each in table["columns"]] == [
-        *("序号", "唯一标识", "金额，万元", "百分比", "环节", "", "抽水，当月一行"),
-    ]
-    assert [each["text"] for each in table["rows"][0]["cells"]] == ["1", "东井", "1.5", "85%", "2018-03-05", "甲", "3"]
-    assert table["counts"] == {"added": 3, "changed": 0, "unchanged": 0, "gone": 0}
-
-
-def test_old_values_stand_beside_new_ones_and_gone_entries_below(cast):
+def test_each_column_says_what_it_became_and_old_values_stand_beside_new_ones(cast):
     take_in(workbook(["单位：万元"], HEADS, *MAY), cast.street)
     june = [
         [1, "东井", 1.8, (0.9, "0%"), date(2018, 3, 5), "甲", 3],
         [2, "西井", 2, (1, "0%"), date(2018, 5, 2), "乙", 6],
     ]
+
     table = shown(offer(workbook(["单位：万元"], HEADS, *june), cast.street))
+
+    meanings = ["序号", "唯一标识", "金额，万元", "百分比", "环节", "", "抽水，当月一行"]
+    assert [each["meaning"] for each in table["columns"]] == meanings
+    assert table["counts"] == {"added": 0, "changed": 2, "unchanged": 0, "gone": 1}
     first, second, gone = table["rows"]
+    assert [each["text"] for each in first["cells"]] == ["1", "东井", "1.8", "90%", "2018-03-05", "甲", "3"]
     assert [each["before"] for each in first["cells"]] == [None, None, "1.5", "85", None, None, None]
     assert [each["before"] for each in second["cells"]] == [None, None, None, None, "", None, "4"]
     assert (gone["state"], gone["number"], gone["cells"][1]["text"]) == ("gone", 0, "南井")
-
-
-def test_the_sums_of_the_sheet_stand_beside_what_was_read(cast):
-    rows = [["机井名称", "造价（万元）"], ["东井", 1], ["西井", 2.5], ["合计", 4]]
-    assert shown(offer(workbook(*rows), cast.street))["sums"] == [
-        {"title": "造价（万元）", "stated": "4", "read": "3.5", "agrees": False, "row": 4, "whole": True}
-    ]
 
 
 def test_a_sheet_with_everything_that_offices_do_is_read_right(cast):

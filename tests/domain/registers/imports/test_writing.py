@@ -7,7 +7,6 @@ from django.core import serializers
 
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
@@ -30,30 +29,15 @@ def wells(cast):
     return register(text=CHECKED)
 
 
-def test_days_out_of_order_are_named_before_anything_is_written(cast):
-    rows = [["东井", 1, 0, date(2018, 3, 5), date(2018, 4, 2)], ["西井", 1, 0, date(2018, 3, 9), date(2018, 3, 2)]]
-    run = offer(workbook(HEADS[:5], *rows, ["南井", 1, 0, date(2018, 6, 9)]), cast.street)
-    assert [(each["row"], each["column"]) for each in run.refused] == [(3, "试水日期"), (4, "开工日期")]
-    assert "2018年3月9日" in run.refused[0]["message"]
-    assert "1年1月1日" not in run.refused[1]["message"]
-    assert entries() == {}
-
-
 def test_a_rule_of_the_register_that_a_row_breaks_is_named_with_the_row(cast):
     run = offer(workbook(HEADS, *MAY[:2], ["北井", 5, 6]), cast.street)
     assert [each["row"] for each in run.refused] == [4]
     assert entries() == {}
 
-
-def test_a_step_before_a_dated_one_is_done_on_an_unknown_day_until_a_file_has_it(cast):
-    def read_steps():
-        return [(taken.step, taken.day, taken.before_start) for taken in StepTaken.objects.standing()]
-
-    tested_on = date(2018, 4, 2)
-    take_in(workbook(HEADS[:5], ["东井", 1, 0, None, tested_on]), cast.street)
-    assert read_steps() == [("begun", None, True), ("tested", tested_on, True)]
-    take_in(workbook(HEADS[:5], ["东井", 1, 0, date(2018, 3, 5), tested_on]), cast.street)
-    assert read_steps() == [("begun", date(2018, 3, 5), True), ("tested", tested_on, True)]
+    # So are days that are out of order or lie ahead.
+    rows = [["西井", 1, 0, date(2018, 3, 9), date(2018, 3, 2)], ["南井", 1, 0, date(2018, 6, 9)]]
+    run = offer(workbook(HEADS[:5], *rows), cast.street)
+    assert [(each["row"], each["column"]) for each in run.refused] == [(2, "试水日期"), (3, "开工日期")]
 
 
 def stored() -> dict[str, str]:
@@ -62,20 +46,28 @@ def stored() -> dict[str, str]:
     return {model.__name__: serializers.serialize("json", model.objects.order_by("pk")) for model in models}
 
 
-def test_an_import_with_steps_months_and_missing_rows_can_be_undone(cast):
-    take_in(workbook(HEADS, *MAY), cast.street)
+def test_an_import_with_steps_months_and_missing_rows_can_be_undone_until_a_step_rests_on_it(cast):
+    first = take_in(workbook(HEADS, *MAY), cast.street)
     before = stored()
+    assert owed() == 2
     june = [
         ["东井", 120, None, date(2018, 3, 5), date(2018, 3, 20), 4],
         ["西井", 200, 50, date(2018, 3, 9), None, 4],
-        ["新井", 1],
+        ["新井", 1, None, None, date(2018, 4, 2)],
     ]
+
     run = take_in(workbook(HEADS, *june), cast.street, gone="remove", emptied="clear")
-    assert (run.added, run.changed, run.unchanged) == (1, 1, 1)
-    assert set(entries()) == {"东井", "西井", "新井"}
+    assert (run.added, run.changed, run.unchanged, owed()) == (1, 1, 1, 1)
+    assert entries() == {"东井": {"cost": "120"}, "西井": {"cost": "200", "loan": "50"}, "新井": {"cost": "1"}}
+    steps = StepTaken.objects.standing().filter(entry__name="新井")
+    assert [(taken.step, taken.day) for taken in steps] == [("begun", None), ("tested", date(2018, 4, 2))]
+
     undo_import(run=run, by=SEED)
     assert stored() == before
-    assert take_in(workbook(HEADS, *MAY), cast.street).unchanged == 3
+
+    step_taken(Entry.objects.get(name="东井"), "tested")
+    with pytest.raises(Refused, match="later entries build on it"):
+        undo_import(run=first, by=SEED)
 
 
 def test_of_sheets_with_the_same_entries_one_counts(cast):
@@ -96,18 +88,6 @@ def test_rows_below_one_merged_name_are_one_matter(cast):
     assert [(each["row"], each["column"]) for each in offer(several, cast.street).refused] == [(3, "造价（元）")]
 
 
-def test_a_new_word_of_a_choice_is_asked_about(cast):
-    text = WELLS.replace("wells", "pumps").replace(
-        "state: {type: text,", "state: {type: choice, options: {on: {zh: 在建}, done: {zh: 完工}},"
-    )
-    register("pumps", text=text)
-    rows = [["机井名称", "工程状态"], ["东井", "在建"], ["西井", "已竣工"], ["南井", "已竣工"]]
-    run = offer(workbook(*rows), cast.street, "pumps")
-    assert [(each["key"], each["rows"]) for each in run.questions] == [("word:state:已竣工", 2)]
-    take_in(workbook(*rows), cast.street, "pumps", **{"word:state:已竣工": "done"})
-    assert [each["state"] for each in entries("pumps").values()] == ["on", "done", "done"]
-
-
 def test_two_columns_with_one_heading_fill_the_fields_with_their_numbers(cast):
     text = WELLS.replace("wells", "teams").replace(
         "  state:",
@@ -120,24 +100,3 @@ def test_two_columns_with_one_heading_fill_the_fields_with_their_numbers(cast):
 
 def owed() -> int:
     return Duty.objects.filter(waiver=None, fulfilment=None).count()
-
-
-def test_nothing_is_owed_any_more_for_what_is_finished_or_removed(cast):
-    take_in(workbook(HEADS, *MAY), cast.street)
-    assert owed() == 2
-    ended = [["东井", date(2018, 3, 5), date(2018, 4, 1)], ["西井", date(2018, 3, 9), None], ["南井", None, None]]
-    take_in(workbook(["机井名称", "开工日期", "销号日期"], *ended), cast.street)
-    assert owed() == 1
-    west = Entry.objects.get(name="西井")
-    remove_entry(entry=west, because="重复登记", by=SEED)
-    assert owed() == 0
-    restore_entry(entry=west, by=SEED)
-    assert owed() == 1
-
-
-def test_an_import_is_not_undone_once_a_step_rests_on_its_values(cast):
-    take_in(workbook(HEADS, *MAY), cast.street)
-    run = take_in(workbook(HEADS, ["东井", 120, *MAY[0][2:]], *MAY[1:]), cast.street)
-    step_taken(Entry.objects.get(name="东井"), "tested")
-    with pytest.raises(Refused, match="later entries build on it: 东井"):
-        undo_import(run=run, by=SEED)

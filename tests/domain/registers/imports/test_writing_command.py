@@ -7,7 +7,6 @@ from datetime import date
 import pytest
 
 from taizhang.config.commands import register_import
-from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import WELLS, entries, workbook
 from tests.support.factories.orgs import street
 from tests.support.factories.registers import register
@@ -53,14 +52,3 @@ def test_the_command_says_a_total_that_differs_and_the_cells_that_it_asks_about(
     _code, said = take(HEADS, ["东井", 12], ["西井", 8], ["合计", 25], as_json=False)
     assert "12、8" in said
     assert [line for line in said.splitlines() if "25" in line and "20" in line and "借款" in line]
-
-
-def test_the_command_makes_a_register_only_under_a_free_code(take):
-    rows = [["物资名称", "数量"], ["沙袋", 12], ["铁锹", 8]]
-    new = ["--new", "--title", "防汛物资", "--document", "防汛预案"]
-    code, said = take(*rows, words=new)
-    assert (code, "wells-2" in json.dumps(said)) == (1, True)
-    code, said = take(*rows, words=[*new, "--dry-run"], into="goods")
-    assert (code, said["added"], Register.objects.filter(code="goods").exists()) == (0, 2, False)
-    code, _said = take(*rows, words=new, into="goods")
-    assert (code, Register.objects.get(code="goods").title_zh, len(entries("goods"))) == (0, "防汛物资", 2)

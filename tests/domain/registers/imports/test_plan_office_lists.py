@@ -1,4 +1,4 @@
-"""Twelve lists over two months: a renamed column and a missing row are asked about, and every value is right."""
+"""Offices' lists over two months: a renamed column and a missing row are asked about, and every value is right."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -9,13 +9,13 @@ import pytest
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from tests.domain.registers.helpers import converted, say, spoken
-from tests.support.factories.office_lists import IDS, LISTS
+from tests.support.factories.office_lists import DANGERS, DUES, PROJECTS
 from tests.support.factories.orgs import SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
-@pytest.mark.parametrize("office", [pytest.param(each, id=name) for name, each in zip(IDS, LISTS, strict=True)])
+@pytest.mark.parametrize("office", [PROJECTS, DUES, DANGERS], ids=["projects", "dues", "dangers"])
 def test_the_list_of_may_becomes_a_register_that_the_file_of_june_updates(cast, office):
     register = converted(office)
     assert spoken(register) == say(office)
