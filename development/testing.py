@@ -45,11 +45,11 @@ def test(words: list[str]) -> int:
     mode, *options = words
     libraries.install("dev")
     if mode == "--quick":
-        return processes.call(BIN / "python", "-m", "tests.support.plugins.quick", *list_parallel_options(), *options)
+        return processes.call(BIN / "python", "-m", "tests.support.quick", *list_parallel_options(), *options)
     runs = {
         "--rest": [run_rest],
         "--whole": [run_checks, run_default, run_rest],
-        "--release": [run_checks, run_default, run_release],
+        "--release": [run_checks, run_release],
     }
     if mode not in runs:
         return processes.call(BIN / "pytest", *words)  # A test that needs a program names it when it is missing.
@@ -91,19 +91,14 @@ def run_rest(options: list[str]) -> list[str]:
 
 
 def run_release(options: list[str]) -> list[str]:
-    """Run what only a release needs, and all cases of the slow test files; return the names of what failed.
-
-    The parts that continuous integration leaves out come first, because they are the most likely to fail.
-    """
+    """Run every case of every test file, then Spark and the oldest PostgreSQL; return the names of what failed."""
     spark = {"PYTHONPATH": str(libraries.get_spark())}
     oldest = {"TAIZHANG_PG_BIN": str(postgres.get_oldest_server())}
     no_spark = f"--ignore={SPARK_TESTS}"
     return [
-        *run_pytest(N_("tests of a release"), "--part=release", no_spark, *options),
+        *run_pytest(N_("tests of a release"), "--every-action", no_spark, *options),
         *run_pytest(N_("tests of Spark"), SPARK_TESTS, *options, env=spark),
-        # The stored durations are those of the PostgreSQL that the bundle ships, so this part takes no options.
-        *run_pytest(N_("tests of the oldest PostgreSQL"), no_spark, *STORAGE_TESTS, env=oldest),
-        *run_pytest(N_("remaining tests"), "--part=rest", *options),
+        *run_pytest(N_("tests of the oldest PostgreSQL"), no_spark, *STORAGE_TESTS, *options, env=oldest),
     ]
 
 
@@ -116,7 +111,7 @@ def run_pytest(name: str, *arguments: str, env: dict[str, str] | None = None) ->
 def list_parallel_options() -> list[str]:
     """Return the options that give pytest one process for each core.
 
-    Files start in the order of their stored durations, which pytest-xdist would replace by their numbers of tests.
+    The long files start first, an order that pytest-xdist would replace by their numbers of tests.
     """
     return [f"--numprocesses={checks.count_cores()}", "--dist=loadgroup", "--no-loadscope-reorder"]
 

@@ -19,7 +19,7 @@ from tests.everywhere.authorization.rights import ANONYMOUS, ROLES
 from tests.everywhere.authorization.routes import LIBRARY, enter
 from tests.everywhere.authorization.world import World, world
 from tests.support.plugins.page_cache import clear_caches
-from tests.support.plugins.quick import name_app
+from tests.support.quick import name_app
 from tests.support.scenarios.district import browser_of, seen_lately
 from tests.support.site_routes import Address, addresses, locate
 from tests.support.snapshots import READS, once_built

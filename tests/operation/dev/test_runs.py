@@ -14,7 +14,7 @@ from development.messages import Stop
 from development.processes import ROOT
 
 # A word or variable of each command of a release run: the variables choose Spark and the oldest PostgreSQL.
-PARTS = ["mypy", "ruff", "--part=default", "--part=rest", "--part=release", "PYTHONPATH", "TAIZHANG_PG_BIN"]
+PARTS = ["mypy", "ruff", "--part=default", "--part=rest", "--every-action", "PYTHONPATH", "TAIZHANG_PG_BIN"]
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def commands(machine, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
         ("test", PARTS[1:3]),
         ("test --rest", PARTS[3:4]),
         ("test --whole", PARTS[:4]),
-        ("test --release", PARTS),
+        ("test --release", [*PARTS[:2], *PARTS[4:]]),
     ],
 )
 def test_a_run_does_all_its_parts_and_fails_when_one_does(command, parts, commands):
@@ -83,8 +83,7 @@ def test_other_arguments_go_to_pytest(commands):
 @pytest.mark.parametrize(("mode", "is_shortened"), [("--whole", True), ("--release", False)])
 def test_only_a_release_run_includes_the_repetitions(mode, is_shortened, commands):
     testing.test([mode])
-    [rest] = [command for command in commands.ran if "--part=rest" in command]
-    assert ("--no-repetitions" in rest) == is_shortened
+    assert any("--no-repetitions" in command for command in commands.ran) == is_shortened
 
 
 def test_a_release_run_does_not_pass_without_the_oldest_postgresql():

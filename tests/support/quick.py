@@ -13,7 +13,7 @@ from pathlib import Path
 
 import grimp
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[2]
 MAIN_BRANCHES = ("main", "origin/main")
 EVERYTHING = "tests"
 MATRIX = "tests/everywhere/authorization"

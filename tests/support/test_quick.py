@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.plugins.quick import ALL_APPS, MATRIX, OTHERS, ROOT, choose_tests, list_changed_files
+from tests.support.quick import ALL_APPS, MATRIX, OTHERS, ROOT, choose_tests, list_changed_files
 
 pytestmark = pytest.mark.slow
 
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
         (["tests/web/points/test_points.py", "taizhang/web/points/views.py"], ["tests/web/points"]),
         (["tests/operation/test_bench.py", "tests/test_removed.py", "LICENSE"], ["tests/operation/test_bench.py"]),
         (
-            ["tests/support/plugins/quick.py", "dev"],
+            ["tests/support/plugins/selection.py", "dev"],
             ["tests/operation/dev", "tests/support/plugins"],
         ),
     ],
