@@ -1,5 +1,6 @@
 # Which actions may write what a locked period counts without a case in lock_cases.py. Every test checks this through
-# tests/support/plugins/action_writes.py. An action needs no entry if it writes none of these tables, or only by calling others.
+# tests/support/plugins/action_writes.py. An action needs no entry if it writes none of these tables, or only by
+# calling others.
 
 # After a colon stands the only column that counts; a new row of such a table counts for nothing.
 counted: >-

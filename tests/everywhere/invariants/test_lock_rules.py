@@ -1,7 +1,6 @@
 """The check of what actions write can fail, and its exemptions name what exists."""
 
 from fnmatch import filter as filter_names
-from types import SimpleNamespace
 
 import pytest
 from django.apps import apps
@@ -57,12 +56,8 @@ def test_each_entry_names_an_action_without_a_case_counted_tables_and_a_reason()
     assert lock_rules.list_classified_models() - {model._meta.label for model in apps.get_models()} == set()
 
 
-def test_both_parts_together_must_run_every_action_and_need_every_exemption(monkeypatch):
-    monkeypatch.setattr(action_writes, "hash_sources", lambda: "unchanged")
-    stored = {}
-    store = SimpleNamespace(get=stored.get, set=stored.__setitem__)
+def test_a_release_run_must_complete_every_action_and_need_every_exemption():
     completed = lock_rules.list_actions() - {"feeds.revoke_feed", *lock_rules.read_rules()["not observed"]}
     excused = lock_rules.list_exemptions().keys() - {"points.post"}
-    assert action_writes.check_both_parts(store, "default", {"completed": completed, "excused": []}) == []
-    missed, stale = action_writes.check_both_parts(store, "rest", {"completed": [], "excused": excused})
+    missed, stale = lock_rules.list_gaps(completed, excused)
     assert ("feeds.revoke_feed" in missed, "points.post" in stale) == (True, True)

@@ -1,7 +1,7 @@
-"""A pytest plugin that checks what each action writes, in whichever test it runs. See docs/developing/invariants.md.
+"""A pytest plugin that observes every action, in whichever test it runs. See docs/developing/invariants.md.
 
-It also notes which actions have run. Once the default run and the rest have both passed with the same sources, an
-action that no test has run, or an exemption that was never needed, fails the later of the two.
+A test fails if an action writes what a locked period counts without being allowed to, or changes rows without an audit
+entry. With `--every-action`, the run also fails if no test completed an action, or if an exemption was never needed.
 """
 
 import re
@@ -9,22 +9,22 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from contextvars import ContextVar
 from functools import cache
-from hashlib import sha256
 from typing import Any
 
 import pytest
 from django.apps import apps
 from django.db import connection
 
-from tests.everywhere.invariants import lock_rules
+from tests.everywhere.invariants import audit_rules, lock_rules
+from tests.everywhere.invariants.audit_rules import Call
 from tests.everywhere.invariants.lock_rules import FOLLOWERS, Write
-from tests.support.plugins.selection import DEFAULT, REST, ROOT
 
 WRITE = re.compile(r'\b(INSERT INTO|UPDATE|DELETE FROM)\s+"?(\w+)', re.IGNORECASE)
 ASSIGNED = re.compile(r'"(\w+)" = ')
 
-running: ContextVar[tuple[str, ...]] = ContextVar("the names of the running actions, outermost first", default=())
+running: ContextVar[tuple[Call, ...]] = ContextVar("the running actions, outermost first", default=())
 unchecked: set[Write] = set()
+audit_faults: set[str] = set()
 observed: dict[str, set[str]] = {"completed": set(), "excused": set()}
 
 
@@ -35,9 +35,9 @@ def name_action(function: Callable[..., Any]) -> str:
 
 
 @contextmanager
-def run_as(name: str) -> Iterator[None]:
+def run_as(call: Call) -> Iterator[None]:
     watching = nullcontext() if running.get() else connection.execute_wrapper(watch_statement)
-    token = running.set((*running.get(), name))
+    token = running.set((*running.get(), call))
     try:
         with watching:
             yield
@@ -46,17 +46,36 @@ def run_as(name: str) -> Iterator[None]:
 
 
 def watch_statement(execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: dict[str, Any]) -> Any:
-    """Note the tables that a statement writes, even if it finds no row: it would with other data."""
+    """Note the tables that a statement writes.
+
+    The rule of locks counts a statement even if it finds no row, because it would find some with other data. The rule
+    of audit entries counts only real changes.
+    """
     text = sql if isinstance(sql, str) else sql.as_string(context["cursor"].cursor)
-    for verb, table in WRITE.findall(text) if not text.startswith(("SELECT", "EXECUTE")) else ():
+    writes = [] if text.startswith(("SELECT", "EXECUTE")) else WRITE.findall(text)
+    for verb, table in writes:
         columns = ASSIGNED.findall(text) if verb.upper() == "UPDATE" else ()
         note_write(table, verb.split()[0].upper(), frozenset(columns))
-    return execute(sql, params, many, context)
+    result = execute(sql, params, many, context)
+    if writes and context["cursor"].rowcount > 0:
+        for _verb, table in writes:
+            note_change(table)
+    return result
 
 
 def note_write(table: str, verb: str, columns: frozenset[str] = frozenset()) -> None:
     if running.get() and table in label_tables():
-        unchecked.add(Write(running.get(), label_tables()[table], verb, columns))
+        names = tuple(call.name for call in running.get())
+        unchecked.add(Write(names, label_tables()[table], verb, columns))
+
+
+def note_change(table: str) -> None:
+    from taizhang.core import actions
+
+    call = running.get()[-1] if running.get() else None
+    # Within `attempt`, other notes are pending, and all changes are rolled back.
+    if call and table in label_tables() and actions._pending.get() is call.pending_notes:
+        call.changed_models.add(label_tables()[table])
 
 
 @cache
@@ -65,11 +84,13 @@ def label_tables() -> dict[str, str]:
 
 
 def take_faults() -> list[str]:
-    """Check the writes since the last call, and describe those that nothing allows."""
+    """Describe what the actions have done wrong since the last call."""
     writes = [write for write in list(unchecked) if lock_rules.needs_exemption(write)]
-    unchecked.clear()
     observed["excused"].update(write.action for write in writes)
-    return sorted({lock_rules.describe_fault(write) for write in writes if not lock_rules.is_exempt(write)})
+    faults = {lock_rules.describe_fault(write) for write in writes if not lock_rules.is_exempt(write)} | audit_faults
+    unchecked.clear()
+    audit_faults.clear()
+    return sorted(faults)
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -81,18 +102,36 @@ def watched_actions() -> Iterator[None]:
     track_copied = bulk.track_copied
 
     def run_watched(function: Callable[..., Any], /, *args: Any, **values: Any) -> Any:
-        with run_as(name_action(function)):
-            result = run_action(function, *args, **values)
-        observed["completed"].add(name_action(function))
+        call = Call(name_action(function))
+        caller = running.get()[-1] if running.get() else None
+
+        def run_body() -> Any:
+            call.pending_notes = actions._pending.get()
+            first = len(call.pending_notes)
+            result = function(*args, **values)
+            call.keep_own_notes(call.pending_notes[first:], caller)
+            if fault := audit_rules.describe_fault(call):
+                audit_faults.add(fault)
+            return result
+
+        with run_as(call):
+            result = run_action(run_body)
+        observed["completed"].add(call.name)
         return result
 
-    def watch_copy(model: Any, *args: Any) -> Any:
+    def follow_watched(*args: Any) -> Any:
+        with run_as(Call(FOLLOWERS)):
+            return lock_and_follow(*args)
+
+    def watch_copy(model: Any, *args: Any) -> Iterator[Any]:
         note_write(model._meta.db_table, "INSERT")
-        return track_copied(model, *args)
+        for row in track_copied(model, *args):
+            note_change(model._meta.db_table)
+            yield row
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(actions, "run_action", run_watched)
-        patch.setattr(actions, "_lock_and_follow", run_as(FOLLOWERS)(lock_and_follow))
+        patch.setattr(actions, "_lock_and_follow", follow_watched)
         patch.setattr(bulk, "track_copied", watch_copy)
         yield
 
@@ -105,6 +144,12 @@ def checked_writes() -> Iterator[None]:
         pytest.fail("\n".join(faults), pytrace=False)
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.getgroup("taizhang").addoption(
+        "--every-action", action="store_true", help="fail unless the tests complete every action of the product"
+    )
+
+
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
     for key, names in getattr(node, "workeroutput", {}).get("actions", {}).items():
@@ -113,42 +158,8 @@ def pytest_testnodedown(node: Any) -> None:
 
 def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
     config = session.config
-    record = {key: sorted(names) for key, names in observed.items()}
     if hasattr(config, "workerinput"):
-        config.workeroutput["actions"] = record
-        return
-    is_complete = exitstatus == pytest.ExitCode.OK and is_whole_part(config) and hasattr(config, "cache")
-    if is_complete and (faults := check_both_parts(config.cache, config.option.part, record)):
-        print("", *faults, sep="\n")
+        config.workeroutput["actions"] = {key: sorted(names) for key, names in observed.items()}
+    elif config.option.every_action and exitstatus == pytest.ExitCode.OK and (gaps := lock_rules.list_gaps(**observed)):
+        print("", *gaps, sep="\n")
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
-
-
-def is_whole_part(config: pytest.Config) -> bool:
-    option = config.option
-    choices = (
-        "keyword",
-        "markexpr",
-        "rows_of",
-        "deselect",
-        "ignore",
-        "ignore_glob",
-        "file_or_dir",
-        "collectonly",
-        "lf",
-    )
-    return option.part in (DEFAULT, REST) and not any(getattr(option, choice, None) for choice in choices)
-
-
-def check_both_parts(store: pytest.Cache, part: str, record: dict[str, list[str]]) -> list[str]:
-    """Store what one part has observed. If the other has run with the same sources, describe what both have missed."""
-    sources = hash_sources()
-    store.set(f"actions/{part}", {"sources": sources, **record})
-    other = store.get(f"actions/{REST if part == DEFAULT else DEFAULT}", {})
-    if other.get("sources") != sources:
-        return []
-    return lock_rules.list_gaps(**{key: {*names, *other[key]} for key, names in record.items()})
-
-
-def hash_sources() -> str:
-    paths = sorted(path for folder in ("taizhang", "tests") for path in (ROOT / folder).rglob("*.py"))
-    return sha256(b"".join(path.read_bytes() for path in paths)).hexdigest()
