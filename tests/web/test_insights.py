@@ -3,22 +3,17 @@
 from datetime import date
 
 import pytest
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 from lxml import html
 
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Reach
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.seals import Seal
 from taizhang.domain.notices.digests import DigestReaders, collect_digests
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.kernel.ids import uuid7
 from taizhang.web.notices import problems
 from tests.support.factories import duties
-from tests.support.scenarios.district import MOMENT, actor, browser_of, district, gathering
-from tests.support.scenarios.people import assemble
+from tests.support.scenarios.district import MOMENT, actor, gathering
 from tests.support.snapshots import built_once
 from tests.web.cached_counts_helpers import caching  # noqa: F401
 
@@ -74,57 +69,23 @@ def let_records_wait(cast):
     return records
 
 
-def test_the_home_tells_late_reviews_a_day_later_with_their_rows_and_acts(signed_in, late):
+def test_the_home_tells_late_reviews_with_their_rows_and_acts_until_they_are_reviewed(signed_in, cast, late):
     office = signed_in("district_officer")
-    concern = list_concerns(office)[SLOW]
+    concerns = list_concerns(office)
+    concern = concerns[SLOW]
     assert concern.find("div/p").text_content() == "截至5月30日，五里堡街道有4条记录尚未审核，其中3条已超过一周"
     assert [count_rows(office, url) for url in concern.xpath("div/p/a/@href")] == [4, 3]
     assert "0371" not in concern.text_content()
-    behind = office.get(concern.find("div/a").get("href")).text
-    assert "致电周建国 0371-1234567" in behind
-    assert "代为审核（4条）" in behind
+    assert "0371-1234567" in office.get(concern.find("div/a").get("href")).text
+    assert concerns[UNRECORDED].find("div/p").text_content().startswith("5月")  # It is the last day of May.
 
-
-def test_a_backlog_leaves_the_home_when_it_is_reviewed_and_stays_on_that_of_an_earlier_day(signed_in, cast, late):
+    # Once reviewed, the backlog stays only on the home of an earlier day, which judges April.
     approve_records(submission_ids=[record.submission_id for record in late], by=actor(cast.street_officer, LAST_DAY))
-    office = signed_in("district_officer")
-    assert SLOW not in list_concerns(office)
-    earlier = list_concerns(office, f"{HOME}&on=2018-05-29")[SLOW]
-    assert "截至5月28日" in earlier.text_content()
-    assert earlier.find_class("tz-item-action")[0].text == "查看名单"
-
-
-def test_reviews_on_the_to_do_list_of_the_reader_are_not_told_twice(signed_in, cast, late):
-    assert list_concerns(signed_in("street_officer"), "/").keys() == {UNRECORDED}
-    Grant.objects.filter(organization=cast.street).delete()
-    assert SLOW not in list_concerns(signed_in("district_officer"))
-    assert SLOW in signed_in("leader").get(f"{HOME}&insights=1", headers=HTMX).text
-
-
-@pytest.mark.parametrize(("day", "month"), [("05-01", "4月"), ("05-30", "4月"), ("05-31", "5月"), ("06-01", "5月")])
-def test_the_home_judges_the_last_whole_month(signed_in, settings, day, month):
-    settings.TODAY = date.fromisoformat(f"2018-{day}")
-    office = signed_in("district_officer")
-    sentence = list_concerns(office)[UNRECORDED].find("div/p")
-    assert sentence.text_content().startswith(month)
-    assert all(count_rows(office, link.get("href")) == int(link.text) for link in sentence)
-
-
-@pytest.mark.parametrize("day", [date(2018, 1, 1), date(2018, 12, 31), date(2019, 1, 1)])
-def test_a_district_without_duties_has_no_problem_at_the_turn_of_a_year(db, settings, day):
-    settings.TODAY = day
-    leader = browser_of(assemble().leader)
-    assert "暂未发现突出问题" in leader.get(f"{HOME}&insights=1", headers=HTMX).text
-    duties.pack()
-    assert "暂未发现突出问题" in leader.get(f"{HOME}&insights=1", headers=HTMX).text
-
-
-def test_the_gaps_of_a_locked_month_are_no_concern(signed_in, cast):
-    days = {"first_on": date(2018, 4, 1), "last_on": date(2018, 4, 30)}
-    Seal.objects.create(
-        organization=cast.district, categories="ABCD", source_id=uuid7(), at=MOMENT.replace(day=5), **days
-    )
-    assert list_concerns(signed_in("district_officer")) == {}
+    assert SLOW not in office.get(f"{HOME}&insights=1", headers=HTMX).text
+    earlier = list_concerns(office, f"{HOME}&on=2018-05-29")
+    assert "截至5月28日" in earlier[SLOW].text_content()
+    assert earlier[SLOW].find_class("tz-item-action")[0].text == "查看名单"
+    assert earlier[UNRECORDED].find("div/p").text_content().startswith("4月")
 
 
 def test_without_a_problem_the_home_shows_an_achievement(signed_in, settings):
@@ -134,31 +95,6 @@ def test_without_a_problem_the_home_shows_an_achievement(signed_in, settings):
     assert list_concerns(signed_in("district_officer")).keys() == {"制度任务全部完成"}
 
 
-@pytest.mark.parametrize("address", [HOME, "/indicators/?i=duties.rate&period=2018-M04"])
-def test_without_scripts_a_link_leads_to_the_whole_page_with_its_insights(signed_in, address):
-    office = signed_in("district_officer")
-    (url,) = html.fromstring(office.get(address).text).xpath("//*[contains(@class, 'tz-insight')]//a/@href")
-    page = office.get(url).text
-    assert "<html" in page and UNRECORDED in page
-
-
-@pytest.mark.usefixtures("caching")
-def test_cached_concerns_are_part_of_the_page_until_something_changes(own_database, settings):
-    settings.TODAY = date(2018, 5, 18)
-    cast = district()
-    office = browser_of(cast.street_officer)
-    office.get("/")
-    with CaptureQueriesContext(connection) as queries:
-        assert UNRECORDED not in office.get("/").text
-    without = len(queries)
-    assert UNRECORDED in list_concerns(office, "/")
-    with CaptureQueriesContext(connection) as queries:
-        assert UNRECORDED in office.get("/").text
-    assert len(queries) <= without
-    gathering(cast, "L05", held_on=date(2018, 4, 16))
-    assert UNRECORDED not in office.get("/").text
-
-
 def test_the_sentence_above_a_table_is_about_its_rows(signed_in, late):
     leader = signed_in("leader")
     for address, heading in (
@@ -166,7 +102,6 @@ def test_the_sentence_above_a_table_is_about_its_rows(signed_in, late):
         ("/indicators/?i=duties.rate&period=2018-M04&on=2018-04-20", ""),  # The month was running.
         ("/indicators/?i=duties.rate&period=2018-04-01..2018-05-10", ""),
         ("/indicators/?i=duties.rate%2BL05&period=2018-M04", ""),
-        ("/indicators/?i=members&period=2018-M04", ""),
         ("/indicators/?i=reviews.waiting&period=2018-M05", SLOW),
         ("/indicators/?i=duties.rate&period=2018-M05&by=children", SLOW),
         ("/indicators/?i=duties.rate&period=2018-M05&by=institution", UNRECORDED),

@@ -72,6 +72,7 @@ def test_the_demand_about_false_records_has_the_last_day_of_their_open_finding(o
     office.live("A", missing=1)
     add_finding(office.branches["A"][0], office.place, date(2018, 7, 30), days=70)
     Finding.objects.update(shortfall=Shortfall.NOT_TRUE)
+    add_finding(office.branches["A"][0], office.place, date(2018, 8, 30), days=100)  # It is about something else.
     judgement(Duty.objects.get(institution=COMMITTEE), JudgementKind.FALSE)
     assert list_insights(office.build_situation(), PROBLEMS)[0].request.due_on == date(2018, 7, 30)
 

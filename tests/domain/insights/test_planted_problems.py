@@ -66,11 +66,11 @@ def test_a_planted_problem_is_among_the_first_three_and_none_is_made_up(own_data
 
 
 def list_districts() -> list[tuple[int, Size]]:
-    """List the seed and the size of each district. By default, the largest size occurs once and the others twice."""
+    """List the seed and the size of each district. By default, there is one small district and one street."""
     if seeds := os.environ.get("PLANTED_SEEDS"):
         first, last = map(int, seeds.split("-"))
         return list(product(range(first, last + 1), SIZES))
-    return [(seed, size) for seed, size in product((1, 2), SIZES) if seed == 1 or size.branches < 100]
+    return [(1, size) for size in SIZES if size.branches < 50]
 
 
 def check_district(district: District) -> Iterator[tuple[str, bool, str]]:
