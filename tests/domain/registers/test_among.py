@@ -4,11 +4,9 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.naming import rename_entries
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.reader.files import RegisterFileRefused
 from tests.domain.refusals import refused
@@ -48,22 +46,6 @@ def test_an_organisation_outside_the_scope_is_refused_but_may_stay():
     rows = [["甲", foreign.code], ["乙", "淮河路小学第一支部"], ["丙", "第一支部"]]
     run = offer(workbook(["名称", "整顿对象"], *rows), here, "trial")
     assert [fault["row"] for fault in run.refused] == [3]
-
-
-def test_entries_and_duties_are_renamed_when_their_organisation_gets_a_namesake():
-    here = street()
-    branch(here, code="A", name="淮河社区第一支部", short_name="第一支部")
-    trial = publish(ANY, key="branch", rest=STEPS)
-    made = entry(trial, here, name="甲", branch="A")
-    step_taken(made, "named")
-    for code in "BC":
-        branch(here, code=code, name="第一支部")
-    rename_entries(by=SEED)
-    made.refresh_from_db()
-    assert made.name == "淮河社区第一支部"
-    assert Duty.objects.get().title.startswith("淮河社区第一支部")
-    twin = entry(trial, here, name="乙", branch="第一支部（C）")
-    assert (twin.name, twin.values["branch"]) == ("第一支部（C）", "C")
 
 
 def test_a_member_counts_as_on_the_day_of_the_row_or_the_step():

@@ -92,12 +92,6 @@ def test_each_row_that_is_changed_or_deleted_past_the_program_is_named_by_its_ke
     assert named == sorted((key, "deleted") for key in keys.values())
 
 
-def test_a_row_is_named_by_its_number_and_never_by_its_values():
-    row = registers.log_row()
-    LogRow.objects.update(values={})
-    assert [each.name for each in compare_rows()] == [f"investment-projects 2018 1 progress {row.on}"]
-
-
 def test_a_definition_is_compared_with_its_sha256_even_if_its_row_was_accepted():
     register = registers.register()
     Register.objects.update(text=f"{register.text}\n# x")

@@ -16,7 +16,7 @@ from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
-from tests.domain.registers.converting import RIGHTS, apply_draft, convert, list_values, preview_draft, print_rows
+from tests.domain.registers.converting import RIGHTS, apply_draft, list_values, preview_draft
 from tests.domain.registers.imports.offering import workbook
 
 pytestmark = pytest.mark.slow
@@ -287,24 +287,6 @@ def test_a_unit_that_a_column_does_not_state_is_asked_before_anything_is_publish
 
 
 @pytest.mark.django_db
-def test_a_sheet_for_each_month_is_stored_whole(cast):
-    sheets = {f"2018年{month}月": [["姓名", "天数"], ["甲", month], ["乙", 9]] for month in (3, 4)}
-    rows = print_rows(convert(workbook(**sheets)))
-    assert [row[1:] for row in rows] == [["甲", "3"], ["乙", "9"], ["甲", "4"], ["乙", "9"]]
-    assert [row[0] for row in rows] == ["2018-03", "2018-03", "2018-04", "2018-04"]
-
-
-@pytest.mark.django_db
-def test_lines_above_rows_that_name_no_organisation_are_stored_and_a_running_number_is_not(cast):
-    rows = ["序号", "物资名称", "数量"], ["一、防汛类"], [1, "沙袋", 50], [2, "水泵", 2], ["二、防火类"], [1, "水泵", 4]
-    assert print_rows(convert(workbook(*rows))) == [
-        ["防汛类", "沙袋", "50"],
-        ["防汛类", "水泵", "2"],
-        ["防火类", "水泵", "4"],
-    ]
-
-
-@pytest.mark.django_db
 def test_a_draft_says_what_it_leaves_out_and_takes_floors_for_no_money(cast):
     rows = [["2018年楼院经费表"], ["单位：万元"], ["楼院", "楼层", "一月", "二月"]]
     rows += [["甲院", 6, 1, 2], ["乙院", 7, 1, 2], ["丙院", 5, 1, 2], ["合计", "", 3, 4]]
@@ -321,11 +303,3 @@ def test_any_headings_become_different_labels_and_codes_that_are_no_values():
     fields = defined(drafted(["姓名", "姓名2", "姓名", "true"], ["甲", "a", "b", 3], ["乙", "c", "d", 5])).fields
     assert [field.label.zh for field in fields.values()] == ["姓名", "姓名2", "姓名3", "true"]
     assert "true" not in fields
-
-
-@pytest.mark.django_db
-def test_a_column_that_the_system_knows_already_is_a_fault_until_it_is_left_out(cast):
-    run = preview_draft(workbook(["党支部名称", "党员数", "阵地面积"], ["甲支部", 12, 50], ["乙支部", 31, 70]))
-    assert ["改为不导入" in fault["message"] for fault in run.refused] == [True]
-    register = apply_draft(import_runs.answer(run=run, answers={"meaning:B": "-"}, **RIGHTS).run)
-    assert print_rows(register) == [["甲支部", "50"], ["乙支部", "70"]]

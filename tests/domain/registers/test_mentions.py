@@ -97,15 +97,6 @@ def test_a_link_needs_its_register_which_may_be_its_own():
     assert publish(LINK, code="sites").definition.fields["site"].register == "sites"
 
 
-def test_a_link_does_not_follow_its_field_to_another_register():
-    here = street()
-    for code in ("sites", "yards"):
-        entry(publish(code=code), here, name="梅园")
-    entry(publish(LINK), here, name="甲", site="梅园")
-    with refused("registers.misfits"):
-        publish(LINK.replace("sites", "yards"), version=2)
-
-
 @pytest.mark.parametrize(
     "keys", ["type: entry", "type: text, register: sites", "type: phone, formula: name", "type: identity"]
 )

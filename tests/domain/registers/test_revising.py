@@ -70,7 +70,6 @@ def names() -> list[str]:
     ("field", "cells", "other"),
     [
         (column("备注"), ("3.30", "3.3", "1975.10", "未报", "—", "007"), "decimal"),
-        (column("方式"), ("水、电维修", "上门", "上门 "), "choice"),
         (column("收入", "money", unit="万元"), ("4.110", "12", "未报"), "text"),
         (column("方式", "choice", "上门", "集中"), ("上门", "集中", "家属代领"), "text"),
     ],

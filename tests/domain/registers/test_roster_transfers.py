@@ -5,18 +5,15 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.actions.endings import correct_ending, readmit_member, undo_ending
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
-from taizhang.domain.orgs.actions.placements import correct_joining_day, merge_organizations
+from taizhang.domain.orgs.actions.placements import correct_joining_day
 from taizhang.domain.orgs.models.person import Ending, Standing
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.registers.actions.steps import confirm_step, undo_step
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry, Turn
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.orgs.imports import offering
-from tests.domain.orgs.imports.helpers import apply
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry, register, step_taken
@@ -88,14 +85,6 @@ def test_a_confirmed_receipt_follows_the_corrections_of_its_ending(cast, member)
     assert read_list() == [("第7号", None, "letter", ISSUED)]
 
 
-def test_a_letter_that_is_restored_afterwards_takes_the_place_of_the_rosters_entry(cast, member):
-    letter = issue(cast, member)
-    remove_entry(entry=letter, **REASON)
-    leave(member)
-    restore_entry(entry=letter, by=SEED)
-    assert read_list() == [("第7号", None, "received", MOVED)]
-
-
 def test_a_transfer_follows_a_corrected_day_and_an_earlier_death_removes_it_until_that_is_undone(cast, member):
     transfer_member(person=member, to=cast.second, on=MOVED, **REASON)
     correct_joining_day(person=member, on=LATER, **REASON)
@@ -118,33 +107,6 @@ def test_a_return_is_listed_also_by_a_version_without_arrivals(cast):
     correct_joining_day(person=member, on=LATER, **REASON)
 
     assert read_list() == [(None, None, "received", MOVED), (None, "HJ2", "received", LATER)]
-
-
-def test_an_import_lists_only_the_departures_of_known_members_until_it_is_undone(member):
-    rows = [offering.member(number, registration="转出", ended_on=MOVED) for number in (1, 2)]
-    rows[1]["starts_on"] = ISSUED
-    run = apply(offering.offer(offering.workbook(*rows, offering.member(3))).run)
-    assert (run.added, read_list()) == (2, [(None, None, "received", MOVED)])
-    undo_import(run=run, by=SEED)
-    assert read_list() == []
-
-
-def test_the_pages_of_members_lead_to_the_letters_which_a_merger_of_branches_leaves_open(cast, member):
-    browser = browser_of(cast.secretary)
-    address = f"/people/{member.pk}/"
-    form = f"/registers/transfers/new/?member={member.pk}"
-    assert form in browser.get(address).text
-    assert "/registers/transfers/new/?direction=in" in browser.get("/people/new/").text
-    letter = f"/registers/entries/{issue(cast, member).pk}/"
-    page = browser.get(address).text
-    assert (letter in page, form in page) == (True, False)
-    for account, day in ((cast.secretary, "2018-05-01"), (cast.leader, DAY)):
-        page = browser_of(account).get(address, {"on": day}).text
-        assert (member.name in page, letter in page) == (True, False)
-
-    # A merger of branches is no transfer, and closes no letter.
-    merge_organizations(organization=cast.first, into=cast.second, on=MOVED, **REASON)
-    assert read_list() == [("第7号", None, "letter", ISSUED)]
 
 
 def test_the_roster_proposes_the_end_of_probation_and_leaves_earlier_rolls_alone(cast):

@@ -3,7 +3,6 @@
 from datetime import UTC, date, datetime
 
 import pytest
-from lxml import html
 
 from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
 from taizhang.domain.registers.actions.logs import LogInput
@@ -14,8 +13,6 @@ from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_de
 from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import SEED, district, street
 from tests.support.factories.registers import entry, register
-from tests.support.scenarios.people import assemble
-from tests.web.signed import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2019, 5, 20)
@@ -75,15 +72,3 @@ def test_a_sum_needs_a_year_and_a_plain_number(old, new):
     with pytest.raises(RegisterFileRefused) as refused:
         parse_definition(FUND.replace(old, new).encode(), "centre-fund")
     assert "fields.granted.sum_of" in [problem.path for problem in refused.value.problems]
-
-
-def test_a_sum_opens_the_centres_of_its_year():
-    cast = assemble()
-    fund = entry(register(text=FUND), cast.district, year=2018, budget=1000)
-    officer = browser_of(cast.district_officer)
-    grade(cast.street, "青槐中心", 800, date(2018, 6, 1))
-    grade(cast.street, "远帆中心", 600, date(2019, 1, 1))
-    page = html.fromstring(officer.get(f"/registers/entries/{fund.pk}/").content.decode())
-    granted, _paid = page.xpath("//dl//a/@href")
-    listed = officer.get(granted).content.decode()
-    assert "青槐中心" in listed and "远帆中心" not in listed

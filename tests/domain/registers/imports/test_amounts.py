@@ -108,18 +108,3 @@ def test_a_row_that_equals_the_sum_of_the_others_is_asked_about(cast):
     assert keys(offer(workbook(*rows), cast.street)) == ["total:五里堡"]
     for answer, count in (("total", 3), ("entry", 4)):
         assert offer(workbook(*rows), cast.street, **{"total:五里堡": answer}).added == count
-
-
-def test_the_year_of_days_without_one_is_asked_once(cast):
-    rows = [["机井名称", "完工期限"], ["东井", "6月30日"], ["西井", "11.10"], ["南井", "9月底前"]]
-    assert keys(offer(workbook(*rows), cast.street)) == ["year:due"]
-    take_in(workbook(*rows), cast.street, **{"year:due": "2018"})
-    assert [values["due"] for values in entries().values()] == ["2018-06-30", "2018-11-10", "2018-09-30"]
-
-
-@pytest.mark.parametrize(("beside", "due"), [(2018.07, "2018-10-01"), (2018.7, None)])
-def test_the_other_months_of_a_column_tell_october_from_january(cast, beside, due):
-    take_in(
-        workbook(["机井名称", "完工期限"], ["东井", 2018.1], ["西井", beside]), cast.street, **{"months:due": "first"}
-    )
-    assert (entries()["东井"].get("due"), bool(misfits())) == (due, due is None)

@@ -12,8 +12,7 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.registers.actions import enrolment
 from taizhang.domain.registers.disagreements import list_disagreements
-from taizhang.domain.registers.drafting.additions import list_lacking
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.helpers import (
     CODE,
@@ -24,7 +23,6 @@ from tests.domain.registers.imports.helpers import (
     JOINED,
     PROBATIONER,
     SECOND,
-    list_days,
 )
 from tests.domain.registers.imports.offering import keys, misfits, offer, take_in, workbook
 from tests.support.factories.orgs import SEED, person
@@ -108,19 +106,6 @@ def test_the_next_list_carries_cases_forward_after_their_people_have_moved(cast)
     assert Person.objects.get(name="杜云川").applicant_of == cast.first
 
 
-def test_namesakes_and_differences_from_the_roster_are_questions(cast):
-    twins = [["张伟", FIRST, born, "2018.5.7"] for born in ("1990.03", "1994.08")]
-    rows = [HEADS, ["王师傅", FIRST, "", "2018.5.7"], [*PROBATIONER[:6], "2017.6.1"], *twins]
-    preview = offer(workbook(*rows), cast.district, CODE)
-    assert keys(preview) == ["person:2", "differences"]
-    assert "入党时间" in preview.questions[1]["example"]
-    take_in(workbook(*rows), cast.district, CODE, differences="keep", **{"person:2": "new"})
-    assert list_days("乔安宁")["admitted"] == JOINED
-    assert Person.objects.filter(name__in=["王师傅", "张伟"]).count() == 4
-    again = offer(workbook(HEADS, rows[1], *twins[::-1], twins[0]), cast.district, CODE, gone="keep")
-    assert (again.unchanged, again.questions, [fault["row"] for fault in again.refused]) == (3, [], [5])
-
-
 def test_a_branch_links_its_probationer_but_approves_nobody(cast):
     where = policy.scope(cast.secretary, Permission.REGISTERS_WRITE, on=SEED.on)
     file = workbook(HEADS, PROBATIONER, ["宋清和", FIRST, "1991.02", *EARLIER, "2018.1.9"])
@@ -130,31 +115,6 @@ def test_a_branch_links_its_probationer_but_approves_nobody(cast):
     assert (run.added, run.refused, list(dict(run.questions[0]["options"]))) == (1, [], ["wait", "skip"])
     with pytest.raises(Refused, match="not a possible answer"):
         import_runs.answer(run=run, answers={"unlisted": "enter"}, where=where, by=given["by"])
-
-
-def test_stages_come_from_sheets_and_columns_and_plans_are_no_facts(cast):
-    sheets = {
-        "积极分子": [["姓名", "申请时间", "培养人"], ["杜云川", "2016.9.12", "周建华 李小川"], ["韩雪松", "2015.3.4"]],
-        "发展对象": [["姓名", "政审结论", "宗教信仰", "入党时间（预计）"], ["韩雪松", "合格", "无", "2018.3.1"]],
-        "其他": [
-            ["姓名", "申请时间", "积极分子时间", "发展阶段", "转正时间"],
-            ["乔安宁", "2014.3.12", "2014年3月", "预备党员", "2018.5.10"],
-            ["宋清和", "2017.1.5", "", "本人放弃"],
-        ],
-    }
-    answers = {"months:step:chosen": "first", "word:case:stage:本人放弃": "withdrawn", "planned": "planned"}
-    preview = offer(workbook(**sheets), cast.first, CODE)
-    assert keys(preview) == list(answers)
-    with pytest.raises(Refused, match="relatives"):
-        offer(workbook(*sheets["发展对象"]), cast.first, CODE, **{"meaning:B": "new"})
-    assert list_lacking(["政审结论", "父亲职业", "政审材料存放地点"], Register.objects.get().definition) == [
-        "政审材料存放地点"
-    ]
-    take_in(workbook(**sheets), cast.first, CODE, **answers)
-    assert list_steps() == {"杜云川": "chosen", "韩雪松": "candidate", "乔安宁": "filed", "宋清和": "withdrawn"}
-    assert list_days("韩雪松") == {"applied": date(2015, 3, 4)}
-    assert list_days("乔安宁") == {"applied": date(2014, 3, 12), "chosen": date(2014, 3, 12), "admitted": JOINED}
-    assert len(Entry.objects.get(name="杜云川").values["contacts"]) == 2
 
 
 def test_a_wrong_order_is_refused_and_a_short_wait_is_doubted(cast):

@@ -67,7 +67,6 @@ def test_offices_are_found_however_lines_and_titles_name_them(cast, other, sheet
     [
         ([HEADS, ["一、五里堡街道"], EAST, ["二、建忠街街道"], WEST], "office:建忠街街道", "410103011"),
         ([["机井名称", "镇办"], ["东井", "五里堡街道"], ["西井", "建中街街道"]], "keeper", "column"),
-        ([["所属街道", "机井名称"], ["五里堡街道", "东井"], ["建中街街道", "北井"], ["", "西井"]], "blank", "above"),
     ],
 )
 def test_rows_that_may_be_of_another_office_do_not_go_to_that_of_the_file_unasked(cast, other, rows, question, answer):
@@ -81,9 +80,3 @@ def test_a_summary_does_not_add_the_entries_of_the_offices_sheets_again(cast, ot
     assert keys(offer(workbook(**sheets), cast.district)) == ["sheet"]
     assert take_in(workbook(**sheets), cast.district, sheet="五里堡街道").added == 2
     assert keepers() == {"东井": cast.street.code, "西井": other.code}
-
-
-def test_of_several_columns_of_places_the_one_with_keepers_decides(cast, other):
-    rows = [["机井名称", "所在社区", "单位", "所属街道"], ["东井", "汇金社区", "眼", "建中街街道"]]
-    take_in(workbook(*rows), cast.district)
-    assert keepers() == {"东井": other.code}

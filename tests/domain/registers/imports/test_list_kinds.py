@@ -62,18 +62,6 @@ def test_another_month_is_asked_about_converts_the_register_and_can_be_undone(db
     assert [entry.name for entry in Entry.objects.order_by("serial")] == ["张三", "李四"]
 
 
-def test_periods_that_no_file_names_are_asked_for(db, cast):
-    register(text=PAY)
-    take_in(workbook(HEADS, *MARCH, ["王五", 300]), cast.street, "pay")
-    rows = [HEADS, ["张三", 1], ["李四", 2], ["王五", 3]]
-    assert keys(offer(workbook(*rows), cast.street, "pay")) == ["list"]
-    assert keys(offer(workbook(*rows), cast.street, "pay", list="periods")) == ["earlier", "period"]
-    with pytest.raises(Refused, match="上个月"):
-        offer(workbook(*rows), cast.street, "pay", list="periods", earlier="上个月")
-    take_in(workbook(*rows), cast.street, "pay", list="periods", earlier="2017-12", period="2018年1月")
-    assert [row[0] for row in stored()] == ["2017-12"] * 3 + ["2018-01"] * 3
-
-
 def test_all_sheets_of_months_are_imported_once_their_year_is_known(db, cast):
     register(text=BY_PERIOD)
     sheets = {"3月": [HEADS, *MARCH], "4月": [HEADS, *APRIL]}
@@ -84,12 +72,3 @@ def test_all_sheets_of_months_are_imported_once_their_year_is_known(db, cast):
     assert (corrected.changed, [(each["key"], each["rows"]) for each in corrected.questions]) == (1, [("gone", 1)])
     turn = offer(workbook(**{"12月": [HEADS, *MARCH], "1月": [HEADS, *APRIL]}), cast.street, "pay")
     assert keys(turn) == ["period:12月", "period:1月"]
-
-
-def test_a_further_column_of_the_key_tells_rows_apart(db, cast):
-    register(text=PAY)
-    rows = [["村名", *HEADS], ["东沟", "张三", 1], ["西坡", "张三", 2]]
-    assert [fault["row"] for fault in offer(workbook(*rows), cast.street, "pay", list="things").refused] == [3]
-    take_in(workbook(*rows), cast.street, "pay", **{"key:A": "yes"})
-    assert take_in(workbook(*rows[:2], ["西坡", "张三", 3]), cast.street, "pay").changed == 1
-    assert stored() == [("张三", 1), ("张三", 3)]

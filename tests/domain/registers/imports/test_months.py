@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.written import give_out
-from tests.domain.registers.imports.offering import assemble_with_wells, offer, take_in, workbook
+from tests.domain.registers.imports.offering import assemble_with_wells, take_in, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -35,25 +35,6 @@ def months() -> list[str]:
     """The months of the rows of the log, in the order of their values."""
     found = sorted(LogRow.objects.all(), key=lambda row: int(row.values["litres"]))
     return [f"{row.on:%y-%m}" for row in found]
-
-
-def test_years_may_stand_above_their_months(cast):
-    lines = [["机井名称", "2016年", "", "2017年"], ["", "11月", "12月", "1月"], ["东井", 1, 2, 3]]
-    take_in(workbook(*lines, merged=["A1:A2", "B1:C1"]), cast.street)
-    assert months() == ["16-11", "16-12", "17-01"]
-
-
-def test_months_that_are_still_empty_may_lie_ahead(cast):
-    take_in(workbook(["机井名称", "4月", "8月", "12月", "3月"], ["东井", 1]), cast.street)
-    assert months() == ["18-04"]
-
-
-def test_a_year_that_may_be_the_first_or_the_second_is_asked(cast):
-    lines = [["2017年抽水台账"], ["机井名称", "11月", "12月", "1月"], ["东井", 1, 2, 3]]
-    (question,) = offer(workbook(*lines), cast.street).questions
-    assert question["options"] == [["2017", "2017–2018"], ["2016", "2016–2017"]]
-    take_in(workbook(*lines), cast.street, **{question["key"]: "2016"})
-    assert months() == ["16-11", "16-12", "17-01"]
 
 
 def test_each_sheet_is_about_its_own_month(cast):

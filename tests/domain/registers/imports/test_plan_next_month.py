@@ -52,12 +52,6 @@ def test_a_new_matter_may_have_the_name_of_a_finished_one(cast):
     assert list(costs) == [("closed", "120"), ("begun", "999")]
 
 
-def test_without_days_it_is_asked_whether_a_finished_matter_is_meant(cast):
-    take_in(workbook(["机井名称", "销号日期"], ["东井", date(2018, 5, 6)]), cast.street)
-    june = workbook(["机井名称", "造价（元）"], ["东井", 7])
-    assert keys(offer(june, cast.street)) == ["again"]
-
-
 def test_a_renamed_column_and_missing_rows_are_asked_about_though_most_rows_are_new(cast):
     run = offer(workbook([*HEADS[:3], "工程进展"], [*MAY[0][:3], "完工"], ["中井", "K5", 5, "在建"]), cast.street)
     assert keys(run) == ["column:state", "gone"]

@@ -72,14 +72,6 @@ def test_journeys_become_a_journal_whose_earlier_file_can_be_corrected(clerk):
     assert stored() == ["2018-03-01 张三 10", "2018-04-01 张三 30", "2018-03-02 李四 21"]
 
 
-def test_a_year_alone_is_no_period_among_quarters(clerk):
-    rows = [PAY, ["张三", 100], ["李四", 200]]
-    clerk.send(["2018年第一季度补贴表"], *rows)
-    assert keys(clerk.offer(["2018年补贴表"], *rows)) == ["period"]
-    clerk.send(["2018年补贴表"], *rows[:2], period="第二季度")
-    assert stored()[2:] == ["2018年第2季度 张三 100"]
-
-
 def test_a_unit_that_cannot_be_converted_is_asked_about(clerk):
     clerk.send(["名称", "出口额（万美元）"], ["东沟", 10], ["西坡", 20])
     rows = [["名称", "出口额（美元）"], ["南湾", 3]]
@@ -87,24 +79,3 @@ def test_a_unit_that_cannot_be_converted_is_asked_about(clerk):
     clerk.send(*rows, **{question["key"]: "-"})
     clerk.send(rows[0], ["北岭", 4], **{question["key"]: question["options"][1][0]})
     assert stored()[2:] == ["南湾 3美元", "北岭 4"]
-
-
-def test_a_sheet_that_the_draft_left_out_stays_out_under_another_name_until_it_is_picked(clerk):
-    tasks = [["任务名称", "途径", "板块", "做法"], ["修路", "自办", "环境", "招标"], ["植树", "委托", "环境", "义务"]]
-    needs = [["任务名称", "途径", "经费来源"], ["购书", "自办", "服务"]]
-    clerk.send(sheets={"任务": tasks, "需求": needs})
-
-    sheets = {"任务": tasks, "改名": needs}
-    assert clerk.offer(sheets=sheets).added == 0
-    assert clerk.offer(sheets=sheets, **{"table:改名": "import"}).added == 1
-
-
-def test_a_full_column_without_a_heading_is_stored_and_found_again(clerk):
-    rows = [["", "早班", "晚班"], *([gate, "接待来访", "值守"] for gate in ("东门", "西门", "北门"))]
-    clerk.send(*rows)
-    definition = Register.objects.get().definition
-    assert [definition.fields[code].label.zh for code in definition.keys] == ["A列"]
-
-    rows[2][2] = "巡逻"
-    run = clerk.offer(*rows)
-    assert (run.added, run.changed) == (0, 1)

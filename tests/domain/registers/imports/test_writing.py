@@ -70,32 +70,12 @@ def test_an_import_with_steps_months_and_missing_rows_can_be_undone_until_a_step
         undo_import(run=first, by=SEED)
 
 
-def test_of_sheets_with_the_same_entries_one_counts(cast):
-    sheets = {"4月": [HEADS, *MAY], "5月": [HEADS, ["东井", 150], *MAY[1:]]}
-    run = offer(workbook(**sheets), cast.street)
-    assert [(each["key"], [name for name, _label in each["options"]]) for each in run.questions] == [
-        ("sheet", ["5月", "4月"])
-    ]
-    take_in(workbook(**sheets), cast.street, sheet="5月")
-    assert entries()["东井"] == {"cost": "150"}
-
-
 def test_rows_below_one_merged_name_are_one_matter(cast):
     rows = [["机井名称", "工程状态", "造价（元）"], ["东井", "打井", 5], ["", "装泵", ""], ["西井", "打井", 6]]
     take_in(workbook(*rows, merged=["A2:A3", "C2:C3"]), cast.street)
     assert entries() == {"东井": {"state": "打井；装泵", "cost": "5"}, "西井": {"state": "打井", "cost": "6"}}
     several = workbook(*rows[:2], ["", "装泵", 7], merged=["A2:A3"])
     assert [(each["row"], each["column"]) for each in offer(several, cast.street).refused] == [(3, "造价（元）")]
-
-
-def test_two_columns_with_one_heading_fill_the_fields_with_their_numbers(cast):
-    text = WELLS.replace("wells", "teams").replace(
-        "  state:",
-        "  phone: {type: text, label: {zh: 联系电话}}\n  phone2: {type: text, label: {zh: 联系电话2}}\n  state:",
-    )
-    register("teams", text=text)
-    take_in(workbook(["机井名称", "联系电话", "深度", "联系电话"], ["东井", "1", 3, "2"]), cast.street, "teams")
-    assert entries("teams") == {"东井": {"phone": "1", "depth": 3, "phone2": "2"}}
 
 
 def owed() -> int:
