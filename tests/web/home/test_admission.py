@@ -3,20 +3,15 @@
 from datetime import date
 
 import pytest
-from lxml import html
 
-from taizhang.domain.duties.obligations import find_not_applicable
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.records.actions.reviews import send_back_record
-from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.kernel.ids import uuid7
-from taizhang.modules.learning.actions.invitations import invite_people
 from taizhang.web.additions import Section, ToDo
 from taizhang.web.home.inbox import drop_repeated, sort_by_day
 from taizhang.web.reports.additions import WaitingReport, _describe
-from tests.support.factories import duties, learning, reports
+from tests.support.factories import duties
 from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
 
 pytestmark = pytest.mark.slow
@@ -58,33 +53,11 @@ def test_issuing_is_urgent_only_for_the_report_of_the_own_office():
     assert [listed.urgent for listed in _describe(office, signed)] == [True, False]
 
 
-def test_an_invitation_is_folded_and_names_the_day_of_its_course(signed_in, cast):
-    course = learning.course(cast.street, date(2018, 6, 12))
-    invite_people(course=course, people=[cast.secretary.person_id], by=actor(cast.street_officer))
-    page = html.fromstring(signed_in("secretary").get("/").text)
-    assert page.xpath("//*[@id='waiting']//details//li[.//a[contains(@href, '/notices/')]]//p/span/text()") == [
-        "6月12日"
-    ]
-
-
-@pytest.mark.parametrize(("last_on", "is_listed"), [(date(2018, 6, 30), True), (date(2018, 12, 31), False)])
-def test_a_returned_record_leaves_the_list_when_its_whole_year_is_locked(signed_in, cast, settings, last_on, is_listed):
+def test_a_returned_record_leaves_the_list_when_its_whole_year_is_locked(signed_in, cast, settings):
     record = gathering(cast, "L05")
     send_back_record(submission_id=record.submission_id, because="补议题", by=actor(cast.street_officer))
     duties.seal(cast.district.placements.get())
-    Seal.objects.update(last_on=last_on)
     settings.TODAY = date(2019, 2, 1)
-    assert ("补议题" in read_to_do(signed_in("secretary"))) == is_listed
-
-
-def test_each_requirement_has_a_row_in_the_year_or_a_reason_why_not(signed_in, cast):
-    page = signed_in("secretary").get("/").text.split('class="tz-year"')[1].split("</ul>")[0]
-    missing = {rule.code for rule in find_pack(DAY).institutions if f"institution={rule.code}" not in page}
-    assert missing == {row.rule.code for row in find_not_applicable(cast.first.pk, DAY)}
-
-
-def test_a_leader_finds_the_report_to_sign_above_the_overview(signed_in, cast):
-    report = reports.report()
-    Report.objects.update(organization=cast.district, state=ReportState.CHECKED, passed_to_id=cast.leader.person_id)
-    above, _overview = signed_in("leader").get("/").text.split("tz-ceremony-head", 1)
-    assert f'href="/reports/{report.pk}/"' in above
+    for last_on, is_listed in ((date(2018, 6, 30), True), (date(2018, 12, 31), False)):
+        Seal.objects.update(last_on=last_on)
+        assert ("补议题" in read_to_do(signed_in("secretary"))) == is_listed

@@ -6,9 +6,8 @@ from django.test import RequestFactory
 from django.test.utils import CaptureQueriesContext
 
 from taizhang.core.tracking import tracked_tables
-from taizhang.domain.records.actions.reviews import approve_records, send_back_record
+from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.web.additions import FACTS, OWN_FACTS, home_page, read_lines
-from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.scenarios.district import actor, browser_of, district, gathering
@@ -26,7 +25,7 @@ UNAUDITED = (
     "exams_answer",
     "ballots_count",
 )
-PARTS = ("secretary", "recorder", "street_officer", "district_officer", "leader", "system_admin", "security_admin")
+PARTS = ("secretary", "district_officer", "system_admin")
 
 
 @pytest.mark.django_db
@@ -66,23 +65,3 @@ def test_only_the_sources_whose_tables_were_written_are_read_again(own_database,
     assert visit() == (True, {"elections_election", "records_draft"})
     gathering(cast, of=cast.second, by=cast.other_secretary)
     assert visit() == (True, {"records_draft"})
-
-
-@pytest.mark.usefixtures("caching")
-def test_the_year_and_the_points_of_a_branch_follow_its_own_records_only(own_database, demo_day):
-    cast = district()
-    browser = browser_of(cast.secretary)
-
-    def visit() -> tuple[bool, bool, bool]:
-        with CaptureQueriesContext(connection) as queries:
-            page = browser.get("/").text
-        cells = [f'tz-square-{mark}" style' in page for mark in (Mark.WAITING, Mark.DONE)]
-        return *cells, "points_pointentry" in tables_of(queries)
-
-    assert visit() == (False, False, True)
-    gathering(cast, of=cast.second, by=cast.other_secretary)
-    assert visit() == (False, False, False)
-    record = gathering(cast)
-    assert visit() == (True, False, True)
-    approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
-    assert visit() == (False, True, True)

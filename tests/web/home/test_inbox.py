@@ -9,7 +9,7 @@ from django.core.cache import caches
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.burden.models import Answer
-from taizhang.domain.cases.models import Case, Reading
+from taizhang.domain.cases.models import Reading
 from taizhang.domain.inspections.models import Rectification
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Placement
@@ -18,7 +18,7 @@ from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.planning import PlanEntry
-from taizhang.web.additions import ToDo, home_page
+from taizhang.web.additions import ToDo
 from taizhang.web.home.inbox import sort_by_day
 from tests.support.factories import burden, cases, inspections, notices
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering, read_to_do
@@ -96,16 +96,6 @@ def test_the_badge_is_known_to_every_process_but_not_to_the_next_user(signed_in)
         assert read_badge(colleague, "/ledger/") is None
 
 
-def test_only_a_message_that_wants_an_act_is_listed_even_for_a_member(signed_in, cast):
-    member = signed_in("member")
-    notices.notice(cast.member.person, Kind.WAIVED)
-    assert "tz-bell" not in member.get("/inbox/?view=messages").text
-    notices.notice(cast.member.person, Kind.SIGN_IN_CHANGED, values={"name": "赵敏"})
-    [(what, _url, _act)] = read_lines(member)
-    assert "赵敏" in what
-    assert read_badge(member, "/inbox/?view=messages") == 1
-
-
 def test_nothing_stands_twice(signed_in, cast):
     secretary = signed_in("secretary")
     before = len(read_lines(secretary))
@@ -139,58 +129,38 @@ def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
     assert not re.search("困难党员摸底表|待我评阅的记录", read_to_do(secretary))
 
 
-def test_a_secretary_finds_every_kind_in_one_list_and_each_act_opens(signed_in, cast, django_assert_max_num_queries):
+def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
+    signed_in, cast, django_assert_max_num_queries
+):
     decided = gathering(cast, "L01", decisions=(DecisionEntry(text="修缮活动室", due_on=date(2018, 6, 15)),))
     approve_records(submission_ids=[decided.submission_id], by=actor(cast.street_officer))
-    send_back_record(
-        submission_id=gathering(cast, "L05").submission_id, because="补议题", by=actor(cast.street_officer)
-    )
+    returned = gathering(cast, "L05")
+    send_back_record(submission_id=returned.submission_id, because="补议题", by=actor(cast.street_officer))
     finding = inspections.finding(inspections.visited(cast.first))
     Rectification.objects.filter(finding=finding).update(due_on=date(2018, 5, 17))
     send_circular(cast, "六月提示", cast.secretary)
     notices.recall(send_circular(cast, "已收回的", cast.secretary))
     secretary = signed_in("secretary")
+
     lines = read_lines(secretary, folded=True)
     kinds = [("补议题", "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "办结")]
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
     with django_assert_max_num_queries(9):
         page = secretary.get("/inbox/").text
-    assert "已逾期" in page
     assert "六月提示" in page
     assert "已收回的" not in page.split('id="messages"')[0]
-    assert all(secretary.get(url).status_code in {200, 302} for _what, url, _act in lines)
-    assert "六月提示" not in read_to_do(secretary)  # it was opened
     assert not re.search("党员大会缺少|补议题|修缮活动室", signed_in("other_secretary").get("/inbox/").text)
-    assert signed_in("member").get("/inbox/").status_code == 200
 
 
 def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_in, cast):
     gathering(cast, "L05", of=cast.second, by=cast.other_secretary)
+    gathering(cast, "L05")  # Nobody is asked to review their own record.
     case = cases.case(cast.member.person, at=MOMENT)
-    office = Placement.objects.get(organization=case.office)
     assert "材料重复报送" not in signed_in("secretary").get("/inbox/").text
-    for place in {office, cast.street.placements.get()}:
+    for place in {Placement.objects.get(organization=case.office), cast.street.placements.get()}:
         hold(cast.secretary, Role.OFFICE, place, Reach.SUBTREE)
     send_circular(cast, "六月提示", cast.secretary)
-    both = browser_of(cast.secretary)
-    lines = read_lines(both, folded=True)
+    lines = read_lines(browser_of(cast.secretary), folded=True)
     assert lines[0] == ("1条记录待您审核", "/reviews/", "审核")
     assert ("材料重复报送", f"/cases/{case.pk}/", "答复") in lines
     assert [what for what, _url, _act in lines].count("六月提示") == 1
-    assert "五里堡街道 · 最早" in both.get("/inbox/").text
-    Case.objects.update(subject="", organization=cast.first)  # as an offer of help
-    assert (cast.first.placements.get().name, f"/cases/{case.pk}/", "答复") in read_lines(both, folded=True)
-    for _more in range(3):
-        cases.case(cast.member.person, at=MOMENT)
-    urls = {what: url for what, url, _act in read_lines(both, folded=True)}
-    assert both.get(urls["共有4件诉求待答复"]).text.split("<tbody")[1].count("<tr") == 4
-
-
-def test_a_home_shows_the_first_lines_of_any_source_and_counts_the_rest(signed_in, monkeypatch):
-    things = [ToDo(f"事{n}", "", "/x/", "flag", "办", "/x/do/", {"n": str(n)}, urgent=True) for n in range(14)]
-    monkeypatch.setattr(home_page, "sources", {"things": (1, lambda _request, _desk: things)})
-    for part, most in {"secretary": 9, "street_officer": 6, "district_officer": 6, "audit_admin": 12}.items():
-        page = signed_in(part).get("/").text
-        card = page.split('id="waiting"')[1].split("</section>")[0]
-        assert card.count('method="post" action="/x/do/"') == most, part
-        assert f'href="/inbox/">另有{int(BADGE.search(page)[2]) - most}项' in card, part

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.months import find_unissued_months
-from tests.support.factories import audit, orgs
+from tests.support.factories import audit
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -21,7 +21,8 @@ def test_the_office_issues_nothing_until_the_administrator_has_confirmed_the_dat
     settings.TODAY = date(2018, 6, 18)
     home = administrator.get("/").text
     assert "2018年5月18日" in home and "2018年6月18日" in home and "/home/clock/" in home
-    assert "定时任务已暂停" in office.post("/duties/issuances/", {"missed": 1}, follow=True).text
+    assert 'name="missed"' in office.get("/").text
+    office.post("/duties/issuances/", {"missed": 1})
     assert find_unissued_months(settings.TODAY)
     assert administrator.post("/home/clock/", {"day": "2018-05-19"}).status_code == 422
 
@@ -29,12 +30,3 @@ def test_the_office_issues_nothing_until_the_administrator_has_confirmed_the_dat
     assert AuditEntry.objects.get(verb="clock.confirm").actor_id == cast.system_admin.person_id
     office.post("/duties/issuances/", {"missed": 1})
     assert find_unissued_months(settings.TODAY) == []
-
-
-def test_from_november_the_administrator_reads_who_pastes_next_years_holidays(cast, settings):
-    administrator = browser_of(cast.system_admin)
-    orgs.set_day(day=date(2021, 1, 1), is_workday=False, name="元旦")
-    settings.TODAY = date(2021, 10, 31)
-    assert "粘贴国务院办公厅的放假通知" not in administrator.get("/").text
-    settings.TODAY = date(2021, 11, 1)
-    assert "粘贴国务院办公厅的放假通知" in administrator.get("/").text

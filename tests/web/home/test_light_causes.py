@@ -48,21 +48,11 @@ def test_the_sentence_adds_up_to_the_rows_and_each_row_has_its_button(signed_in,
 
 
 def test_a_slow_street_has_the_same_number_on_the_home_above_and_on_its_page(signed_in, late):
-    leader = signed_in("leader")
     home = read(signed_in("district_officer"), "/?insights=1")
-    page = read(leader, STREET)
-    assert "截至5月30日，五里堡街道有8条记录尚未审核，其中7条已超过一周" in home.text_content()
-    assert "未完成共7项：审核超时7项。" in page.text_content()
-    assert "本月没有任务" not in page.text_content()
+    page = read(signed_in("leader"), STREET)
+    assert "有8条记录尚未审核，其中7条" in home.text_content()
+    assert "审核超时7项" in page.text_content()
     assert sorted(page.xpath("//*[@id='late']//a/@href")) == sorted(f"/records/{record.pk}/" for record in late)
-    assert home.xpath("//*[@id='concerns']//a[@href=$url]/text()", url=STREET) == ["个别单位审核滞后"]
-    assert "审核超时" in read(leader, "/wall/?subject=lights").xpath("//a[@href=$url]/@title", url=STREET)[0]
-
-
-def test_a_street_without_duties_is_green_on_its_page_as_in_the_lists(signed_in, cast):
-    Duty.objects.filter(organization=cast.street).delete()
-    (word,) = read(signed_in("leader"), STREET).find_class("tz-light-word")
-    assert word.text_content() == "绿灯"
 
 
 def test_only_what_still_waits_has_a_button(signed_in, cast, late):

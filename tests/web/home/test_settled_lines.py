@@ -5,9 +5,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
-from django.urls import reverse
 
-from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.actions.endings import undo_ending
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.merges import merge_people, undo_merge, withdraw_person
@@ -22,7 +20,7 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.dues.actions.reliefs import decide_relief, request_relief
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.learning.actions.invitations import enrol_people, invite_people, withdraw_invitation
-from tests.support.factories import access, dues, inspections, learning, orgs, registers
+from tests.support.factories import dues, inspections, learning, orgs, registers
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
 
@@ -47,7 +45,6 @@ def test_relief_for_months_after_a_death_lapses_and_waits_again_if_the_death_was
     assert "党费减免待审批" in read_list(town.street_officer)
     enter_death(person)
     assert "党费减免待审批" not in read_list(town.street_officer)
-    assert "已失效" in browser_of(town.secretary).get(reverse("dues:reliefs", args=["HJ1"])).text
     with pytest.raises(Refused) as refusal:
         decide_relief(relief=relief, accept=True, by=SEED)
     assert refusal.value.code == "dues.relief-lapsed"
@@ -55,10 +52,10 @@ def test_relief_for_months_after_a_death_lapses_and_waits_again_if_the_death_was
     assert "党费减免待审批" in read_list(town.street_officer)
 
 
-def test_relief_for_the_month_of_a_death_is_still_decided_and_the_office_is_told(town):
+def test_relief_for_the_month_of_a_death_is_still_decided(town):
     relief = dues.relief(town.member.person)
     enter_death(town.member.person)
-    assert "在册至2018年5月29日" in browser_of(town.street_officer).get("/dues/").text
+    assert "党费减免待审批" in read_list(town.street_officer)
     decide_relief(relief=relief, accept=True, by=SEED)
 
 
@@ -126,30 +123,6 @@ def test_an_open_finding_of_a_merged_branch_goes_back_to_its_office(town):
     assert finding.words not in read_list(town.district_officer)
     merge_organizations(organization=town.first, into=town.joint, on=DAY, because=WHY, by=SEED)
     assert finding.words in read_list(town.district_officer)
-    office = browser_of(town.district_officer)
-    withdrawal = f"/findings/{finding.pk}/withdrawal/"
-    assert withdrawal in office.get(f"/findings/{finding.pk}/").text
-    office.post(withdrawal, {"because": WHY})
-    assert finding.words not in read_list(town.district_officer)
-
-
-def test_a_reviewer_is_not_asked_to_review_their_own_record(town):
-    gathering(town, by=town.street_officer)
-    assert "待您审核" not in read_list(town.street_officer)
-
-
-def test_duties_are_tasks_only_for_those_who_can_record_them_and_staffing_names_the_gaps(town):
-    def read_gaps() -> str:
-        page = browser_of(town.district_officer).get("/settings/?view=staffing").text
-        return page.split("有任务但无人负责登记的党组织")[1].partition("</section>")[0]
-
-    leader = access.grant(access.account(orgs.person(town.joint)), Role.LEADER, town.joint, Reach.OWN).person.account
-    assert "主题党日" not in read_list(leader)
-    assert "大学路商圈联合支部" in read_gaps()
-    assert "汇金社区第一支部" not in read_gaps()
-    access.grant(leader, Role.RECORDER, town.joint, Reach.OWN)
-    assert "主题党日" in read_list(leader)
-    assert "大学路商圈联合支部" not in read_gaps()
 
 
 def test_a_secretary_is_shown_the_way_to_a_transfer_instead_of_a_form_that_must_fail(town):

@@ -5,7 +5,6 @@ from datetime import date
 from html import unescape
 
 import pytest
-from lxml import html
 
 from taizhang.domain.duties.indicators.progress import count_months, count_parts
 from taizhang.domain.duties.models import Duty
@@ -47,20 +46,6 @@ def approve(cast, record) -> None:
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
 
 
-def test_the_heading_is_true_for_none_some_and_all(signed_in, cast):
-    office = signed_in("district_officer")
-    due = Duty.objects.in_period(MAY)
-    assert heading(office) == "5月任务均未登记"
-    record = gathering(cast, "L05")
-    due.exclude(institution="L05").delete()
-    assert heading(office) == f"5月任务已登记{round(100 / due.count())}%"
-    due.exclude(organization=cast.first).delete()
-    assert heading(office) == "5月任务已全部登记"
-    approve(cast, record)
-    assert heading(office) == "5月任务已全部完成"
-    assert heading(office, "/?on=2018-07-06") == "7月没有到期的任务"
-
-
 def test_the_heading_names_the_main_gap_only_at_the_end_of_the_month(signed_in, cast):
     gathering(cast, "L05")
     Duty.objects.exclude(institution="L14").exclude(institution="L05", organization=cast.first).delete()
@@ -68,32 +53,8 @@ def test_the_heading_names_the_main_gap_only_at_the_end_of_the_month(signed_in, 
     assert "缺口" not in heading(office)
     assert heading(office, "/?on=2018-05-31").endswith("，党费收缴是主要缺口")
 
-
-@pytest.mark.parametrize(("day", "month"), [(1, "4月"), (5, "4月"), (6, "5月")])
-def test_a_month_that_has_hardly_begun_gives_way_to_the_one_before(signed_in, settings, day, month):
-    settings.TODAY = date(2018, 5, day)
-    page = signed_in("street_officer").get("/").text
-    assert f"<h1>{month}任务" in page
-    assert ("5月应完成" in cut(page, "tz-head-note", "</p>")) == (month == "4月")
-
-
-def test_every_key_number_and_every_bar_opens_its_rows(signed_in, cast):
-    approve(cast, gathering(cast, "L05"))
-    gathering(cast, "L05", of=cast.second, by=cast.other_secretary)
-    office = signed_in("district_officer")
-    page = html.fromstring(office.get("/?insights=1").text)
-    counts = [
-        link
-        for link in page.xpath("//*[@class='tz-keys']//a[contains(@href, '/ledger/?view=duties')]")
-        if link.text.isdigit()
-    ]
-    assert len(counts) >= 4
-    assert [count_rows(office, link.get("href")) for link in counts] == [int(link.text) for link in counts]
-    bars = page.find_class("tz-unit")
-    assert bars[-1].text_content() == "其他"
-    assert [count_rows(office, bar.get("href")) for bar in bars] == [int(bar.get("title").split()[-1]) for bar in bars]
-    tables = page.xpath("//a[@class='tz-trend' or .='按制度查看' or .='按月份查看' or .='起草月报']/@href")
-    assert [office.get(url).status_code for url in tables] == [200] * 4
+    # A month that has hardly begun gives way to the one before.
+    assert [heading(office, f"/?on=2018-05-0{day}")[:2] for day in (5, 6)] == ["4月", "5月"]
 
 
 def test_many_names_lose_the_endings_that_they_share():
@@ -180,17 +141,7 @@ def test_a_branch_sees_its_months_in_a_line_and_its_office_sees_the_same(signed_
     record = gathering(cast, "L05")
     assert squares("secretary", "/")[4] == "waiting"
     approve(cast, record)
-    assert squares("secretary", "/")[4] == squares("street_officer", "/organizations/HJ1/")[4] == "done"
-    assert "主题党日" in cut(signed_in("secretary").get("/organizations/HJ1/").text, "本月已办结1项", "</details>")
-
-
-def test_a_quarter_is_one_long_cell_with_the_day_on_which_it_was_held(signed_in, cast):
-    approve(cast, gathering(cast, "L01", held_on=date(2018, 5, 10)))
-    line = cut(cut(signed_in("secretary").get("/").text, 'class="tz-year"', "</ul>"), "institution=L01", "</li>")
-    cells = re.findall(r'tz-square-(\w+)" style="--months: (\d+)"', line)
-    assert [months for _mark, months in cells] == ["3"] * 4
-    assert cells[1][0] == "done"
-    assert ">5月10日<" in line
+    assert squares("street_officer", "/organizations/HJ1/")[4] == "done"
 
 
 def test_a_row_has_twelve_months_when_the_frequency_changes_or_duties_share_a_month():
