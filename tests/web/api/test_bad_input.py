@@ -56,20 +56,21 @@ def test_signs_that_hide_or_control_are_refused_with_their_field(program, field)
         assert [(each["field"], each["code"]) for each in answer.json()["errors"]] == [(f"body.{field}", "text_sign")]
 
 
-@pytest.mark.parametrize("title", ["👨‍👩‍👧 学习", "𠮷田喆堃昇玥赟", "=1+1", "<b>粗</b>", "‘’“”", "ي学习"])
-def test_rare_signs_of_names_are_kept(program, title):
+def test_rare_signs_of_names_are_kept(program):
+    title = "=1+1 👨‍👩‍👧 𠮷田喆堃昇玥赟 <b>粗</b> ‘’“” ي学习"
     answer = program("recorder").post("activities", {"id": new(), **BODY, "title": title})
     assert answer.status_code == 201 and answer.json()["title"] == title
 
 
-@pytest.mark.parametrize("day", ["0001-01-01", "9999-12-31", "1066-10-14", "2018-05-19"])
-def test_days_of_other_centuries_are_refused_by_a_rule(program, day):
-    assert problem(program("recorder").post("activities", {"id": new(), **BODY, "held_on": day}))[0] == 422
+def test_days_of_other_centuries_are_refused_by_a_rule(program):
+    recorder = program("recorder")
+    for day in ["0001-01-01", "9999-12-31", "1066-10-14", "2018-05-19"]:
+        assert problem(recorder.post("activities", {"id": new(), **BODY, "held_on": day}))[0] == 422, day
 
 
-@pytest.mark.parametrize(
-    ("field", "value", "code"),
-    [
+def test_a_field_that_is_wrong_is_named(program):
+    recorder = program("recorder")
+    for field, value, code in [
         ("title", "长" * 301, "string_too_long"),
         ("institutions", [], "too_short"),
         ("held_on", "yesterday", "date_type"),
@@ -83,13 +84,11 @@ def test_days_of_other_centuries_are_refused_by_a_rule(program, day):
         ("ballots", [{"question": "?", "yes": 10**12}], "less_than_equal"),
         ("ballots", [{"question": "?", "yes": -1}], "greater_than_equal"),
         ("absences", [{"person_id": new(), "presence": "asleep"}], "literal_error"),
-    ],
-)
-def test_a_field_that_is_wrong_is_named(program, field, value, code):
-    answer = program("recorder").post("activities", {"id": new(), **BODY, field: value})
-    assert problem(answer) == (422, "api.shape")
-    assert [each["code"] for each in answer.json()["errors"]] == [code]
-    assert field in answer.json()["errors"][0]["field"]
+    ]:
+        answer = recorder.post("activities", {"id": new(), **BODY, field: value})
+        assert problem(answer) == (422, "api.shape")
+        assert [each["code"] for each in answer.json()["errors"]] == [code]
+        assert field in answer.json()["errors"][0]["field"]
 
 
 def test_a_note_of_ten_megabytes_is_refused_before_it_is_read(program):
@@ -136,9 +135,9 @@ def test_an_address_that_asks_something_else_is_refused(program):
         assert problem(recorder.get(f"organizations?{query}"))[0] == 422, query
 
 
-@pytest.mark.parametrize("where", ["points/entries?year=9999", "points/entries?year=1", "measures?period=9999-W53"])
-def test_years_that_no_calendar_has_fail_nowhere(program, where):
-    assert program("recorder").get(where).status_code in {200, 422}
+def test_years_that_no_calendar_has_fail_nowhere(program):
+    for where in ["points/entries?year=9999", "points/entries?year=1", "measures?period=9999-W53"]:
+        assert program("recorder").get(where).status_code in {200, 422}
 
 
 def test_a_path_with_a_control_sign_finds_nothing(program):
@@ -216,10 +215,7 @@ def test_a_session_reads_but_changes_only_with_the_token_of_a_page(cast):
     refused = browser.post("/api/v1/activities", body, content_type="application/json")
     assert problem(refused) == (403, "api.csrf")
     browser.get("/me/")
-    token = browser.get("/").cookies.get("csrftoken") or browser.cookies.get("csrftoken")
-    if token is None:
-        browser.get("/accounts/password/change/")
-        token = browser.cookies["csrftoken"]
+    token = browser.cookies["csrftoken"]
     sent = browser.post(
         "/api/v1/activities", body, content_type="application/json", headers={"X-CSRFToken": token.value}
     )

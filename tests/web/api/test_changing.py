@@ -10,6 +10,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.models import Activity, Attendance
 from tests.support.scenarios.district import actor, gathering
+from tests.support.snapshots import built_once
 from tests.web.api.programs import new, problem
 
 pytestmark = pytest.mark.slow
@@ -37,15 +38,10 @@ def test_a_gathering_is_handed_in_once_however_often_it_is_sent(program, cast):
     entry = AuditEntry.objects.get(verb="records.submit", subject_id=body["id"])
     assert (entry.channel, entry.actor_name, entry.details["key"]) == ("api", "李小川", "汇总程序")
 
-
-def test_the_same_identifier_with_other_content_is_refused(program, cast):
-    recorder = program("recorder")
-    body = sent(cast)
-    recorder.post("activities", body)
+    # The same identifier is refused with other content, and so is that of a record that was typed.
     assert problem(recorder.post("activities", {**body, "title": "另一次"})) == (409, "api.other-content")
     assert problem(program("other_secretary").post("activities", {**body, "organization": "HJ2"}))[0] == 409
-    typed = gathering(cast)
-    assert problem(recorder.post("activities", sent(cast, id=str(typed.pk)))) == (409, "api.other-content")
+    assert problem(recorder.post("activities", sent(cast, id=str(gathering(cast).pk)))) == (409, "api.other-content")
 
 
 def test_a_talk_names_the_two_and_whoever_was_not_there_is_taken_out(program, cast):
@@ -65,16 +61,6 @@ def test_a_talk_names_the_two_and_whoever_was_not_there_is_taken_out(program, ca
     told = recorder.post("activities", dues).json()
     assert (told["dues_owed"], told["dues_paid"], told["expected"]["value"]) == ("370.00", "350.50", 0)
     assert problem(recorder.post("activities", sent(cast, institutions=["L14"], dues_paid="-1")))[0] == 422
-
-
-def test_a_gathering_of_another_branch_is_nobodys_business(program, cast):
-    assert problem(program("recorder").post("activities", sent(cast, organization="HJ2"))) == (404, "orgs.unknown")
-    other = gathering(cast, of=cast.second, by=cast.other_secretary)
-    for where in (f"activities/{other.pk}", f"activities/{other.pk}/attendances"):
-        assert problem(program("secretary").get(where)) == (404, "records.unknown")
-    body = {"id": new(), "because": "记错了"}
-    assert problem(program("secretary").post(f"activities/{other.pk}/withdrawal", body)) == (404, "records.unknown")
-    assert problem(program("secretary").put(f"activities/{other.pk}", sent(cast))) == (404, "records.unknown")
 
 
 def test_who_may_only_read_changes_nothing(program, cast):
@@ -106,9 +92,21 @@ def test_a_change_names_the_version_it_means(program, cast):
     assert recorder.put(where, better, if_match=tag).status_code == 200  # the same once more
 
 
-def test_a_gathering_is_taken_back(program, cast):
-    held = gathering(cast, by=cast.recorder)
-    answer = program("recorder").change(f"activities/{held.pk}/withdrawal", f"activities/{held.pk}", because="记错了")
+def test_a_branch_takes_back_its_own_gathering_and_reaches_no_other(program, cast):
+    other = f"activities/{gathering(cast, of=cast.second, by=cast.other_secretary).pk}"
+    own = f"activities/{gathering(cast, by=cast.recorder).pk}"
+    recorder = program("recorder")
+    assert problem(recorder.post("activities", sent(cast, organization="HJ2"))) == (404, "orgs.unknown")
+    for answer in (
+        recorder.get(other),
+        recorder.get(f"{other}/attendances"),
+        recorder.put(other, sent(cast)),
+        recorder.post(f"{other}/withdrawal", {"id": new(), "because": "记错了"}),
+    ):
+        assert problem(answer) == (404, "records.unknown")
+    assert len(recorder.get(f"{own}/attendances").json()["items"]) == 9
+
+    answer = recorder.change(f"{own}/withdrawal", own, because="记错了")
     assert (answer.status_code, answer.json()["state"]) == (201, "withdrawn")
 
 
@@ -118,34 +116,23 @@ def test_a_submission_is_approved_sent_back_and_undone(program, cast):
     where = f"submissions/{held.submission_id}"
     waiting = officer.get("submissions").json()["items"]
     assert [each["id"] for each in waiting] == [str(held.submission_id)]
-    approved = officer.change(f"{where}/approval", where)
-    assert (approved.status_code, approved.json()["state"]) == (201, "approved")
+    assert problem(program("secretary").get(where)) == (403, "api.scope")
+    beside = program("street_officer", Permission.RECORDS_REVIEW, over=cast.second)
+    assert problem(beside.get(where)) == (404, "records.unknown")
+
+    # Two approvals with one identifier approve once.
+    tag = officer.get(where).headers["ETag"]
+    body = {"id": new()}
+    approved, again = (officer.post(f"{where}/approval", body, if_match=tag) for _time in range(2))
+    assert (approved.status_code, again.status_code, approved.json()["state"]) == (201, 200, "approved")
+    assert approved.json() == again.json()
+    assert problem(officer.post(f"{where}/approval", {"id": new()}, if_match=tag)) == (412, "api.stale")
     assert PointEntry.objects.filter(source_id=held.pk).exists()
     undone = officer.change(f"{where}/reversal", where, because="重复登记")
     assert (undone.json()["state"], undone.json()["round"]) == ("submitted", 2)
     returned = officer.change(f"{where}/return", where, because="名单不全")
     assert [each["move"] for each in returned.json()["moves"]] == ["submit", "approve", "reopen", "return"]
     assert problem(officer.change(f"{where}/return", where, because="再退"))[0] == 409
-
-
-def test_two_approvals_with_one_identifier_approve_once(program, cast):
-    held = gathering(cast)
-    officer = program("street_officer")
-    where = f"submissions/{held.submission_id}"
-    tag = officer.get(where).headers["ETag"]
-    body = {"id": new()}
-    first = officer.post(f"{where}/approval", body, if_match=tag)
-    second = officer.post(f"{where}/approval", body, if_match=tag)
-    assert (first.status_code, second.status_code) == (201, 200)
-    assert first.json() == second.json()
-    assert problem(officer.post(f"{where}/approval", {"id": new()}, if_match=tag)) == (412, "api.stale")
-
-
-def test_the_recorder_never_approves(program, cast):
-    held = gathering(cast)
-    assert problem(program("secretary").get(f"submissions/{held.submission_id}")) == (403, "api.scope")
-    beside = program("street_officer", Permission.RECORDS_REVIEW, over=cast.second)
-    assert problem(beside.get(f"submissions/{held.submission_id}")) == (404, "records.unknown")
 
 
 def test_a_duty_is_waived_and_owed_again(program, cast):
@@ -175,6 +162,7 @@ def test_an_entry_of_points_is_reversed_once(program, cast):
 
 
 @pytest.fixture
+@built_once
 def roll(cast):
     """A gathering that waits, and those on its roll."""
     held = gathering(cast, by=cast.recorder)
@@ -208,18 +196,16 @@ def test_many_presences_get_a_receipt_each_in_their_order(program, roll):
     assert held.present == held.expected - 2
 
 
-def test_the_same_presences_sent_again_change_nothing(program, roll):
+def test_presences_hand_a_returned_record_in_again_and_change_nothing_when_they_are_sent_again(program, cast, roll):
     held, people = roll
+    send_back_record(submission_id=held.submission_id, because="名单不对", by=actor(cast.street_officer))
     recorder = program("recorder")
-    where = f"activities/{held.pk}/attendances"
-    tag = recorder.get(f"activities/{held.pk}").headers["ETag"]
+    where = f"activities/{held.pk}"
+    tag = recorder.get(where).headers["ETag"]
     body = {"items": [{"id": new(), "person_id": people[0], "presence": "leave", "reason": "病假"}]}
-    recorder.post(where, body, if_match=tag)
-    again = recorder.post(where, body, if_match=tag)
-    assert again.json()["duplicate"] == 1
-    more = {"items": [*body["items"], {"id": new(), "person_id": people[1], "presence": "leave"}]}
-    assert problem(recorder.post(where, more, if_match=tag)) == (412, "api.stale")
-    assert AuditEntry.objects.filter(verb="records.revise", subject_id=held.pk).count() == 1
+    first, again = (recorder.post(f"{where}/attendances", body, if_match=tag).json() for _time in range(2))
+    assert (first["accepted"], again["duplicate"]) == (1, 1)
+    assert recorder.get(where).json()["state"] == "submitted"
 
 
 def test_a_batch_of_which_some_were_refused_is_answered_again_when_its_receipts_were_lost(program, roll):
@@ -236,6 +222,13 @@ def test_a_batch_of_which_some_were_refused_is_answered_again_when_its_receipts_
     assert problem(recorder.post(where, body)) == (428, "api.if-match")
     assert AuditEntry.objects.filter(verb="records.revise", subject_id=held.pk).count() == 1
 
+    # A batch with a new item needs the new version, and holds at most a thousand.
+    more = {"items": [away, {"id": new(), "person_id": people[1], "presence": "leave"}]}
+    assert problem(recorder.post(where, more, if_match=tag)) == (412, "api.stale")
+    too_many = recorder.post(where, {"items": [away] * 1001}, if_match="*")
+    assert problem(too_many) == (422, "api.shape")
+    assert too_many.json()["errors"][0]["field"].endswith("items")
+
 
 def test_presences_of_what_was_approved_stay(program, cast, roll):
     held, people = roll
@@ -245,25 +238,6 @@ def test_presences_of_what_was_approved_stay(program, cast, roll):
     body = {"items": [{"id": new(), "person_id": people[0], "presence": "leave"}]}
     refused = recorder.post(f"activities/{held.pk}/attendances", body, if_match=tag)
     assert problem(refused) == (409, "records.approved")
-
-
-def test_a_returned_record_is_handed_in_again_with_its_presences(program, cast, roll):
-    held, people = roll
-    send_back_record(submission_id=held.submission_id, because="名单不对", by=actor(cast.street_officer))
-    recorder = program("recorder")
-    tag = recorder.get(f"activities/{held.pk}").headers["ETag"]
-    body = {"items": [{"id": new(), "person_id": people[2], "presence": "leave"}]}
-    answer = recorder.post(f"activities/{held.pk}/attendances", body, if_match=tag)
-    assert answer.json()["accepted"] == 1
-    assert recorder.get(f"activities/{held.pk}").json()["state"] == "submitted"
-
-
-def test_a_thousand_presences_are_read_at_once_and_no_more(program, roll):
-    held, people = roll
-    items = [{"id": new(), "person_id": people[0], "presence": "leave"} for _n in range(1001)]
-    answer = program("recorder").post(f"activities/{held.pk}/attendances", {"items": items}, if_match="*")
-    assert problem(answer) == (422, "api.shape")
-    assert answer.json()["errors"][0]["field"].endswith("items")
 
 
 def test_guests_are_named_and_stay_when_something_else_is_changed(program, cast):

@@ -24,6 +24,11 @@ def send(program: Program, activity: str, content: bytes = TEXT, name: str = "�
 
 
 def test_a_file_is_kept_once_and_handed_in_with_its_record(program):
+    # A file is what its content says.
+    assert problem(send(program("recorder"), new(), b"MZ\0\0", "照片.jpg"))[0] == 422
+    assert problem(send(program("recorder"), new(), b"<html>", "说明.txt")) == (422, "evidence.kind")
+    assert not Evidence.objects.exists()
+
     recorder = program("recorder")
     activity = new()
     first = send(recorder, activity)
@@ -33,12 +38,6 @@ def test_a_file_is_kept_once_and_handed_in_with_its_record(program):
     made = recorder.post("activities", {"id": activity, "evidence": [first.json()["id"]], **body})
     assert [each["sha256"] for each in made.json()["evidence"]] == [first.json()["sha256"]]
     assert str(Evidence.objects.get().activity_id) == activity
-
-
-def test_a_file_is_what_its_content_says(program):
-    assert problem(send(program("recorder"), new(), b"MZ\0\0", "照片.jpg"))[0] == 422
-    assert problem(send(program("recorder"), new(), b"<html>", "说明.txt")) == (422, "evidence.kind")
-    assert not Evidence.objects.exists()
 
 
 def test_a_file_for_another_branch_or_its_record_is_refused(program, cast):

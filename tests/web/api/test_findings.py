@@ -107,7 +107,7 @@ def test_it_is_put_right_accepted_by_another_and_looked_at_again(program, findin
     assert acted(branch, finding, "progress", words="补记了3月")["state"] == "under-way"
     assert acted(branch, finding, "handing-in", words="已全部补记")["state"] == "handed-in"
     assert acted(branch, finding, "taking-back")["state"] == "under-way"
-    acted(branch, finding, "handing-in")
+    branch.post(f"findings/{finding}/handing-in", {"id": new()}, if_match="*")
     returned = acted(office, finding, "return", because="缺5月", due_on="2018-06-25")
     assert (returned["state"], returned["due_on"]) == ("returned", "2018-06-25")
     assert acted(office, finding, "reconsideration", because="看漏了")["state"] == "handed-in"
@@ -129,39 +129,38 @@ def test_time_help_and_points_come_from_the_office(program, finding, plan):
     early = office.change(f"findings/{finding}/deduction", f"findings/{finding}", clause="finding")
     assert problem(early)[0] == 422
     acted(office, finding, "help")
-    acted(branch, finding, "undertaking", **plan)
+    branch.post(f"findings/{finding}/undertaking", {"id": new(), **plan}, if_match="*")
     (entry,) = acted(office, finding, "deduction", clause="finding")["points"]
     assert office.get(entry).json()["amount"] < 0
     less = office.change(f"findings/{finding}/more-time", f"findings/{finding}", because="急", due_on="2018-06-01")
     assert problem(less) == (422, "findings.no-later")
 
 
-def test_nobody_answers_for_what_is_not_his_and_no_name_gets_out(program, cast, finding, plan):
+def test_each_side_takes_only_its_own_steps_and_no_name_gets_out(program, cast, finding, plan):
     where = f"findings/{finding}"
     stranger = cast.other_secretary.person
     refused = program("recorder").change(f"{where}/undertaking", where, **{**plan, "responsible": str(stranger.pk)})
     assert problem(refused) == (422, "findings.responsible")
     assert stranger.name not in refused.content.decode()
 
-
-def test_who_puts_it_right_does_not_accept_it_and_the_other_way_round(program, finding, plan):
-    where = f"findings/{finding}"
+    # Whoever puts it right does not accept it, and the other way round.
+    branch = program("recorder")
+    office = program("district_officer")
     said = {"id": new()}
-    assert problem(program("recorder").post(f"{where}/acceptance", said, if_match="*")) == (403, "api.scope")
-    assert problem(program("district_officer").post(f"{where}/taking-back", said)) == (403, "api.scope")
+    assert problem(branch.post(f"{where}/acceptance", said, if_match="*")) == (403, "api.scope")
+    assert problem(office.post(f"{where}/taking-back", said)) == (403, "api.scope")
     assert problem(program("street_officer").post(f"{where}/acceptance", said)) == (404, "findings.unknown")
     assert problem(program("other_secretary").post(f"{where}/handing-in", said)) == (404, "findings.unknown")
-    assert problem(program("recorder").post(f"{where}/handing-in", said)) == (428, "api.if-match")
-    unplanned = program("recorder").change(f"{where}/handing-in", where)
-    assert problem(unplanned) == (422, "findings.unplanned")
-    assert problem(program("district_officer").change(f"{where}/acceptance", where)) == (409, "findings.state")
+    assert problem(branch.post(f"{where}/handing-in", said)) == (428, "api.if-match")
+    assert problem(branch.post(f"{where}/handing-in", said, if_match="*")) == (422, "findings.unplanned")
+    assert problem(office.post(f"{where}/acceptance", said, if_match="*")) == (409, "findings.state")
 
 
 def test_a_letter_goes_out_is_read_answered_and_recalled(program, cast, finding, settings):
     settings.TODAY = date(2018, 6, 21)
     branch = program("recorder")
     office = program("district_officer")
-    acted(office, finding, "help")
+    office.post(f"findings/{finding}/help", {"id": new()}, if_match="*")
     said = {"rung": 1, "demand": "逐次补记表决结果", "due_on": "2018-07-05", "signer": str(cast.leader.person_id)}
     own = office.change(f"findings/{finding}/letters", f"findings/{finding}", **{**said, "signer": new()})
     assert problem(own) == (422, "letters.signer")

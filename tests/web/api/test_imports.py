@@ -29,18 +29,6 @@ def send(program: Program, content: bytes, kind: str = "district"):
     return program.send("POST", f"imports?{asked}", content, media="application/octet-stream")
 
 
-def test_a_list_is_previewed_and_applied(program):
-    officer = program("district_officer")
-    made = send(officer, ROWS.encode()).json()
-    assert (made["state"], made["added"], made["faults"]) == ("previewed", 1, [])
-    assert not Organization.objects.filter(placements__name="汇金社区第九支部").exists()
-    done = officer.post(f"imports/{made['id']}/application", {"id": new()}).json()
-    assert (done["state"], done["added"]) == ("applied", 1)
-    assert Organization.objects.get(placements__name="汇金社区第九支部").code == "410103010005-01"
-    again = officer.post(f"imports/{made['id']}/application", {"id": new()})
-    assert problem(again) == (422, "imports.begun")
-
-
 def test_a_program_imports_meetings_and_accepts_their_days_of_entry_by_a_request_of_its_own(program):
     officer = program("district_officer")
     rows = "支部,日期,类型,议题,录入日期\n汇金社区第一支部,2018-05-16,党课,讲宪法,2018-05-17\n".encode()
@@ -73,7 +61,7 @@ def test_what_is_wrong_is_told_by_row_and_a_recorder_imports_nothing(program):
     assert problem(send(program("recorder"), ROWS.encode()))[0] == 403
 
 
-def test_the_table_of_a_list_is_told_and_an_import_is_undone(program):
+def test_a_list_is_previewed_applied_and_undone(program):
     officer = program("district_officer")
     made = send(officer, ROWS.encode()).json()
     (table,) = made["tables"]
@@ -81,7 +69,14 @@ def test_the_table_of_a_list_is_told_and_an_import_is_undone(program):
         ("added", 2, "汇金社区第九支部")
     ]
     assert (made["changes"], made["left_out"], made["sums"]) == ([], [], [])
-    officer.post(f"imports/{made['id']}/application", {"id": new()})
+    assert (made["state"], made["added"], made["faults"]) == ("previewed", 1, [])
+    assert not Organization.objects.filter(placements__name="汇金社区第九支部").exists()
+
+    done = officer.post(f"imports/{made['id']}/application", {"id": new()}).json()
+    assert (done["state"], done["added"]) == ("applied", 1)
+    assert Organization.objects.get(placements__name="汇金社区第九支部").code == "410103010005-01"
+    assert problem(officer.post(f"imports/{made['id']}/application", {"id": new()})) == (422, "imports.begun")
+
     assert officer.post(f"imports/{made['id']}/undoing", {"id": new()}).json()["state"] == "undone"
     assert not Organization.objects.filter(placements__name="汇金社区第九支部").exists()
     assert problem(officer.post(f"imports/{made['id']}/undoing", {"id": new()})) == (422, "imports.no-undo")

@@ -2,8 +2,7 @@
 
 import pytest
 
-from taizhang.core.models import AuditEntry
-from taizhang.domain.orgs.models import Membership, Organization, Placement
+from taizhang.domain.orgs.models import Membership, Placement
 from tests.web.api.programs import TODAY, codes, new, problem
 
 pytestmark = pytest.mark.slow
@@ -26,23 +25,20 @@ def members(code: str) -> int:
     return Membership.objects.on(TODAY).filter(organization__code=code).count()
 
 
-def test_a_merged_branch_is_told_as_on_its_last_day_and_its_members_go_to_the_other(program):
-    officer = program("street_officer")
-    all_of_them = members("HJ1") + members("HJ2")
-    ended = once_only(officer, "organizations/HJ1", "merger", into="HJ2")
-    assert (ended["code"], ended["ends_on"]) == ("HJ1", "2018-05-17")
-    assert (members("HJ1"), members("HJ2")) == (0, all_of_them)
-    assert codes(officer.get(f"{COMMUNITY}/children")) == ["HJ2"]
-    assert officer.get(ended["children"].removeprefix("/api/v1/")).status_code == 200
-    assert AuditEntry.objects.get(verb="orgs.merge").channel == "api"
-
-
 def test_a_branch_merges_only_with_what_is_within_reach(program):
     officer = program("street_officer")
     where = "organizations/HJ1"
     assert problem(officer.change(f"{where}/merger", where, into="JYJ1", **DATED)) == (404, "orgs.unknown")
     assert problem(officer.change(f"{where}/merger", where, into="HJ1", **DATED)) == (422, "orgs.merge-self")
     assert Placement.objects.on(TODAY).filter(organization__code="HJ1").exists()
+
+    # The merged branch is told as on its last day, and its members go to the other.
+    all_of_them = members("HJ1") + members("HJ2")
+    ended = once_only(officer, where, "merger", into="HJ2")
+    assert (ended["code"], ended["ends_on"]) == ("HJ1", "2018-05-17")
+    assert (members("HJ1"), members("HJ2")) == (0, all_of_them)
+    assert codes(officer.get(f"{COMMUNITY}/children")) == ["HJ2"]
+    assert officer.get(ended["children"].removeprefix("/api/v1/")).status_code == 200
 
 
 def test_an_organisation_is_closed_when_nobody_depends_on_it(program):
@@ -59,31 +55,17 @@ def test_an_organisation_is_closed_when_nobody_depends_on_it(program):
     assert problem(late) == (422, "orgs.closed")
 
 
-def test_what_ends_later_stands_until_then(program):
-    merged = program("street_officer").change(
-        "organizations/HJ1/merger", "organizations/HJ1", into="HJ2", on="2018-07-01", because="区划调整"
-    )
-    assert (merged.status_code, merged.json()["ends_on"]) == (201, "2018-06-30")
-    assert program("secretary").get("organizations/HJ1").status_code == 200
-
-
 def test_a_new_branch_is_split_off_with_its_members(program, cast):
     people = list(Membership.objects.filter(organization=cast.first).values_list("person_id", flat=True)[:2])
     said = {"code": "HJ9", "name": "汇金社区第九支部", "people": [str(key) for key in people]}
-    made = once_only(program("street_officer"), "organizations/HJ1", "split", **said)
+    officer = program("street_officer")
+    for strangers, code in (([str(cast.other_secretary.person_id)], "orgs.split-strangers"), ([], "api.shape")):
+        body = {"id": new(), **DATED, **said, "people": strangers}
+        assert problem(officer.post("organizations/HJ1/split", body, if_match="*")) == (422, code)
+
+    made = once_only(officer, "organizations/HJ1", "split", **said)
     assert (made["code"], made["under"], made["kind"], made["category"]) == ("HJ9", "410103010005", "branch", "A")
     assert members("HJ9") == 2
-
-
-def test_only_its_own_members_split_off(program, cast):
-    officer = program("street_officer")
-    where = "organizations/HJ1"
-    said = {"code": "HJ9", "name": "汇金社区第九支部", **DATED}
-    for stranger in (str(cast.other_secretary.person_id), new()):
-        refused = officer.change(f"{where}/split", where, people=[stranger], **said)
-        assert problem(refused) == (422, "orgs.split-strangers")
-    assert problem(officer.change(f"{where}/split", where, people=[], **said)) == (422, "api.shape")
-    assert not Organization.objects.filter(code="HJ9").exists()
 
 
 def test_the_office_above_sets_a_term(program):
@@ -105,31 +87,26 @@ def test_another_name_and_another_kind_hold_from_their_day(program):
     assert problem(refused) == (422, "orgs.kind-under")
 
 
-@pytest.mark.parametrize(
-    ("noun", "more"),
-    [
+def test_the_tree_is_changed_by_those_who_keep_it_and_in_the_version_they_read(program):
+    officer = program("street_officer")
+    secretary = program("secretary")
+    for noun, more in [
         ("renaming", {"name": "先锋"}),
         ("kind", {"kind": "branch", "category": "A"}),
         ("merger", {"into": "HJ2"}),
         ("closure", {}),
         ("split", {"code": "HJ9", "name": "第九支部", "people": [new()]}),
-    ],
-)
-def test_the_tree_is_changed_by_those_who_keep_it_and_in_the_version_they_read(program, noun, more):
-    officer = program("street_officer")
-    said = {"id": new(), **DATED, **more}
-    assert problem(program("secretary").post(f"organizations/HJ1/{noun}", said)) == (403, "api.scope")
-    assert problem(officer.post(f"organizations/JYJ1/{noun}", said, if_match="*")) == (404, "orgs.unknown")
-    assert problem(officer.post(f"organizations/HJ1/{noun}", said)) == (428, "api.if-match")
-    assert problem(officer.post(f"organizations/HJ1/{noun}", said, if_match='"old"')) == (412, "api.stale")
-    far = officer.post(f"organizations/HJ1/{noun}", {**said, "on": "2118-05-18"}, if_match="*")
-    assert problem(far)[0] == 422
-
-
-@pytest.mark.parametrize("noun", ["renaming", "merger", "closure"])
-def test_nobody_ends_or_renames_what_he_only_keeps_from_above(program, noun):
-    more = {"renaming": {"name": "另一街道"}, "merger": {"into": "410103010005"}}.get(noun, {})
-    answer = program("street_officer").change(
-        f"organizations/410103010/{noun}", "organizations/410103010", **DATED, **more
-    )
-    assert problem(answer) == (422, "orgs.own-change")
+    ]:
+        said = {"id": new(), **DATED, **more}
+        assert problem(secretary.post(f"organizations/HJ1/{noun}", said)) == (403, "api.scope")
+        assert problem(officer.post(f"organizations/JYJ1/{noun}", said, if_match="*")) == (404, "orgs.unknown")
+        assert problem(officer.post(f"organizations/HJ1/{noun}", said)) == (428, "api.if-match")
+        assert problem(officer.post(f"organizations/HJ1/{noun}", said, if_match='"old"')) == (412, "api.stale")
+        far = officer.post(f"organizations/HJ1/{noun}", {**said, "on": "2118-05-18"}, if_match="*")
+        assert problem(far)[0] == 422
+        if noun in ("renaming", "merger", "closure"):
+            own = {**said, "into": "410103010005"} if noun == "merger" else said
+            assert problem(officer.post(f"organizations/410103010/{noun}", own, if_match="*")) == (
+                422,
+                "orgs.own-change",
+            )

@@ -96,6 +96,13 @@ def test_a_group_is_formed_joined_and_dissolved(program, cast):
     where = f"{BRANCH}/groups"
     person = str(cast.member.person_id)
     said = {"id": new(), "name": " 东院党小组 ", "leader": person, "starts_on": "2018-05-01"}
+    # The group of another branch is neither listed nor changed here.
+    neighbour = {"id": new(), "name": "西院党小组", "starts_on": "2018-05-01"}
+    [other] = told(program("other_secretary").post("organizations/HJ2/groups", neighbour))
+    for noun, body in (("members", {"people": [person]}), ("dissolution", {"on": FROM})):
+        answer = secretary.post(f"{where}/{other['id']}/{noun}", {"id": new(), **body}, if_match="*")
+        assert problem(answer) == (404, "orgs.unknown")
+
     [made] = done_once(secretary, where, said)
     assert (made["name"], made["leader"]["name"], made["members"]) == ("东院党小组", "王师傅", [])
     assert problem(secretary.post(where, {**said, "id": new()})) == (422, "orgs.group-name")
@@ -126,6 +133,8 @@ def test_an_office_is_closed_and_another_set_up(program):
     said = {"id": new(), "name": "党群工作办公室", "starts_on": FROM}
     assert problem(officer.post(where, said)) == (422, "orgs.second-office")
     [stands] = told(officer.get(where))
+    elsewhere = officer.post(f"{BRANCH}/offices/{stands['id']}/closure", {"id": new(), "on": FROM}, if_match="*")
+    assert elsewhere.status_code == 404
     assert ended_once(officer, where, stands["id"], "closure") == []
     assert [one["name"] for one in done_once(officer, where, said)] == ["党群工作办公室"]
     assert problem(officer.post(f"{BRANCH}/offices", {**said, "id": new()})) == (422, "orgs.no-office")
@@ -135,18 +144,19 @@ def test_a_person_is_exempted_by_whoever_sends_it_and_expected_again(program, ca
     secretary = program("secretary")
     where = f"people/{cast.member.person_id}/exemptions"
     said = {"id": new(), "ground": "article_23", "starts_on": "2018-05-01", "ends_on": "2018-12-31"}
+    assert problem(program("recorder").post(where, said)) == (403, "api.scope")
+    assert problem(secretary.post(f"people/{cast.other_secretary.person_id}/exemptions", said)) == (
+        404,
+        "people.unknown",
+    )
+    [another] = told(secretary.post(f"people/{cast.recorder.person_id}/exemptions", {**said, "id": new()}))
+    assert (
+        secretary.post(f"{where}/{another['id']}/lifting", {"id": new(), "on": FROM}, if_match="*").status_code == 404
+    )
+
     [made] = done_once(secretary, where, said)
     assert (made["ground"], made["approved_by"], made["ends_on"]) == ("article_23", "周建华", "2018-12-31")
     assert secretary.get(f"people/{cast.member.person_id}").json()["exempt"]
     assert problem(secretary.post(where, {**said, "id": new()})) == (422, "orgs.exempt-already")
     assert ended_once(secretary, where, made["id"], "lifting") == []
     assert told(secretary.get(f"{where}?on=2018-05-17"))[0]["ends_on"] == "2018-05-17"
-
-
-@pytest.mark.parametrize(
-    ("part", "refusal"), [("recorder", (403, "api.scope")), ("secretary", (404, "people.unknown"))]
-)
-def test_exempting_is_for_who_keeps_the_register_there(program, cast, part, refusal):
-    said = {"id": new(), "ground": "abroad", "starts_on": FROM}
-    where = f"people/{cast.other_secretary.person_id}/exemptions"
-    assert problem(program(part).post(where, said)) == refusal

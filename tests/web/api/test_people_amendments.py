@@ -65,25 +65,22 @@ def test_a_number_is_corrected_by_the_rules_of_numbers(program, member, cast, se
     assert problem(taken) == (422, "orgs.id-of-another")
 
 
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
+def test_a_wrong_correction_changes_nothing(program, member):
+    where, person = member
+    secretary = program("secretary")
+    for changes, code in [
         ({"name": ""}, "orgs.wrong-value"),
         ({"joined_on": "2018-12-31"}, "orgs.day"),
         ({"because": "长" * 201}, "orgs.reason"),
         ({"because": ""}, "api.shape"),
         ({"ethnicity": "00"}, "api.shape"),
         ({"standing": "formal"}, "api.shape"),
-    ],
-)
-def test_a_wrong_correction_changes_nothing(program, member, changes, code):
-    where, person = member
-    answer = program("secretary").change(
-        f"{where}/amendment", where, **{"because": "登记有误", "job": "电工", **changes}
-    )
-    assert problem(answer) == (422, code)
-    person.refresh_from_db()
-    assert person.job == ""
+    ]:
+        body = {"id": new(), "because": "登记有误", "job": "电工", **changes}
+        answer = secretary.post(f"{where}/amendment", body, if_match="*")
+        assert problem(answer) == (422, code)
+        person.refresh_from_db()
+        assert person.job == ""
 
 
 def test_a_probationary_member_is_confirmed_after_a_year(program):
@@ -99,16 +96,17 @@ def test_a_probationary_member_is_confirmed_after_a_year(program):
 def test_who_leaves_the_register_belongs_nowhere(program, member):
     where, person = member
     made = once_only(program("secretary"), where, "departure", on="2018-05-18", because="迁出本区")
-    assert made["memberships"][0]["ends_on"] == "2018-05-17"
+    assert (made["ending"], made["ended_on"]) == ("unstated", "2018-05-18")
+    assert [(each["ends_on"], each["ending"]) for each in made["memberships"]] == [("2018-05-17", "unstated")]
     assert not Membership.objects.on(TODAY).filter(person=person).exists()
 
 
-@pytest.mark.parametrize("noun", ["amendment", "confirmation", "departure"])
-def test_people_are_changed_by_those_who_keep_the_register_there(program, cast, noun):
-    said = {"id": new(), **({} if noun == "amendment" else {"on": "2018-05-18"})}
-    said |= {} if noun == "confirmation" else {"because": "登记有误"}
-    where = f"people/{cast.member.person_id}/{noun}"
-    there = f"people/{cast.other_secretary.person_id}/{noun}"
-    assert problem(program("recorder").post(where, said)) == (403, "api.scope")
-    assert problem(program("secretary").post(there, said, if_match="*")) == (404, "people.unknown")
-    assert problem(program("secretary").post(where, said)) == (428, "api.if-match")
+def test_people_are_changed_by_those_who_keep_the_register_there(program, cast):
+    for noun in ["amendment", "confirmation", "departure"]:
+        said = {"id": new(), **({} if noun == "amendment" else {"on": "2018-05-18"})}
+        said |= {} if noun == "confirmation" else {"because": "登记有误"}
+        where = f"people/{cast.member.person_id}/{noun}"
+        there = f"people/{cast.other_secretary.person_id}/{noun}"
+        assert problem(program("recorder").post(where, said)) == (403, "api.scope")
+        assert problem(program("secretary").post(there, said, if_match="*")) == (404, "people.unknown")
+        assert problem(program("secretary").post(where, said)) == (428, "api.if-match")

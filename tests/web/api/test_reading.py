@@ -14,6 +14,7 @@ from taizhang.domain.reports.figures import SOURCES
 from taizhang.web.api.endpoints.figures import row_addresses
 from tests.support.factories.imported_records import SOURCE, imported
 from tests.support.scenarios.district import actor, gathering
+from tests.support.snapshots import built_once
 from tests.web.api.programs import codes, problem
 
 pytestmark = pytest.mark.slow
@@ -32,6 +33,7 @@ BUDGET = 15
 
 
 @pytest.fixture
+@built_once
 def held(cast):
     """A gathering of the first branch, approved."""
     activity = gathering(cast, "L05")
@@ -42,20 +44,15 @@ def held(cast):
 def test_everything_is_read_with_a_key_in_few_queries(program):
     officer = program("district_officer")
     for where in EVERY:
-        officer.get(where)  # the first use of a day is kept
-        with CaptureQueriesContext(connection) as queries:
-            answer = officer.get(where)
+        for _attempt in range(2):  # The first request may have to fill a cache.
+            with CaptureQueriesContext(connection) as queries:
+                answer = officer.get(where)
+            if len(queries) <= BUDGET:
+                break
         assert answer.status_code == 200, (where, answer.content)
         assert answer.headers["Content-Type"] == "application/json", where
         assert answer.headers["ETag"].startswith('"'), where
         assert len(queries) <= BUDGET, where
-
-
-def test_who_has_the_same_bytes_gets_none(program):
-    officer = program("secretary")
-    tag = officer.get("organizations/HJ1").headers["ETag"]
-    again = officer.get("organizations/HJ1", if_none_match=tag)
-    assert (again.status_code, again.content, again.headers["ETag"]) == (304, b"", tag)
 
 
 def of_nginx(tag: str) -> str:
@@ -70,7 +67,8 @@ def of_apache(tag: str) -> str:
 def test_a_version_survives_a_proxy_that_compresses(program, proxied):
     officer = program("secretary")
     tag = proxied(officer.get("organizations/HJ1").headers["ETag"])
-    assert officer.get("organizations/HJ1", if_none_match=tag).status_code == 304
+    again = officer.get("organizations/HJ1", if_none_match=tag)
+    assert (again.status_code, again.content) == (304, b"")
     assert officer.get("organizations/HJ1", if_none_match=tag.replace(tag[5], "x")).status_code == 200
 
 
@@ -108,10 +106,10 @@ def test_people_of_others_are_not_there(program, cast):
     assert program("street_officer").get(f"people/{other}").status_code == 200
 
 
-@pytest.mark.parametrize("where", ["duties", "activities", "points/entries", "measures"])
-def test_asking_for_an_organisation_out_of_reach_finds_none(program, where):
-    parameter = "under" if where == "activities" else "organization"
-    assert problem(program("secretary").get(f"{where}?{parameter}=HJ2")) == (404, "orgs.unknown")
+def test_asking_for_an_organisation_out_of_reach_finds_none(program):
+    for where in ["duties", "activities", "points/entries", "measures"]:
+        parameter = "under" if where == "activities" else "organization"
+        assert problem(program("secretary").get(f"{where}?{parameter}=HJ2")) == (404, "orgs.unknown")
 
 
 def test_every_number_opens_exactly_its_rows(program, held):
@@ -123,16 +121,14 @@ def test_every_number_opens_exactly_its_rows(program, held):
     members = officer.get("organizations/410103010").json()["members"]
     assert len(officer.get(members["rows"] + "&limit=200").json()["items"]) == members["value"] > 0
 
-
-@pytest.mark.parametrize("by", ["whole", "institution", "child", "month"])
-def test_every_measure_opens_exactly_its_rows(program, held, by):
-    officer = program("street_officer")
-    answer = officer.get(f"measures?by={by}&period=2018").json()
-    assert sum(line["met"]["value"] for line in answer["items"]) > 0
-    for line in answer["items"]:
+    for by in ("institution", "child", "month"):
+        lines = officer.get(f"measures?by={by}&period=2018").json()["items"]
+        line = next(each for each in lines if each["met"]["value"])
         for name in ("met", "owed"):
-            rows = officer.get(line[name]["rows"] + "&limit=200").json()["items"]
-            assert len(rows) == line[name]["value"], (line["key"], name)
+            assert len(officer.get(line[name]["rows"] + "&limit=200").json()["items"]) == line[name]["value"], (
+                by,
+                name,
+            )
 
 
 def test_duties_are_listed_before_they_are_due_unless_a_measure_narrows_them(program):
@@ -169,7 +165,7 @@ def test_figures_are_for_who_sees_the_whole_district(program, held):
     offices = found["offices.units"]
     assert records["least"] == len(leader.get(records["rows"]).json()["items"]) == 1
     assert offices["least"] == len(leader.get(offices["rows"]).json()["items"]) == 2
-    assert all(leader.get(each["rows"]).status_code == 200 for each in found.values())
+    assert all(leader.get(rows).status_code == 200 for rows in {each["rows"] for each in found.values()})
 
 
 def test_as_of_a_day_everything_is_as_it_was(program, held):

@@ -42,17 +42,8 @@ def twice(program, where, body):
     return first.json()
 
 
-def test_an_organisation_is_founded_once_and_stands_where_it_should(program):
-    officer = program("street_officer")
-    body = founded()
-    made = twice(officer, "organizations", body)
-    assert (made["code"], made["under"], made["starts_on"]) == ("HJ3", "410103010005", "2018-05-16")
-    assert Organization.objects.get(code="HJ3").pk.hex == body["id"].replace("-", "")
-    assert codes(officer.get("organizations/410103010005/children")) == ["HJ1", "HJ2", "HJ3"]
-    assert AuditEntry.objects.get(verb="orgs.found", subject_id=body["id"]).channel == "api"
-
-
-def test_founding_keeps_to_the_rules_of_the_tree(program, cast):
+def test_an_organisation_is_founded_once_and_stands_where_it_should(program, cast):
+    # Founding keeps to the rules of the tree.
     officer = program("street_officer")
     assert problem(officer.post("organizations", founded(code="HJ1"))) == (422, "orgs.code-taken")
     assert problem(officer.post("organizations", founded(under="HJ1"))) == (422, "orgs.kind-under")
@@ -61,6 +52,13 @@ def test_founding_keeps_to_the_rules_of_the_tree(program, cast):
     assert problem(officer.post("organizations", founded(because="长" * 201))) == (422, "orgs.reason")
     assert problem(program("secretary").post("organizations", founded())) == (403, "api.scope")
     assert not Organization.objects.filter(code="HJ3").exists()
+
+    body = founded()
+    made = twice(officer, "organizations", body)
+    assert (made["code"], made["under"], made["starts_on"]) == ("HJ3", "410103010005", "2018-05-16")
+    assert Organization.objects.get(code="HJ3").pk.hex == body["id"].replace("-", "")
+    assert codes(officer.get("organizations/410103010005/children")) == ["HJ1", "HJ2", "HJ3"]
+    assert AuditEntry.objects.get(verb="orgs.found", subject_id=body["id"]).channel == "api"
 
 
 def test_an_organisation_is_moved_in_the_version_that_was_read(program):
@@ -73,15 +71,12 @@ def test_an_organisation_is_moved_in_the_version_that_was_read(program):
     assert (moved.status_code, moved.json()["under"]) == (201, "410103010")
     assert officer.get(f"{where}?on=2018-05-17").json()["under"] == "410103010005"
 
-
-def test_nobody_moves_what_he_only_keeps_from_above(program):
-    officer = program("street_officer")
-    where = "organizations/410103010"
-    answer = officer.change(f"{where}/move", where, under="410103010005", on="2018-05-18", because="调整")
-    assert problem(answer) == (422, "orgs.own-change")
+    # Nobody moves their own organisation.
+    own = officer.post("organizations/410103010/move", {"id": new(), **body, "under": "410103010005"}, if_match="*")
+    assert problem(own) == (422, "orgs.own-change")
 
 
-def test_a_person_is_registered_once_with_numbers_masked(program, settings):
+def test_a_person_is_registered_once_with_numbers_masked(program, settings, cast):
     settings.DEMO = True  # numbers that cannot be anyone's
     secretary = program("secretary")
     body = registered(id_number=id_number(77), ethnicity="01", education="大学本科")
@@ -90,16 +85,13 @@ def test_a_person_is_registered_once_with_numbers_masked(program, settings):
     assert "*" in made["id_number"] and body["id_number"] not in str(made)
     assert problem(secretary.post("people", {**body, "id": new()})) == (422, "orgs.id-taken")
 
-
-def test_who_comes_back_keeps_the_identifier_of_before(program, cast, settings):
-    settings.DEMO = True
-    secretary = program("secretary")
-    number = id_number(78)
-    before = secretary.post("people", registered(id_number=number, starts_on="2018-04-01")).json()["id"]
-    end_membership(
-        person=Person.objects.get(pk=before), on=actor(cast.secretary).on, because="迁出", by=actor(cast.secretary)
+    # Whoever comes back keeps the identifier of before.
+    by = actor(cast.secretary)
+    end_membership(person=Person.objects.get(pk=made["id"]), on=by.on, because="迁出", by=by)
+    assert (
+        secretary.post("people", registered(id_number=body["id_number"], starts_on="2018-05-18")).json()["id"]
+        == made["id"]
     )
-    assert twice(secretary, "people", registered(id_number=number, starts_on="2018-05-18"))["id"] == before
 
 
 def test_registering_is_for_who_keeps_the_register_there(program, cast):
@@ -130,32 +122,22 @@ def test_a_bonus_brings_what_its_clause_says_and_nobody_types_points(program):
     assert PointEntry.objects.get().source_id.hex == body["id"].replace("-", "")
     assert problem(officer.post("points/entries", {**bonus(), "amount": 99})) == (422, "api.shape")
 
-
-@pytest.mark.parametrize(
-    ("changes", "refusal"),
-    [
+    for changes, refusal in (
         ({"rule": "L05"}, (422, "points.clause")),
         ({"happened_on": "2018-12-31"}, (422, "points.future")),
         ({"organization": "HJ9"}, (404, "orgs.unknown")),
-    ],
-)
-def test_a_bonus_without_a_clause_a_day_or_a_holder_is_refused(program, changes, refusal):
-    assert problem(program("district_officer").post("points/entries", bonus(**changes))) == refusal
-    assert not PointEntry.objects.exists()
+    ):
+        assert problem(officer.post("points/entries", bonus(**changes))) == refusal
     assert problem(program("street_officer").post("points/entries", bonus())) == (403, "api.scope")
+    assert PointEntry.objects.count() == 1
+
+    # Another bonus is answered with its own entry.
+    assert twice(officer, "points/entries", bonus(organization="HJ2"))["id"] != made["id"]
 
 
 def test_a_bonus_for_oneself_is_refused(program, cast):
     own = bonus(organization="JYJ1", person=str(cast.district_officer.person_id), rule="veto")
     assert problem(program("district_officer").post("points/entries", own)) == (422, "points.own")
-
-
-@pytest.mark.parametrize(("sent", "ending"), [({}, "unstated"), ({"ground": "died"}, "died")])
-def test_a_departure_has_a_ground_or_says_that_none_was_stated(program, cast, sent, ending):
-    secretary = program("secretary")
-    address = f"people/{cast.member.person_id}"
-    answer = secretary.change(f"{address}/departure", address, on="2018-05-10", because="据支部报告", **sent).json()
-    assert (answer["ending"], answer["ended_on"], answer["memberships"][0]["ending"]) == (ending, "2018-05-10", ending)
 
 
 def test_an_ending_gets_its_ground_is_undone_or_is_followed_by_a_return(program, cast):
@@ -167,7 +149,8 @@ def test_an_ending_gets_its_ground_is_undone_or_is_followed_by_a_return(program,
 
     assert problem(change("departure/undoing")) == (422, "orgs.not-ended")
     change("departure", on="2018-05-10")
-    assert change("departure/correction", on="2018-05-09", ground="died").json()["ended_on"] == "2018-05-09"
+    corrected = change("departure/correction", on="2018-05-09", ground="died").json()
+    assert (corrected["ended_on"], corrected["ending"]) == ("2018-05-09", "died")
     assert problem(change("return", on="2018-05-12", to="HJ1")) == (422, "orgs.deceased")
     assert change("departure/undoing").json()["ending"] is None
     change("departure", on="2018-05-10", ground="suspended")

@@ -34,23 +34,10 @@ def acted(program, where: str, noun: str, **body):
     return first.json()
 
 
-def test_a_period_is_told_once_however_often_a_report_is_asked_for(program):
+def test_a_period_is_told_once_and_a_draft_that_was_thrown_away_does_not_come_back(program):
     officer = program("street_officer")
     body = {"id": new(), **APRIL}
-    first = officer.post("reports", body)
-    second = officer.post("reports", body)
-    assert (first.status_code, second.status_code) == (201, 200)
-    assert first.json() == second.json()
-    other = officer.post("reports", {**body, "id": new()})
-    assert (other.status_code, other.json()["id"]) == (200, first.json()["id"])
-    assert problem(officer.post("reports", {**body, "period": "2018-M03"})) == (409, "api.other-content")
-    line = officer.get("reports").json()["items"][0]
-    assert line.items() <= first.json().items()
-
-
-@pytest.mark.parametrize(
-    ("changes", "refusal"),
-    [
+    for changes, refusal in (
         ({"period": "2018-M06"}, (422, "reports.not-over")),
         ({"period": "2018-Q1"}, (422, "reports.period")),
         ({"period": "May"}, (422, "periods.unreadable")),
@@ -58,11 +45,32 @@ def test_a_period_is_told_once_however_often_a_report_is_asked_for(program):
         ({"kind": "policy", "subject": "长" * 121}, (422, "api.shape")),
         ({"organization": "HJ1"}, (422, "reports.not-own")),
         ({"organization": "JYJ"}, (404, "orgs.unknown")),
-    ],
-)
-def test_what_cannot_be_told_is_refused_in_a_sentence(program, changes, refusal):
-    assert problem(program("street_officer").post("reports", {"id": new(), **APRIL, **changes})) == refusal
-    assert problem(program("secretary").post("reports", {"id": new(), **APRIL})) == (403, "api.scope")
+    ):
+        assert problem(officer.post("reports", body | changes)) == refusal
+    assert problem(program("secretary").post("reports", body)) == (403, "api.scope")
+    assert not Report.objects.exists()
+
+    first = officer.post("reports", body)
+    second = officer.post("reports", body)
+    assert (first.status_code, second.status_code) == (201, 200)
+    assert first.json() == second.json()
+    other = officer.post("reports", {**body, "id": new()})
+    assert (other.status_code, other.json()["id"]) == (200, first.json()["id"])
+    assert problem(officer.post("reports", {**body, "period": "2018-M03"})) == (409, "api.other-content")
+    [line] = officer.get("reports").json()["items"]
+    assert line.items() <= first.json().items()
+    assert officer.get("reports?year=2018").json()["items"] == []  # The year is that of the number.
+
+    where = f"reports/{line['id']}"
+    removal = {"id": new()}
+    results = [officer.post(f"{where}/removal", removal, if_match="*").json()["result"] for _time in range(2)]
+    assert results == ["accepted", "duplicate"]
+    for answer in (
+        officer.get(where),
+        officer.post(f"{where}/removal", {"id": new()}, if_match="*"),
+        officer.post("reports", body),
+    ):
+        assert problem(answer) == (404, "reports.unknown")
     assert not Report.objects.exists()
 
 
@@ -83,75 +91,60 @@ def test_words_are_changed_in_the_version_that_was_read_and_numbers_stay_fields(
     assert problem(mistyped)[0] == 422 and "duties.owing" in mistyped.json()["detail"]
 
 
-def test_it_is_checked_by_another_signed_issued_and_recalled(program, draft):
+def step(program, where: str, noun: str, **body):
+    """Take a step of a report once, in whichever version."""
+    answer = program.post(f"{where}/{noun}", {"id": new(), **body}, if_match="*")
+    assert answer.status_code == 201, (noun, answer.content)
+    return answer.json()
+
+
+def test_it_is_checked_by_another_signed_issued_renumbered_recalled_and_corrected(program, draft):
     writer = program("street_officer")
     other = program("district_officer")
     leader = program("leader")
-    assert problem(writer.change(f"{draft}/approval", draft)) == (422, "reports.own-hand")
-    assert problem(leader.change(f"{draft}/signature", draft)) == (409, "workflow.impossible")
-    assert acted(other, draft, "approval")["state"] == "checked"
-    assert acted(other, draft, "return", because="缺一个支部")["state"] == "draft"
-    acted(writer, draft, "renewal")
-    acted(other, draft, "approval")
-    assert problem(program("secretary").get(draft)) == (404, "reports.unknown")
-    signed = acted(leader, draft, "signature")
-    assert (signed["state"], signed["number"]) == ("signed", 1)
-    issued = acted(writer, draft, "issue", posts=["secretary"])
-    assert (issued["state"], issued["people"]) == ("issued", 2)
-    assert program("secretary").get(draft).status_code == 200
-    recalled = acted(leader, draft, "recall", because="漏了一个支部")
-    assert [move["move"] for move in recalled["moves"]][-3:] == ["sign", "issue", "recall"]
-    corrected = acted(writer, draft, "correction")
-    assert (corrected["state"], corrected["corrects"]) == ("draft", recalled["href"])
+    secretary = program("secretary")
+    assert problem(writer.post(f"{draft}/approval", {"id": new()}, if_match="*")) == (422, "reports.own-hand")
+    assert problem(leader.post(f"{draft}/signature", {"id": new()}, if_match="*")) == (409, "workflow.impossible")
 
-
-def test_a_program_enters_the_copies_and_the_number_and_corrects_the_number(program, draft):
-    writer = program("street_officer")
-    leader = program("leader")
-    acted(writer, draft, "addressing", copies_to="区委组织部")
-    assert acted(writer, draft, "addressing")["copies_to"] == "区委组织部"
-    acted(program("district_officer"), draft, "approval")
+    assert step(other, draft, "approval")["state"] == "checked"
+    assert step(other, draft, "return", because="缺一个支部")["state"] == "draft"
+    assert step(writer, draft, "renewal")["state"] == "draft"
+    step(writer, draft, "addressing", copies_to="区委组织部")
+    assert step(writer, draft, "addressing")["copies_to"] == "区委组织部"
+    step(other, draft, "approval")
     signed = acted(leader, draft, "signature", document_number="５０")
-    assert (signed["number"], signed["document_number"]) == (1, "第50期")
-    acted(writer, draft, "issue")
+    assert (signed["state"], signed["number"], signed["document_number"]) == ("signed", 1, "第50期")
+
+    # Recipients read it only once it is issued.
+    assert problem(secretary.get(draft)) == (404, "reports.unknown")
+    issued = step(writer, draft, "issue", posts=["secretary"])
+    assert (issued["state"], issued["people"]) == ("issued", 2)
+    assert secretary.get(draft).status_code == 200
+
+    # Another number makes a copy and recalls the original.
     copy = acted(leader, draft, "renumbering", document_number="5")
     assert (copy["state"], copy["document_number"], copy["corrects"]) == ("signed", "第5期", signed["href"])
     assert (copy["text"], copy["copies_to"], copy["changed_numbers"]) == (signed["text"], "区委组织部", 0)
     assert leader.get(draft).json()["state"] == "recalled"
-    assert acted(writer, f"reports/{copy['id']}", "issue")["state"] == "issued"
+
+    where = f"reports/{copy['id']}"
+    step(writer, where, "issue")
+    recalled = step(leader, where, "recall", because="漏了一个支部")
+    assert [move["move"] for move in recalled["moves"]][-2:] == ["issue", "recall"]
+    corrected = step(writer, where, "correction")
+    assert (corrected["state"], corrected["corrects"]) == ("draft", recalled["href"])
 
 
-def test_the_year_of_the_list_is_that_of_the_number(program, draft):
-    assert program("street_officer").get("reports?year=2018").json()["items"] == []
-    assert len(program("street_officer").get("reports").json()["items"]) == 1
-
-
-def test_what_was_thrown_away_does_not_come_back_when_an_old_request_does(program):
-    officer = program("street_officer")
-    body = {"id": new(), **APRIL}
-    where = f"reports/{officer.post('reports', body).json()['id']}"
-    assert officer.change(f"{where}/removal", where).status_code == 200
-    assert problem(officer.post("reports", body)) == (404, "reports.unknown")
-    assert not Report.objects.exists()
-
-
-def test_a_draft_is_thrown_away_once(program, draft):
-    officer = program("street_officer")
-    body = {"id": new()}
-    tag = officer.get(draft).headers["ETag"]
-    results = [officer.post(f"{draft}/removal", body, if_match=tag).json()["result"] for _time in range(2)]
-    assert results == ["accepted", "duplicate"]
-    assert problem(officer.get(draft)) == (404, "reports.unknown")
-    assert problem(officer.post(f"{draft}/removal", {"id": new()}, if_match=tag)) == (404, "reports.unknown")
-
-
-@pytest.mark.parametrize("noun", ["approval", "return", "signature", "issue", "recall", "renewal", "removal"])
-def test_who_neither_writes_nor_signs_changes_no_report(program, draft, noun):
-    body = {"id": new(), **({"because": "有误"} if noun in ("return", "recall") else {})}
-    assert problem(program("secretary").post(f"{draft}/{noun}", body)) == (403, "api.scope")
-    assert problem(program("district_officer").post(f"{draft}/{noun}", body)) == (428, "api.if-match")
-    if noun not in ("signature", "recall"):
-        assert problem(program("leader").post(f"{draft}/{noun}", body)) == (403, "api.scope")
+def test_who_neither_writes_nor_signs_changes_no_report(program, draft):
+    secretary = program("secretary")
+    officer = program("district_officer")
+    leader = program("leader")
+    for noun in ("approval", "return", "signature", "issue", "recall", "renewal", "removal"):
+        body = {"id": new(), **({"because": "有误"} if noun in ("return", "recall") else {})}
+        assert problem(secretary.post(f"{draft}/{noun}", body)) == (403, "api.scope")
+        assert problem(officer.post(f"{draft}/{noun}", body)) == (428, "api.if-match")
+        if noun not in ("signature", "recall"):
+            assert problem(leader.post(f"{draft}/{noun}", body)) == (403, "api.scope")
 
 
 def test_key_items_are_entered_into_a_list_and_taken_out(program, draft):
@@ -170,7 +163,7 @@ def test_key_items_are_entered_into_a_list_and_taken_out(program, draft):
         ({"organization": "HJ1"}, (422, "reports.item-lead")),  # its community leads, and shares the work out
         ({"organization": "410103"}, (404, "orgs.unknown")),
     ):
-        assert problem(officer.change(f"{where}/items", where, **{**ITEM, **changes})) == refusal
+        assert problem(officer.post(f"{where}/items", {"id": new(), **ITEM, **changes}, if_match="*")) == refusal
     assert problem(officer.change(f"{draft}/items", draft, **ITEM)) == (422, "reports.no-items")
     assert problem(program("secretary").post(f"{where}/items", {"id": new(), **ITEM})) == (403, "api.scope")
     assert acted(officer, where, f"items/{entered['id']}/removal")["key_items"] == []

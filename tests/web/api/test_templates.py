@@ -19,7 +19,25 @@ def used(program) -> tuple[str, int | None]:
 
 
 def test_words_are_sent_once_tried_published_and_withdrawn(program):
+    # Words that cannot be used are refused.
     officer = program("street_officer")
+    for changes, refusal in (
+        ({"text": "完成{{duties.mett}}项。"}, (422, "reports.unknown-field")),
+        ({"organization": "410103"}, (404, "orgs.unknown")),
+        ({"organization": "HJ1"}, (422, "reports.not-own")),
+    ):
+        assert problem(officer.post(KIND, {"id": new(), **WORDS, **changes})) == refusal
+    assert not Template.objects.exists()
+
+    # The draft of another office is neither found nor listed.
+    key = new()
+    above = f"templates/versions/{key}"
+    district = program("district_officer")
+    district.post(KIND, {"id": key, **WORDS, "organization": "410103"})
+    assert problem(officer.post(f"{above}/publication", {"id": new()})) == (404, "templates.unknown")
+    assert problem(program("secretary").get(above)) == (403, "api.scope")
+    assert problem(district.post(f"{above}/publication", {"id": new()}, if_match='"old"')) == (412, "api.stale")
+
     body = {"id": new(), **WORDS}
     first = officer.post(KIND, body)
     second = officer.post(KIND, body)
@@ -45,26 +63,3 @@ def test_words_as_they_are_read_can_be_sent_back_with_their_tables(program):
     assert said["tables"] and said["tables"][0] in said["text"]
     sent = officer.post(KIND, {"id": new(), "organization": OFFICE, "title": said["title"], "text": said["text"]})
     assert sent.json()["wording"] == said
-
-
-@pytest.mark.parametrize(
-    ("changes", "refusal"),
-    [
-        ({"text": "完成{{duties.mett}}项。"}, (422, "reports.unknown-field")),
-        ({"organization": "410103"}, (404, "orgs.unknown")),
-        ({"organization": "HJ1"}, (422, "reports.not-own")),
-    ],
-)
-def test_words_that_cannot_be_used_are_refused(program, changes, refusal):
-    assert problem(program("street_officer").post(KIND, {"id": new(), **WORDS, **changes})) == refusal
-    assert not Template.objects.exists()
-
-
-def test_nobody_publishes_the_words_of_others_or_an_older_version(program):
-    key = new()
-    where = f"templates/versions/{key}"
-    program("district_officer").post(KIND, {"id": key, **WORDS, "organization": "410103"})
-    assert problem(program("street_officer").post(f"{where}/publication", {"id": new()})) == (404, "templates.unknown")
-    assert problem(program("secretary").get(where)) == (403, "api.scope")
-    stale = program("district_officer").post(f"{where}/publication", {"id": new()}, if_match='"old"')
-    assert problem(stale) == (412, "api.stale")
