@@ -28,8 +28,6 @@ def read_links(client, address: str) -> list[str]:
     answer = client.get(address)
     assert answer.status_code in (200, 302, 303, 405), address
     links = list(map(unescape, LINK.findall(answer.text))) if "text/html" in answer.get("Content-Type", "") else []
-    # A known fault: the forms of a list name their own page without quoting it.
-    links = [link for link in links if link != unquote(urlsplit(address).path)]
     for link in links:
         assert any(CODE in each for each in named_in(link)) or "HJ2" in link or "q=HJ" in link, (address, link)
     return links
