@@ -17,7 +17,7 @@ FEWEST_LISTS = 50
 
 
 def check_round_trips(downloads: list[Download], folder: Path) -> Iterator[str]:
-    """Import one Chinese workbook of each route. tests/web/registers/ imports those of the supplied registers."""
+    """Import one Chinese workbook of each route. tests/web/registers/ imports some supplied registers."""
     file = folder / "exported.xlsx"
     lists = 0
     for download in downloads:
