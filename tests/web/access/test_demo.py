@@ -7,7 +7,9 @@ from django.test import Client
 from lxml import html
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Role
+from taizhang.web.access.demo_people import list_demo_people
 from tests.web.cast import hold, someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -80,6 +82,16 @@ def test_english_pages_add_pinyin_to_people_and_places(cast, client):
 def test_only_an_offered_person_or_step_signs_in(cast, client, form):
     someone("wang")
     assert client.post(SIGN_IN, form).status_code == 303
+    assert count_sign_ins() == 0
+
+
+def test_only_the_open_accounts_of_the_demo_are_offered(tree, client):
+    for username in ("offered", "closed"):
+        someone(username, demo=True)
+    someone("ordinary")
+    Account.objects.filter(username="closed").update(is_active=False)
+    assert [person.username for person in list_demo_people()] == ["offered"]
+    assert client.post(SIGN_IN, {"username": "closed"}).status_code == 303
     assert count_sign_ins() == 0
 
 

@@ -12,6 +12,7 @@ from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.staffing import Task, find_waiting
 from taizhang.web.access.views import slips
+from tests.domain.access.helpers import add_membership, add_user
 from tests.support.factories import orgs
 from tests.support.scenarios.district import browser_of
 from tests.support.scenarios.people import PASSWORD
@@ -42,10 +43,12 @@ def test_only_members_who_cannot_sign_in_get_a_slip_and_nobody_gets_a_role(cast,
     assert "19名党员中，19人可以登录" in administrator.get(ADDRESS).text
 
 
-def test_slips_are_replaced_only_on_request(administrator):
+def test_slips_are_replaced_only_on_request(cast, administrator):
+    add_membership(add_user("of another branch"), cast.first)
     codes = make_slips(administrator, "HJ2")
     assert administrator.post(ADDRESS, {"organization": "HJ2"}).status_code == 422
     assert make_slips(administrator, "HJ2", again="on").keys() == codes.keys()
+    assert len(codes) == 3
 
 
 def test_a_slip_that_a_member_never_used_is_no_task_of_the_administrator(cast, administrator):

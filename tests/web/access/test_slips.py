@@ -6,11 +6,15 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client
+from lxml import html
 
 from taizhang.domain.access.actions.accounts import CODE_LIFETIME, open_accounts_for_posts
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.posts import PostEntry, appoint_people
 from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.names import placement
+from tests.domain.access.helpers import add_grant, add_user
 from tests.support.factories import access, orgs
 from tests.support.factories.access import actor
 
@@ -79,6 +83,15 @@ def test_a_new_account_leaves_the_slips_of_others_valid(signed_in, cast, newcome
     assert made(client).keys() == {third}
     assert signed_in_with(code).get("/ledger/?view=records").url == "/accounts/first-password/"
     assert made(client, again="on").keys() == {str(newcomer.pk), second, third}
+
+
+def test_the_slips_of_a_street_are_for_those_who_have_a_role_in_it(signed_in, cast, newcomer):
+    add_grant(add_user("elsewhere"), Role.RECORDER, cast.unit_branch)
+    client = signed_in("system_admin")
+    paths = html.fromstring(client.get("/accounts-admin/slips/").text).xpath("//*[@name='under']//@value")
+    street, unit = (placement(office, orgs.DAY).path for office in (cast.street, cast.unit))
+    assert set(paths) == {"", street, unit}
+    assert made(client, under=street).keys() == {str(newcomer.pk)}
 
 
 def test_an_expired_slip_counts_as_none(signed_in, newcomer):
