@@ -7,18 +7,21 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
 from taizhang.domain.access.actions.grants import GrantEntry, give_grants
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.cases.actions.peer_review import ReadingEntry, decline_reading, draw_samples, store_reading
 from taizhang.domain.cases.anonymity import anonymize_record
 from taizhang.domain.cases.models import Reading, Sample, SampleDraw
-from taizhang.domain.cases.peer_review import count_peer_answers
+from taizhang.domain.cases.peer_review import count_peer_answers, find_available_peers
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.drawing import ticket
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.domain.cases.helpers import store_reading_of, store_sample
 from tests.support.factories import orgs
 from tests.support.factories.imported_records import source
 from tests.support.factories.orgs import FOUNDED, SEED
@@ -159,3 +162,36 @@ def test_a_reading_is_given_once_by_its_own_peer_and_scores_nobody(cast):
     found = count_peer_answers(Reading.objects.done())[0]
     assert (found.institution, found.read, found.clear.numerator, found.concrete.numerator) == ("L05", 1, 1, 0)
     assert not Reading.objects.waiting().exists()
+
+
+def test_a_peer_is_a_secretary_who_can_sign_in_and_was_not_asked_in_that_month(cast):
+    record = gathering(cast)
+    asked, asked_in_june = cast.peers
+    store_reading_of(asked, store_sample(record, "2018-M03"), AT)
+    store_reading_of(asked_in_june, store_sample(record, "2018-M02"), AT.replace(month=6))
+    store_reading_of(cast.secretary.person, store_sample(record, "2018-M01"), AT.replace(month=4))
+    store_reading_of(None, store_sample(record, "2017-M12"), AT)  # Its reader was cleared.
+    Account.objects.filter(pk=cast.other_secretary.pk).update(is_active=False)
+    available = {each.person_id for each in find_available_peers(AT.date())}
+    assert available == {asked_in_june.pk, cast.secretary.person_id}
+
+
+def test_answering_or_leaving_ends_only_the_reading_concerned(cast):
+    record = gathering(cast)
+    stays, leaves = cast.peers
+    kept, answered, passed_on = (
+        store_reading_of(person, store_sample(record, month), AT)
+        for person, month in ((stays, "2018-M02"), (stays, "2018-M03"), (leaves, "2018-M04"))
+    )
+    store_reading(reading=answered, entry=YES, by=by(stays))
+    end_membership(person=leaves, on=AT.date(), because="调往外区", by=actor(cast.district_officer, AT))
+    assert list(Reading.objects.done()) == [answered]
+    assert list(Reading.objects.waiting()) == [kept]
+    assert set(Reading.objects.standing()) == {kept, answered}
+    assert Reading.objects.get(pk=passed_on.pk).declined_at == AT
+
+
+def test_the_names_of_absent_members_and_of_guests_are_hidden_and_those_of_strangers_are_not(cast):
+    record = gathering(cast, minutes="王师傅、陈玉梅、赵敏、汇金一支部、汇金二支部")
+    record.attendances.filter(person=cast.member.person).update(person=cast.other_secretary.person)
+    assert anonymize_record(store_sample(record)).minutes == "○○、○○、赵敏、本支部、汇金二支部"

@@ -14,14 +14,16 @@ from taizhang.core.models import AuditEntry
 from taizhang.core.retention import MINIMUM_AUDIT_DAYS, RETENTION_RULES, SWEEPS, clear_expired, find_retention_rule
 from taizhang.domain.assessments.models import Mark, Result, SchemeDraft
 from taizhang.domain.cases.actions.cases import answer_case
-from taizhang.domain.cases.kinds import CaseKind
-from taizhang.domain.cases.models import Case, Reading
+from taizhang.domain.cases.kinds import CaseKind, CaseMove
+from taizhang.domain.cases.models import Case, CaseStep, Reading
+from taizhang.domain.cases.retention import clear_anonymous_cases, clear_corrections, clear_named_cases
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.actions.drafts import discard_draft
 from taizhang.domain.records.models import Draft, Evidence
 from taizhang.kernel.errors import Refused
+from tests.domain.cases.helpers import list_subjects, store_case, store_step
 from tests.support.factories import access, assessments, cases, feeds, orgs, preferences, records
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -173,3 +175,20 @@ def test_what_programs_sent_what_was_removed_and_who_read_a_sample_go_after_thei
     assert (type(saved).objects.get(), type(feed).objects.get()) == (kept_filter, kept_feed)
     assert [sweep(reading.assigned_at + 367 * DAY)["readings"] for _twice in range(2)] == [1, 0]
     assert Reading.objects.get(pk=reading.pk).person is None
+
+
+@pytest.mark.parametrize(("clear", "kept"), [(clear_named_cases, "unnamed"), (clear_anonymous_cases, "named")])
+def test_each_sweep_of_cases_clears_only_those_of_its_kind_that_ended_long_enough_ago(cast, clear, kept):
+    now = cases.AT + 4 * 366 * DAY
+    for subject, person, ended_at in (
+        ("unnamed", None, cases.AT),
+        ("named", cast.member.person, cases.AT),
+        ("recent", cast.member.person, now - DAY),
+    ):
+        case = store_case(cast.street, subject, person=person)
+        store_step(case, CaseMove.ANSWERED, ended_at, words=subject, by_name="赵敏")
+    store_case(cast.street, "open", person=cast.member.person)
+    assert clear(now) == 1
+    assert list_subjects(Case.objects.all()) == {"", kept, "recent", "open"}
+    assert set(CaseStep.objects.values_list("words", flat=True)) == {"", kept, "recent"}
+    assert clear_corrections(now) == 0  # None of them has a value.

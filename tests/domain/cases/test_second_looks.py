@@ -12,7 +12,15 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.roles import Role
 from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, withdraw_verdict
 from taizhang.domain.cases.models import Reading, Sample, SampleDraw, SecondLook, Verdict
-from taizhang.domain.cases.second_looks import Cause, find_doubted, find_overturned, find_waiting, keep_period
+from taizhang.domain.cases.second_looks import (
+    Cause,
+    find_doubted,
+    find_overturned,
+    find_waiting,
+    is_own,
+    keep_period,
+    with_second_looks,
+)
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
@@ -20,9 +28,12 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
+from taizhang.domain.records.corrections import Correction, CorrectionState
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
+from tests.domain.cases.helpers import store_seal
 from tests.domain.refusals import refused
 from tests.support.factories import access, cases, duties, orgs, records
 
@@ -175,6 +186,7 @@ def test_a_verdict_counts_against_the_nearest_office_for_which_the_approver_work
     access.grant(account, Role.DISTRICT_OFFICE, Organization.objects.get(code="DI"))
     street = Organization.objects.get(code="ST")
     access.grant(access.account(orgs.person()), Role.OFFICE, street)
+    access.grant(account, Role.LEADER, street)  # a role that approves nothing
     branch.reviewer = replace(branch.reviewer, person_id=account.person_id)
     assert judge(branch.approved(), Verdict.OVERTURNED).reviewer.code == "DI"
     access.grant(account, Role.OFFICE, street)
@@ -210,3 +222,54 @@ def test_a_lock_ends_the_optional_second_looks(branch):
     with refused("duties.sealed"):
         judge(record, Verdict.OVERTURNED)
     assert judge(record, Verdict.UPHELD)
+
+
+def test_a_false_record_needs_no_second_look(branch, doubted):
+    false = branch.approved("L01", held_on=date(2018, 5, 15))
+    false.claims.update(doubted=True)
+    assert set(find_doubted(TODAY).values_list("pk", flat=True)) == list_waiting().keys() == {doubted.pk, false.pk}
+    FalseRecord.objects.create(activity=false, finding_id=uuid4(), at=cases.LATER)
+    assert set(find_doubted(TODAY).values_list("pk", flat=True)) == list_waiting().keys() == {doubted.pk}
+
+
+def test_a_record_knows_only_of_its_own_verdicts_and_unconfirmed_claims(branch, doubted):
+    upheld = branch.approved("L01", held_on=date(2018, 5, 15))
+    upheld.claims.update(doubted=True, confirmed_at=cases.LATER)
+    SecondLook.objects.filter(pk=cases.second_look(upheld, verdict=Verdict.UPHELD).pk).update(round=0)
+    marks = {row.pk: (row.has_verdicts, row.has_doubted_claims) for row in with_second_looks(Activity.objects.all())}
+    assert marks == {doubted.pk: (False, True), upheld.pk: (True, False)}
+
+    # Only an overturning verdict on an earlier approval makes the next one wait.
+    assert list_waiting() == {doubted.pk: Cause.DOUBTED}
+
+
+def test_only_a_later_lock_of_a_claimed_duty_seals_a_record(branch, doubted):
+    without_claims = branch.approved("L01", held_on=date(2018, 5, 15))
+    without_claims.claims.all().delete()
+    district = Organization.objects.get(code="DI")
+    store_seal(district, "2018-M04", cases.LATER)
+    store_seal(district, "2018-M06", cases.LATER)
+    store_seal(district, "2018-M05", cases.AT)  # before the approval
+    sealed = with_second_looks(Activity.objects.all()).filter(is_sealed=True).values_list("pk", flat=True)
+    assert list(sealed.all()) == []
+    store_seal(district, "2018-M05", cases.LATER)
+    assert list(sealed.all()) == [doubted.pk]
+
+
+def test_only_an_accepted_correction_gives_its_author_a_part_in_a_record(branch, doubted):
+    records.correction(doubted, JUDGE)
+    assert not Activity.objects.filter(is_own(JUDGE.person_id)).exists()
+    Correction.objects.update(state=CorrectionState.ACCEPTED, decided_at=cases.LATER)
+    assert Activity.objects.filter(is_own(JUDGE.person_id)).exists()
+    assert not Activity.objects.filter(is_own(uuid4())).exists()
+
+
+def test_a_verdict_leaves_earlier_confirmations_alone_and_a_lock_keeps_only_that_of_a_doubt(branch):
+    record = branch.approved("L05", "L01")
+    earlier, later = record.claims.all()
+    record.claims.filter(pk=earlier.pk).update(confirmed_at=cases.AT)
+    look = judge(record, Verdict.UPHELD)
+    assert dict(record.claims.values_list("pk", "confirmed_at")) == {earlier.pk: cases.AT, later.pk: cases.LATER}
+    store_seal(Organization.objects.get(code="DI"), "2018", cases.LATER + timedelta(days=1))
+    withdraw_verdict(look=look, by=JUDGE)
+    assert dict(record.claims.values_list("pk", "confirmed_at")) == {earlier.pk: cases.AT, later.pk: None}

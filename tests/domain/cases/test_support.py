@@ -7,8 +7,14 @@ import pytest
 from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.domain.access.models import Account
 from taizhang.domain.cases.actions.cases import answer_case, close_case
-from taizhang.domain.cases.actions.support import OfferChanges, request_help, update_offers
-from taizhang.domain.cases.kinds import CaseState
+from taizhang.domain.cases.actions.support import (
+    OfferChanges,
+    find_offered_organizations,
+    offer_help,
+    request_help,
+    update_offers,
+)
+from taizhang.domain.cases.kinds import CaseMove, CaseState
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.queries import summarize_cases
 from taizhang.domain.duties.models import Duty
@@ -18,6 +24,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Light
+from tests.domain.cases.helpers import store_case, store_offer, store_step
 from tests.support.factories import cases
 from tests.support.factories.duties import claimed, fulfil, pack, pack_file
 from tests.support.scenarios.district import actor, district
@@ -136,3 +143,23 @@ def test_the_public_numbers_count_no_offers(cast):
 
 def test_nothing_is_offered_before_a_rule_pack_is_in_force():
     assert sweep() == OfferChanges(0, 0)
+
+
+def test_help_counts_as_offered_while_it_is_open_and_for_the_rest_of_its_month(cast):
+    april = cases.AT.replace(month=4)
+    store_offer(cast.first, cast.street, "still open", april)
+    store_step(store_offer(cast.second, cast.street, "closed this month"), CaseMove.CLOSED)
+    store_step(store_offer(cast.joint, cast.street, "closed last month", april), CaseMove.CLOSED, april)
+    store_case(cast.street, "complaint", organization=cast.joint)
+    store_offer(cast.unit_branch, cast.unit, "to another branch")
+    asked = [cast.first.pk, cast.second.pk, cast.joint.pk]
+    assert find_offered_organizations(asked, DAY) == {cast.first.pk, cast.second.pk}
+
+
+def test_offering_help_again_gives_the_same_offer_and_each_year_numbers_its_own(cast):
+    store_case(cast.street, "of last year", cases.AT.replace(year=2017))
+    first = offer_help(organization=cast.first.pk, by=by(cast.street_officer, 27))
+    second = offer_help(organization=cast.second.pk, by=by(cast.street_officer, 28))
+    assert (first.number, second.number) == ("2018-0001", "2018-0002")
+    store_case(cast.street, "complaint", at(28), organization=cast.first)
+    assert offer_help(organization=cast.first.pk, by=by(cast.street_officer, 29)) == first

@@ -3,9 +3,11 @@
 from uuid import uuid4
 
 import pytest
+from lxml import html
 
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
+from taizhang.web.cases.labels import build_filer_detail
 from tests.support.factories import cases
 from tests.support.snapshots import built_once
 
@@ -42,7 +44,12 @@ def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, file
 def test_a_complaint_about_the_street_is_not_there_for_the_street(signed_in, cast):
     about = cases.case(cast.member.person, about=cast.street.pk)
     assert signed_in("street_officer").get(f"/cases/{about.pk}/").status_code == 404
-    assert signed_in("district_officer").get(f"/cases/{about.pk}/").status_code == 200
+    page = signed_in("district_officer").get(f"/cases/{about.pk}/")
+    assert page.status_code == 200
+
+    # It can be forwarded neither to the street nor to the office that has it.
+    offered = html.fromstring(page.text).xpath("//select[@name='office']/option/@value")
+    assert [key for key in offered if key] == [str(cast.unit.pk)]
 
 
 def test_a_secretary_finds_their_own_cases_on_the_page_of_requests(signed_in, cast):
@@ -84,6 +91,8 @@ def test_a_case_is_found_by_its_number_in_the_list_and_by_the_search(signed_in, 
 def test_a_member_rates_and_opens_again(signed_in, filed):
     signed_in("street_officer").post(f"/cases/{filed.pk}/answer/", {"words": "好。"})
     member = signed_in("member")
+    assert member.post(f"/me/cases/{uuid4()}/rating/", {"satisfied": "0"}).status_code == 404
+    assert build_filer_detail(now(filed), filed.due_on)["may_reopen"]
     member.post(f"/me/cases/{filed.pk}/rating/", {"satisfied": "0"})
     assert now(filed).satisfied is False
     member.post(f"/me/cases/{filed.pk}/reopening/", {"words": "没说清"})

@@ -9,7 +9,7 @@ from taizhang.domain.cases.models import Case, CaseStep
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from tests.support.factories import duties
+from tests.support.factories import cases, duties
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 18)
@@ -59,6 +59,14 @@ def test_no_help_needed_closes_it_and_may_be_taken_back(signed_in, offer):
     assert now(offer).state is CaseState.CLOSED
     branch.post(f"/cases/support/{offer.pk}/taking-back/")
     assert now(offer).state is CaseState.OPEN
+
+
+def test_a_complaint_about_the_branch_is_no_offer_that_it_could_read_or_close(signed_in, offer, cast):
+    complaint = cases.case(cast.member.person, about=cast.first.pk)
+    branch = signed_in("secretary")
+    assert branch.post(f"/cases/support/{complaint.pk}/closing/").status_code == 404
+    assert branch.post(f"/cases/support/{offer.pk}/closing/").status_code == 303
+    assert (now(complaint).state, now(offer).state) == (CaseState.OPEN, CaseState.CLOSED)
 
 
 def test_another_branch_has_no_part_in_it(signed_in, offer):
