@@ -132,6 +132,8 @@ def test_a_result_that_is_returned_after_a_lock_is_corrected_in_a_new_record():
     content = browser.get(reverse("elections:document", args=[election.pk, "result", "docx"])).content
     upload = SimpleUploadedFile("计票单.docx", content)
     file = keep(upload=upload, organization=election.organization, draft_id=election.pk, by=scene.held.by)
+    unrelated = SimpleUploadedFile("签到.txt", "到会九人".encode())
+    keep(upload=unrelated, organization=election.organization, draft_id=uuid7(), by=scene.held.by)
     earlier = scene.held.do(confirmation.submit_election, added=[file.pk])
     locked = {"period": Period.parse("2018-Q2"), "label": "第二季度", "judged": JudgedScope(duties="ABCD", visits="")}
     seal = seal_duties(office=scene.town.street, **locked, source_id=uuid7(), by=scene.officer(50))

@@ -7,11 +7,13 @@ import lxml.html
 import pytest
 
 from taizhang.domain.orgs.actions.organizations import update_description
+from taizhang.domain.orgs.models import Organization
 from taizhang.modules.elections.actions.confirmation import confirm_election
+from taizhang.modules.elections.models import Election
 from tests.modules import indicator_steps
 from tests.modules.dues.steps import BY, acting_on
 from tests.modules.elections import stages
-from tests.modules.indicator_steps import NO_DATA, lock
+from tests.modules.indicator_steps import NO_DATA, lock, read
 from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
@@ -50,3 +52,22 @@ def test_the_list_of_terms_has_the_same_organisations():
     for state, number in (("overdue", 1), ("due", 3)):
         page = lxml.html.fromstring(office.get("/elections/", {"state": state}).text)
         assert len(page.xpath("//main//tbody/tr")) == number
+
+
+def test_an_election_that_is_confirmed_later_changes_no_earlier_number_of_any_branch():
+    scene = stages.confirmed()
+    town = scene.town
+    Election.objects.create(organization=town.second, held_on=date(2018, 4, 10), seats=3, cancelled_on=date(2018, 4, 9))
+    scene.other.call_roll().count().assign().submit().do(confirm_election, by=acting_on(JULY))
+    assert [read("elections.held", branch).text for branch in (town.first, town.second)] == ["1", "0"]
+
+
+def test_a_corrected_day_takes_the_place_of_the_day_of_the_confirmed_election():
+    town = stages.confirmed().town
+    Organization.objects.filter(pk=town.first.pk).update(elected_on=date(2018, 4, 20))
+    assert read("elections.held", town.first, "2018-M05").text == "0"
+
+
+def test_the_last_election_is_not_known_before_the_earliest_recorded_one():
+    town = stages.confirmed().town
+    assert [read("elections.unknown", town.first, year).text for year in ("2014", "2015")] == ["1", "0"]

@@ -5,6 +5,8 @@ from math import ceil
 import pytest
 from django.urls import reverse
 
+from taizhang.domain.access import staffing
+from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.typesetting.document import Paragraph, Table
 from taizhang.kernel.elections import count_least_candidates
@@ -14,9 +16,11 @@ from taizhang.modules.elections.documents import compose_document
 from taizhang.modules.elections.forms import ElectionForm, PostsForm
 from taizhang.modules.elections.handover import awaits_access
 from taizhang.modules.elections.members import find_main_posts
+from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.progress import Task, find_progress
 from tests.modules.elections import stages
 from tests.modules.elections.stages import find_refusal
+from tests.support.factories import access
 from tests.support.factories.elections import DAY
 from tests.support.scenarios.district import browser_of
 
@@ -84,6 +88,18 @@ def test_a_new_secretary_without_a_slip_waits_for_the_administrators():
     assert awaits_access(scene.held.now, scene.officer().at)
 
 
+def test_a_new_secretary_with_an_account_does_not_wait_although_the_secretary_of_another_branch_does():
+    scene = stages.nominated()
+    secretary = scene.town.recorder.person_id
+    officer = scene.officer()
+    held = scene.held.nominate(secretary, *scene.candidates).call_roll()
+    held.count(dict.fromkeys([secretary, *scene.candidates[:2]], 10)).assign(secretary).submit()
+    held.do(confirmation.confirm_election, by=officer)
+    access.grant(scene.town.recorder, Role.SECRETARY, scene.town.first, Reach.OWN)
+    assert staffing.find_waiting(staffing.Task.OPEN, officer.at).filter(organization=scene.town.joint).exists()
+    assert not awaits_access(held.now, officer.at)
+
+
 def test_the_paper_of_every_committee_fits_one_sheet():
     for seats in range(1, preparation.LARGEST_COMMITTEE + 1):
         for candidates in range(count_least_candidates(seats), 16):
@@ -108,6 +124,14 @@ def test_the_pages_of_a_member_lead_to_the_vote_while_it_runs_and_not_for_the_ab
     scene.held.call_roll(scene.town.member.person_id)
     scene.open_phones()
     assert leads_to_vote() == [False, False]
+
+
+def test_an_election_has_an_open_vote_only_while_a_round_of_its_own_is_open():
+    scene = stages.nominated()
+    scene.other.call_roll().count()
+    scene.held.call_roll()
+    scene.open_phones()
+    assert list(Election.objects.with_open_vote().filter(has_open_vote=True)) == [scene.held.election]
 
 
 def test_the_screen_shows_votes_only_after_the_count_and_phones_are_chosen_knowingly():

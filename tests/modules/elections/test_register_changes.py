@@ -6,19 +6,21 @@ import pytest
 from django.urls import reverse
 
 from taizhang.domain.ballots.comparisons import compare_ballots
+from taizhang.domain.ballots.queries import list_items
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.models import Person, Post
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.modules.elections.actions import confirmation, voting
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
+from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.progress import find_progress
-from tests.domain.orgs.merges.merging import merge
+from tests.domain.orgs.merges.merging import merge, withdraw
 from tests.domain.refusals import refused
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene
-from tests.support.factories.elections import DAY
-from tests.support.factories.orgs import SEED, person
+from tests.support.factories.elections import DAY, meeting
+from tests.support.factories.orgs import SEED, past_absence, person
 from tests.support.scenarios.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
@@ -59,6 +61,36 @@ def test_a_deleted_round_keeps_the_votes_of_two_candidates_who_are_merged():
     before = find_dropped_rounds(scene.held.now)
     merge(*records)
     assert (find_dropped_rounds(scene.held.now), list(compare_ballots())) == (before, [])
+
+
+def test_a_merge_changes_only_the_elections_that_name_the_duplicate_and_have_not_counted_both_records():
+    scene = stages.confirmed()
+    duplicate, survivor = scene.candidates[3], scene.voters[0]
+    above = meeting(scene.town.community, members=0).nominate(*scene.candidates).call_roll()
+    scene.other.call_roll()
+    merge(Person.objects.get(pk=duplicate), Person.objects.get(pk=survivor))
+
+    assert (set(above.now.standing) & {duplicate, survivor}, above.now.election.absent) == ({survivor}, None)
+    assert scene.other.now.election.absent == []
+    assert scene.held.election.candidates.filter(person=duplicate).exists()
+    (question,) = list_items(scene.held.election.rounds.get().ballot)
+    assert {option.key for option in question.options} == set(map(str, scene.candidates))
+
+
+def test_the_record_of_a_voter_can_be_withdrawn_after_the_election_but_not_that_of_a_candidate():
+    scene = stages.counted()
+    Election.objects.filter(pk=scene.held.election.pk).update(confirmed_on=CONFIRMED_ON)
+    voter = Person.objects.get(pk=scene.voters[0])
+    assert withdraw(voter).duplicate == voter
+    with refused("people.has-facts"):
+        withdraw(Person.objects.get(pk=scene.candidates[1]))
+
+
+def test_only_the_member_who_was_away_on_the_day_of_the_election_has_that_remark():
+    scene = stages.nominated()
+    past_absence(Person.objects.get(pk=scene.voters[0]))
+    remarks = {key: member.remark for key, member in scene.held.now.members.items() if member.remark}
+    assert remarks == {scene.voters[0]: "floating"}
 
 
 def test_the_printer_does_not_open_the_voting_with_the_record_that_is_kept():
