@@ -13,13 +13,15 @@ from taizhang.modules.dues.actions import payments
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
 from taizhang.modules.dues.facts import find_collected_days
 from taizhang.modules.dues.members import load_branch
-from tests.modules.dues.steps import BY, TODAY, acting_on, assess, import_sheet, may
+from tests.modules.dues.rows import store_assessment
+from tests.modules.dues.steps import BY, TODAY, acting_on, assess, import_sheet, may, pay
 from tests.support.factories import duties, orgs
 from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 JANUARY = date(2018, 1, 1)
 MARCH = date(2018, 3, 1)
+APRIL = date(2018, 4, 1)
 YEAR_END = date(2018, 12, 31)
 HEADINGS = "姓名,每月应交,实交金额,交纳月份,交纳日期"
 
@@ -100,3 +102,13 @@ def test_the_record_of_a_roll_in_grace_counts_for_the_last_month_that_it_pays(to
     paid = tuple(PaymentEntry(member.id, through, None) for member in members)
     roll = RollEntry(organization_id=town.first.pk, paid_on=may(4), payments=paid)
     assert payments.collect_dues(entry=roll, by=BY).activity.claims.get().duty.first_on == through
+
+
+@pytest.mark.parametrize(
+    ("through", "paid_on", "month"), [(APRIL, may(4), APRIL), (MARCH, may(4), may(1)), (APRIL, TODAY, may(1))]
+)
+def test_a_roll_counts_for_a_duty_of_its_branch_in_grace_only_if_it_pays_that_month(town, through, paid_on, month):
+    payer = town.other_secretary.person
+    store_assessment(payer)
+    duty = pay(town.second, payer, through, paid_on).activity.claims.get().duty
+    assert (duty.organization, duty.institution, duty.first_on) == (town.second, "L14", month)

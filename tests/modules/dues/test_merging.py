@@ -11,11 +11,24 @@ from taizhang.kernel.dues.sheets import Row
 from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.imports import Line, SheetEntry, plan_import
 from taizhang.modules.dues.members import load_branch
-from taizhang.modules.dues.models import Assessment, Payment
+from taizhang.modules.dues.models import Assessment, Payment, Relief
 from tests.domain.orgs.merges.merging import merge, withdraw
+from tests.modules.dues.rows import (
+    APRIL,
+    FEBRUARY,
+    JANUARY,
+    MARCH,
+    MAY,
+    morning_of,
+    store_assessment,
+    store_lock,
+    store_payment,
+    store_relief,
+)
 from tests.support.factories import dues, duties, orgs
 from tests.support.factories.orgs import FOUNDED, SEED
 from tests.support.scenarios.district import district
+from tests.support.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 
@@ -86,3 +99,73 @@ def test_the_copy_of_a_payment_in_a_locked_period_is_taken_back_in_the_open_one(
     assert read_sums() == [40, 20]
     undo_merge(merge=done, by=SEED)
     assert read_sums() == [40, 40]
+
+
+@pytest.fixture
+@built_once
+def records(town) -> tuple[Person, Person]:
+    """The duplicate and the survivor, in a branch that has other members."""
+    return orgs.person(town.first), orgs.person(town.first)
+
+
+def list_standing(model, person: Person) -> set:
+    return set(model.objects.standing().filter(person=person))
+
+
+def test_a_merge_keeps_equal_voluntary_payments_and_what_only_another_member_paid_too(town, records):
+    duplicate, survivor = records
+    bystander = town.member.person
+    kept = {store_payment(person, None, MARCH) for person in records}
+    kept |= {store_payment(survivor, JANUARY, MARCH), store_payment(duplicate, FEBRUARY, MARCH)}
+    store_payment(duplicate, JANUARY, MARCH)  # the only copy
+    withdrawn = store_payment(duplicate, APRIL, APRIL, withdrawn_at=morning_of(APRIL))
+    of_bystander = {store_payment(bystander, month, MARCH) for month in (JANUARY, FEBRUARY)}
+    of_bystander.add(store_payment(bystander, MAY, MAY, -10))
+    merge(duplicate, survivor)
+    assert (list_standing(Payment, survivor), list_standing(Payment, bystander)) == (kept, of_bystander)
+    assert Payment.objects.get(pk=withdrawn.pk).person == duplicate
+
+
+def test_equal_payments_are_both_kept_if_one_of_the_records_has_had_a_refund(records):
+    duplicate, survivor = records
+    payments = {store_payment(person, JANUARY, MARCH) for person in records}
+    refund = store_payment(duplicate, MAY, MAY, -10)
+    merge(duplicate, survivor)
+    assert list_standing(Payment, survivor) == {*payments, refund}
+
+
+def test_an_assessment_of_the_duplicate_stays_for_the_months_before_that_of_the_survivor(town, records):
+    duplicate, survivor = records
+    of_bystander = store_assessment(town.member.person)
+    earlier = store_assessment(duplicate)
+    own = store_assessment(survivor, starts_on=MARCH)
+    store_assessment(duplicate, starts_on=APRIL)
+    merge(duplicate, survivor)
+    assert list_standing(Assessment, survivor) == {earlier, own}
+    assert list_standing(Assessment, town.member.person) == {of_bystander}
+
+
+@pytest.mark.parametrize(("locked", "paid_through"), [("2017", APRIL), ("2018-Q1", None)])
+def test_months_paid_in_other_books_are_taken_over_unless_one_of_them_is_locked(town, records, locked, paid_through):
+    duplicate, survivor = records
+    store_assessment(duplicate, paid_through=APRIL)
+    store_assessment(survivor)
+    store_lock(town.district, locked, MAY)
+    merge(duplicate, survivor, accepted=["locked"])
+    assert Assessment.objects.standing().get().paid_through == paid_through
+
+
+def test_withdrawing_a_record_leaves_the_assessment_and_the_relief_of_other_members(town, records):
+    mistaken, other = records
+    for person in records:
+        store_assessment(person)
+        store_relief(person, town.street)
+    withdraw(mistaken)
+    assert [model.objects.standing().get().person for model in (Assessment, Relief)] == [other, other]
+
+
+def test_undoing_a_merge_takes_no_request_for_relief_from_the_survivor(town, records):
+    duplicate, survivor = records
+    requests = {store_relief(duplicate, town.street, MARCH): duplicate, store_relief(survivor, town.street): survivor}
+    undo_merge(merge=merge(duplicate, survivor), by=SEED)
+    assert {relief: relief.person for relief in Relief.objects.all()} == requests
