@@ -159,6 +159,7 @@ def test_a_corrected_count_and_a_ballot_that_was_closed_without_a_hash_verify():
     enter_paper_count(ballot=ballot, count=PAPERS, by=SEED)
     reopen_ballot(ballot=close_ballot(ballot=ballot, by=SEED), by=SEED)
     enter_paper_count(ballot=ballot, count=PaperCount(3, 3, 0, PAPERS.marks | {"work": Marks({"poor": 3})}), by=SEED)
+    assert list(compare_ballots()) == []  # The hash of the earlier close does not hold while it is open again.
     close_ballot(ballot=ballot, by=SEED)
     older = open_ballot(ballot=make.ballot(organization=ballot.organization), by=SEED)
     Ballot.objects.filter(pk=older.pk).update(stage="closed", closed_at=SEED.at)
