@@ -7,11 +7,13 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
-from taizhang.domain.registers.duty_facts import RULES, load_table
+from taizhang.domain.registers.duty_facts import RULES, find_met_duties, load_table
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
+from tests.domain.registers.stored_rows import store_entry, store_move, store_register, store_row, store_step
 from tests.support.factories import duties, records
-from tests.support.factories.orgs import SEED
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -65,3 +67,19 @@ def test_contacts_sessions_and_steps_meet_the_duties_of_their_organisation():
     assert met_on(branch.place, "L13") is None
     step_taken(applicant, "chosen", MAY)
     assert met_on(branch.place, "L13") == MAY
+
+
+def test_only_confirmed_facts_of_the_named_steps_and_logs_count_also_for_a_former_keeper(cast):
+    duty = Duty(organization=cast.first, first_on=date(2018, 4, 1), last_on=date(2018, 6, 30))
+    transfers = store_register(load_definition(REGISTERS / "transfers.yaml"))
+    other_list = store_register(define())
+    store_step(store_entry(transfers, cast.first, "issued"), "letter", APRIL)
+    store_step(store_entry(transfers, cast.first, "not confirmed"), "received", APRIL, confirmed=False)
+    store_step(store_entry(transfers, cast.first, "removed", removed_at=SEED.at), "received", APRIL)
+    store_row(store_entry(other_list, cast.first, "of another register"), "contacts", APRIL)
+    assert find_met_duties("contact", [duty], DAY) == {}
+
+    passed_on = store_entry(transfers, cast.second, "passed on")
+    store_step(passed_on, "received", MAY)
+    store_move(passed_on, cast.first, DAY)
+    assert find_met_duties("contact", [duty], DAY) == {duty.pk: MAY}

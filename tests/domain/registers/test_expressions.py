@@ -13,10 +13,13 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, FieldDefinition
 from taizhang.domain.registers.entry_filters import find_entries, keep
 from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.log_summaries import LogSummary, SummaryKind
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
-from tests.domain.registers.helpers import UMBRELLAS
+from tests.domain.registers.helpers import UMBRELLAS, at
+from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step
 from tests.everywhere.indicators.naive.registers import calculate_measure
+from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.registers import entry, register
 
@@ -124,3 +127,77 @@ def test_what_the_database_does_not_know_is_calculated_one_by_one():
     with pytest.raises(OnlyOneByOne):
         EntryExpressions(definition, DAY).test(definition.measures["returned"].where)
     assert measure_register("lost-umbrellas", DAY).values["returned"] == 1
+
+
+JANUARY = date(2018, 1, 15)
+APRIL = date(2018, 4, 15)
+MAY = date(2018, 5, 15)
+PROJECTS = """
+steps:
+  signed: {label: {zh: 签约}}
+  planned: {label: {zh: 规划}, within: {after: signed, days: 30, since: 2018-02-01}, review: true}
+  begun: {label: {zh: 开工}, review: true}
+logs:
+  payments: {label: {zh: 拨付}, fields: {amount: {type: money, label: {zh: 金额}}}}
+  income: {label: {zh: 收入}, fields: {amount: {type: money, label: {zh: 收入金额}}}}
+lights:
+  red: {if: late(days=0)}
+measures:
+  paid: {label: {zh: 累计拨付}, sum: total(payments.amount)}
+  paid_this_year: {label: {zh: 本年拨付}, sum: year_total(payments.amount)}
+  last_paid: {label: {zh: 最近拨付}, sum: latest(payments.amount)}
+  age: {label: {zh: 签约天数}, sum: days_since(signed)}
+"""
+
+
+def test_the_database_reads_only_the_known_days_and_the_numbers_of_the_log_that_a_formula_names(cast):
+    projects = store_register(define(rest=PROJECTS))
+    definition = projects.definition
+    project = store_entry(projects, cast.street, "夜校")
+    store_step(project, "signed", MAY, day_unknown=True)
+    store_row(project, "payments", date(2017, 12, 31), {"amount": "100"})
+    store_row(project, "payments", APRIL, {"amount": "20"})
+    store_row(project, "payments", MAY)
+    store_row(project, "income", MAY, {"amount": "3"})
+    other = store_entry(projects, cast.street, "讲座")
+    store_step(other, "signed", MAY)
+    store_row(other, "payments", MAY, {"amount": "4000"})
+
+    expressions = EntryExpressions(definition, DAY)
+    columns = [expressions.number(measure.of) for measure in definition.measures.values()]
+    assert list(Entry.objects.order_by("serial").values_list(*columns)) == [(120, 20, 20, None), (4000, 4000, 4000, 16)]
+
+    last_payment = LogSummary(
+        definition.logs["payments"], SummaryKind.LATEST, definition.logs["payments"].fields["amount"]
+    )
+    assert list(Entry.objects.order_by("serial").values_list(last_payment.select(expressions), flat=True)) == [20, 4000]
+
+
+def test_a_step_is_late_unless_its_time_has_no_known_start_or_it_came_in_time_and_was_lately_returned(cast):
+    projects = store_register(define(rest=PROJECTS))
+
+    def sign(name: str, on: date = APRIL, **columns: Any) -> Entry:
+        project = store_entry(projects, cast.street, name)
+        store_step(project, "signed", on, **columns)
+        return project
+
+    def send_back(project: Entry, submitted_on: date, returned_on: date, step: str = "planned", **columns: Any) -> None:
+        returned_at = at(returned_on).at
+        store_step(
+            project, step, submitted_on, confirmed=False, returned_at=returned_at, removed_at=returned_at, **columns
+        )
+
+    last_week = DAY - timedelta(days=7)
+    sign("overdue")
+    sign("signed lately", MAY)
+    sign("signed before the limit was made", JANUARY)
+    sign("signed on an unknown day", day_unknown=True)
+    send_back(sign("being corrected"), MAY, last_week)
+    send_back(sign("returned too long ago"), MAY, last_week - timedelta(days=1))
+    send_back(sign("submitted late"), MAY + timedelta(days=1), DAY)
+    send_back(sign("another step was returned"), MAY, DAY, "begun")
+    send_back(sign("a proposal was returned"), MAY, DAY, proposes="correction")
+
+    late = keep(Entry.objects.all(), projects.definition, projects.definition.lights["red"], DAY)
+    returned = {"returned too long ago", "submitted late", "another step was returned", "a proposal was returned"}
+    assert names_of(late) == {"overdue", *returned}

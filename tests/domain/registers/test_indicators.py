@@ -13,6 +13,7 @@ from taizhang.domain.indicators.rows import find_titles
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.periods import Period
+from tests.domain.registers.stored_rows import store_entry, store_register, store_row, store_step
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.factories import orgs
 from tests.support.factories.definitions import define
@@ -84,3 +85,31 @@ def test_a_sensitive_register_is_counted_only_for_users_who_may_reveal():
         may_reveal = viewer.find_visibility(Permission.PEOPLE_REVEAL).scope.covers(place.path)
         seen.add((may_reveal, Calculation(viewer, place).access.may_see(number.term)))
     assert seen == {(True, True), (False, False)}
+
+
+FLOW = """
+steps:
+  begun: {label: {zh: 开工}}
+  done: {label: {zh: 验收}, closes: true}
+logs:
+  payments: {label: {zh: 拨付}, fields: {amount: {type: money, label: {zh: 金额}}}}
+"""
+MARCH_15, APRIL_15, MAY_15 = (date(2018, month, 15) for month in (3, 4, 5))
+
+
+def test_a_month_counts_the_entries_that_were_open_or_closed_in_it_and_the_rows_of_its_days(cast):
+    trial = store_register(define(rest=FLOW))
+    for day in (MARCH_15, APRIL_15, MAY_15):
+        project = store_entry(trial, cast.street, f"closed on {day}")
+        store_step(project, "done", day)
+        store_row(project, "payments", day, {"amount": str(day.month)})
+    pending = {"amount:written": {"text": "待定"}}
+    store_row(store_entry(trial, cast.street, "with a text in April"), "payments", APRIL_15, pending)
+    store_row(store_entry(trial, cast.street, "with a text in May"), "payments", MAY_15, pending)
+
+    kept, closed, paid = (
+        read(cast.street, f"register.trial.{code}", Period.parse("2018-M04"))
+        for code in ("entries.kept", "entries.closed", "log.payments.amount")
+    )
+    assert (kept.value, closed.value) == (4, 1)
+    assert (paid.value, paid.unknown) == (4, 1)

@@ -7,13 +7,15 @@ import pytest
 from taizhang.core.actions import attempt
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.actions.adoption import adopt_supplied_register
-from taizhang.domain.registers.adoption_plan import find_adoption
+from taizhang.domain.registers.adoption_plan import Obstacle, find_adoption, plan_adoption
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.supplied import find_supplied
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import CODE, LONG_AGO, TODAY, at, case, publish, state, take
+from tests.domain.registers.stored_rows import store_entry, store_register, store_step
+from tests.support.factories.definitions import define
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 REVISED = date(2026, 5, 11)
@@ -77,3 +79,27 @@ def test_after_the_adoption_activists_follow_the_new_text_and_candidates_finish_
 
     assert (adopted.version, adopted.starts_on, find_adoption(CODE, TODAY)) == (earlier.version + 1, TODAY, None)
     assert [state(entry, TODAY).next_steps[0].code for entry in cases] == ["proposed", "candidate_reported"]
+
+
+def test_only_cases_amid_the_steps_that_changed_places_and_finished_ones_keep_the_old_text(cast):
+    earlier = store_register(find_supplied(LONG_AGO)[CODE])
+
+    def reach(name: str, *steps: str) -> Entry:
+        applicant = store_entry(earlier, cast.first, name, step=steps[-1])
+        for step in steps:
+            store_step(applicant, step)
+        return applicant
+
+    reach("activist", "trained")
+    reach("reported", "trained", "candidate", "candidate_reported")
+    candidate = reach("candidate", "trained", "candidate")
+    waiting = reach("waiting for the office", "trained", "candidate")
+    store_step(waiting, "candidate_reported", confirmed=False)
+    archived = reach("archived", "candidate", "candidate_reported", "archived")
+    other_list = store_register(define(version=20, rest="steps: {begun: {label: {zh: 开工}}}"))
+    store_step(store_entry(other_list, cast.street, "of another register"), "begun")
+
+    latest, supplied = find_adoption(CODE, TODAY)
+    plan = plan_adoption(latest, supplied, TODAY, TODAY)
+    assert latest == earlier
+    assert plan.obstacles == dict.fromkeys([candidate.pk, waiting.pk, archived.pk], Obstacle.EARLIER_RULES)

@@ -6,6 +6,7 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.queries import find_known_names, name_organizations, write_names
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.packs import REGISTERS
+from tests.domain.registers.stored_rows import store_entry
 from tests.support.factories.orgs import DAY, branch, id_number, person
 from tests.support.factories.registers import entry, register
 
@@ -41,4 +42,5 @@ def test_the_names_of_a_workbook_lead_back_to_the_people():
     here = branch()
     who = person(here, name="张敏")
     entry(transfers, here, name="2018-1", member=str(who.pk), to="省外某支部")
+    store_entry(transfers, branch(), "2018-2", {"member": str(who.pk)})
     assert find_known_names(transfers.definition, [here], DAY) == {here.pk: {"张敏": str(who.pk)}}

@@ -3,11 +3,12 @@
 import pytest
 
 from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.repetition import find_hints, find_repeated_fields
+from taizhang.domain.registers.repetition import find_hints, find_live_registers, find_repeated_fields
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import UMBRELLAS, listing
+from tests.domain.registers.stored_rows import store_register
 from tests.support.factories import burden
-from tests.support.factories.orgs import DAY
+from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import register
 
 pytestmark = pytest.mark.django_db
@@ -40,6 +41,17 @@ def test_the_same_list_under_another_code_is_a_hint_after_which_one_can_go_on():
         "The register “失物雨伞” looks like the same list. If it is, import your workbook there. Otherwise go on."
     ]
     register(text=again)
+
+
+def test_a_register_repeats_neither_itself_nor_one_that_was_withdrawn():
+    lost = parse_definition(UMBRELLAS.encode(), "lost")
+    store_register(lost)
+    found = store_register(parse_definition(UMBRELLAS.replace("lost-", "found-").encode(), "found"))
+    assert (len(hints(UMBRELLAS)), find_live_registers(lost, DAY)) == (1, [found])
+
+    found.withdrawn_at = SEED.at
+    found.save()
+    assert hints(UMBRELLAS) == []
 
 
 def test_what_a_live_form_asks_is_a_hint_where_entries_are_things_and_refused_where_they_are_organisations():

@@ -53,6 +53,8 @@ def test_a_fund_has_the_subsidies_that_its_own_centres_were_granted_in_its_year_
     grade(own, "青槐", 800, date(2018, 12, 31), paid=150)
     grade(own, "石桥", 600, date(2018, 6, 1), steps=5)
     grade(street(top), "望河", 600, date(2018, 6, 1))
+    undated = grade(own, "临溪", 600, date(2018, 6, 1))
+    undated.steps_taken.filter(step="graded").update(day_unknown=True)
     mistake = grade(own, "远帆", 2002, date(2019, 1, 1))
     assert (read(first), read(second)) == ((400, 150, 600, "green"), (1001, 0, -1, "red"))
     assert read(first, date(2018, 7, 1)) == (0, 0, 1000, "green")

@@ -1,0 +1,110 @@
+"""Which applicants count as admitted in a year, and whose details have expired."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers.admissions import find_expired, keep_admitted
+from taizhang.domain.registers.applicants import load_cases
+from taizhang.domain.registers.endings import DUPLICATE
+from taizhang.domain.registers.keepers import is_before_arrival
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.reader.files import load_definition, parse_definition
+from taizhang.packs import REGISTERS
+from tests.domain.registers.helpers import at, state
+from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_step
+from tests.support.factories.applicants import DEFINITION
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+LAST_YEAR = date(2017, 11, 15)
+MARCH = date(2018, 3, 15)
+APRIL = date(2018, 4, 15)
+MAY = date(2018, 5, 15)
+# The branch admits, and the membership counts from then once the office has approved.
+WITH_MEETING = DEFINITION.replace("  approved:", "  admitted: {label: {zh: 接收}}\n  approved:").replace(
+    "change: begins", "change: begins, since: admitted"
+)
+
+
+@pytest.fixture
+def applications(cast) -> Register:
+    return store_register(parse_definition(WITH_MEETING.encode(), "applications"))
+
+
+@pytest.fixture
+def transfers(cast) -> Register:
+    return store_register(load_definition(REGISTERS / "transfers.yaml"))
+
+
+def applicant(name: str) -> Person:
+    return Person.objects.create(name=name, sort_key=name, search=name)
+
+
+def list_admitted(applications: Register, office) -> set[str]:
+    entries = Entry.objects.of(applications.code)
+    return names_of(keep_admitted(entries, applications.definition, office.placements.get().path, 2018, DAY))
+
+
+def test_an_office_has_admitted_those_whom_its_branches_accepted_in_the_year(cast, applications):
+    def accept(name: str, branch=cast.first, on: date = MARCH, **columns) -> Entry:
+        case = store_entry(applications, branch, name, **columns)
+        store_step(case, "admitted", on)
+        return case
+
+    accept("waiting for approval")
+    store_step(accept("approved, and died later", ending="died", ended_on=MAY), "approved", APRIL)
+    accept("died before the approval", ending="died", ended_on=MAY)
+    store_step(accept("withdrawn"), "withdrawn", APRIL)
+    store_step(accept("recorded twice", ending=DUPLICATE, ended_on=MAY), "approved", APRIL)
+    store_step(accept("accepted last year", on=LAST_YEAR), "approved", MARCH)
+    accept("of the education bureau", cast.unit_branch)
+    store_step(store_entry(applications, cast.first, "has only applied"), "applied", MARCH)
+    store_step(store_entry(applications, cast.first, "not confirmed"), "admitted", MARCH, confirmed=False)
+    store_step(store_entry(applications, cast.first, "on an unknown day"), "admitted", MARCH, day_unknown=True)
+
+    assert list_admitted(applications, cast.street) == {"waiting for approval", "approved, and died later"}
+    assert list_admitted(applications, cast.unit) == {"of the education bureau"}
+
+
+def test_an_admission_that_a_member_brought_from_outside_is_not_the_districts(cast, applications, transfers):
+    def accept(name: str, last_step: str, on: date, *, before_start: bool = True) -> bool:
+        """Store an admission and a transfer of one person; return whether the step lies before an arrival."""
+        member = applicant(name)
+        store_entry(transfers, cast.first, name, {"member": str(member.pk)}, step=last_step, step_on=on)
+        case = store_entry(applications, cast.first, name, person=member)
+        admission = store_step(case, "admitted", MARCH, before_start=before_start)
+        return is_before_arrival(state(case), admission)
+
+    assert accept("arrived afterwards", "arrived", APRIL)
+    assert not accept("arrived last year", "arrived", LAST_YEAR)
+    assert not accept("moved inside the district", "received", APRIL)
+    assert not accept("accepted here", "arrived", APRIL, before_start=False)
+
+    expected = {"arrived last year", "moved inside the district", "accepted here"}
+    assert list_admitted(applications, cast.street) == expected
+
+
+def test_details_expire_when_a_person_who_is_no_member_gave_up_every_application_long_ago(cast, applications):
+    def apply(name: str, person: Person | None = None, **columns) -> Entry:
+        case = store_entry(applications, cast.first, name, person=person or applicant(name), **columns)
+        store_step(case, "applied", LAST_YEAR)
+        return case
+
+    in_march = at(MARCH).at
+    apply("still applying")
+    apply("removed", removed_at=in_march)
+    apply("ended", ending="died", ended_on=MARCH, ended_at=in_march)
+    store_step(apply("withdrawn"), "withdrawn", MARCH)
+    store_step(apply("withdrawn lately"), "withdrawn", MAY)
+    store_step(apply("withdrawal not confirmed"), "withdrawn", MARCH, confirmed=False)
+    apply("already cleared", removed_at=in_march, cleared_on=APRIL)
+    apply("has become a member", cast.member.person, removed_at=in_march)
+    first_attempt = apply("first attempt", removed_at=in_march)
+    apply("second attempt", first_attempt.person)
+    store_entry(store_register(define()), cast.first, "no application", removed_at=in_march)
+
+    assert names_of(find_expired(at(APRIL).at)) == {"removed", "ended", "withdrawn"}
+    assert names_of(load_cases([first_attempt.person_id])) == {"second attempt"}

@@ -1,0 +1,159 @@
+"""What an entry waits for, and whose turn that is."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.definitions.fillers import POSTS
+from taizhang.domain.registers.log_rights import find_confirmers
+from taizhang.domain.registers.models import Entry, Register, Turn, TurnKind
+from taizhang.domain.registers.office_steps import is_recorded_for_owner
+from taizhang.domain.registers.returns import find_returned_rows
+from taizhang.domain.registers.turn_filters import find_turns, is_returned, is_turn_of
+from taizhang.domain.registers.turns import calculate_turns
+from tests.domain.registers.helpers import at, state
+from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step
+from tests.support.factories.definitions import define
+from tests.support.factories.orgs import DAY, FOUNDED, SEED
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+JANUARY = date(2018, 1, 15)
+APRIL = date(2018, 4, 15)
+MAY = date(2018, 5, 15)
+PARTS = """
+steps:
+  held: {label: {zh: 举办}}
+  checked: {label: {zh: 验收}, owner: above}
+logs:
+  payments: {label: {zh: 拨付}, review: true, fields: {amount: {type: money, label: {zh: 金额}}}}
+  visits: {label: {zh: 走访}, fields: {people: {type: whole, label: {zh: 人数}}}}
+"""
+
+
+@pytest.fixture
+def events(cast) -> Register:
+    return store_register(define(rest=PARTS))
+
+
+@pytest.fixture
+def add_turn(cast, events):
+    """Add an entry of the first branch with one turn, which any post of its owner can take."""
+    path = cast.first.placements.get().path
+
+    def add(name: str, owner: Organization, kind: TurnKind = TurnKind.STEP, **columns) -> None:
+        event = store_entry(events, cast.first, name)
+        usual = {"path": path, "code": "held", "roles": list(POSTS), "version_id": events.pk}
+        Turn.objects.create(entry=event, register_code=events.code, owner_id=owner.pk, kind=kind, **usual | columns)
+
+    return add
+
+
+def list_turns(account: Account) -> set[str]:
+    return set(find_turns(policy.held(account, DAY), account.person_id, DAY).values_list("entry__name", flat=True))
+
+
+def give_role(account: Account, role: Role, over: Organization) -> None:
+    Grant.objects.create(
+        person=account.person, role=role, organization=over, reach=Reach.OWN, starts_on=FOUNDED, granted_at=SEED.at
+    )
+
+
+def test_a_user_has_the_turns_of_the_own_organisation_that_have_begun(cast, add_turn):
+    add_turn("to hold", cast.first, starts_on=DAY)
+    add_turn("to check", cast.first, code="checked")
+    add_turn("returned", cast.first, TurnKind.RETURNED_STEP)
+    add_turn("entered by the recorder", cast.first, TurnKind.CONFIRM_ROW, author_id=cast.recorder.person_id)
+    add_turn("entered by the secretary", cast.first, TurnKind.CONFIRM_ROW, author_id=cast.secretary.person_id)
+    add_turn("from tomorrow", cast.first, starts_on=DAY + timedelta(days=1))
+    add_turn("of the street", cast.street)
+    add_turn("for a branch that has ended", cast.first, path="", is_party=True)
+
+    assert list_turns(cast.secretary) == {"to hold", "to check", "returned", "entered by the recorder"}
+    assert names_of(Entry.objects.filter(is_turn_of(cast.secretary, DAY, "step.held"))) == {"to hold"}
+    assert names_of(Entry.objects.filter(is_returned())) == {"returned"}
+
+
+def test_whoever_added_an_entry_acts_for_an_organisation_in_which_nobody_can(cast, add_turn):
+    give_role(cast.leader, Role.LEADER, cast.joint)
+    Account.objects.filter(pk=cast.other_secretary.pk).update(is_active=False)
+    officer = cast.street_officer.person_id
+    add_turn("with a secretary", cast.first, author_id=officer)
+    add_turn("with a closed account", cast.second, author_id=officer)
+    add_turn("with a reader only", cast.joint, author_id=officer)
+
+    assert list_turns(cast.street_officer) == {"with a closed account", "with a reader only"}
+
+
+def test_the_district_reviews_where_an_office_has_no_second_person(cast, add_turn):
+    give_role(cast.recorder, Role.RECORDER, cast.street)
+    secretary = cast.secretary.person_id
+    add_turn("for the street's officer", cast.street, TurnKind.CONFIRM_STEP, author_id=secretary)
+    add_turn("by the street's officer", cast.street, TurnKind.CONFIRM_STEP, author_id=cast.street_officer.person_id)
+    add_turn("for an office without staff", cast.unit, TurnKind.CONFIRM_STEP, author_id=secretary)
+
+    assert list_turns(cast.district_officer) == {"by the street's officer", "for an office without staff"}
+
+
+def test_an_office_receives_a_member_only_for_a_branch_without_a_secretary(cast, add_turn):
+    give_role(cast.recorder, Role.RECORDER, cast.joint)
+    add_turn("to a branch with a secretary", cast.street, TurnKind.RECEIVE, subject_id=cast.second.pk)
+    add_turn("to a branch with a recorder", cast.street, TurnKind.RECEIVE, subject_id=cast.joint.pk)
+
+    assert list_turns(cast.street_officer) == {"to a branch with a recorder"}
+
+
+def test_an_entry_waits_for_its_next_step_and_for_its_waiting_and_lately_returned_rows(cast, events):
+    event = store_entry(events, cast.first, "夜校")
+    returned = {"confirmed": False, "returned_at": at(MAY).at, "removed_at": at(MAY).at}
+    long_ago = {"confirmed": False, "returned_at": at(JANUARY).at, "removed_at": at(JANUARY).at}
+    store_row(event, "visits", JANUARY, **long_ago)
+    store_row(event, "payments", JANUARY)
+    lately_returned = store_row(event, "payments", APRIL, **returned)
+    waiting = store_row(event, "payments", MAY, confirmed=False)
+    store_row(store_entry(events, cast.first, "讲座"), "payments", MAY, confirmed=False)
+
+    assert {(turn.kind, turn.code, turn.subject_id) for turn in calculate_turns([state(event)], DAY)} == {
+        (TurnKind.STEP, "held", None),
+        (TurnKind.CONFIRM_ROW, "payments", waiting.pk),
+        (TurnKind.RETURNED_ROW, "payments", lately_returned.pk),
+    }
+
+
+def test_a_returned_row_is_settled_by_a_row_of_its_day_or_by_any_row_of_its_log_a_week_later(cast, events):
+    event = store_entry(events, cast.first, "夜校")
+    returned_at = at(MAY).at
+    returned = store_row(event, "payments", APRIL, at=returned_at, returned_at=returned_at, removed_at=returned_at)
+
+    store_row(event, "payments", APRIL)  # It was entered before the return.
+    store_row(event, "payments", MAY, at=returned_at + timedelta(days=7))
+    store_row(event, "visits", APRIL, at=SEED.at)
+    assert list(find_returned_rows(event)) == [returned]
+
+    same_day = store_row(event, "payments", APRIL, at=returned_at + timedelta(hours=1))
+    assert not find_returned_rows(event)
+
+    same_day.delete()
+    store_row(event, "payments", MAY, at=returned_at + timedelta(days=8))
+    assert not find_returned_rows(event)
+
+
+def test_a_row_is_confirmed_by_another_person_with_an_open_account_and_a_post_over_its_entry(cast, events):
+    Account.objects.filter(pk=cast.recorder.pk).update(is_active=False)
+    event = store_entry(events, cast.first, "夜校")
+    row = store_row(event, "payments", confirmed=False, by_person_id=cast.secretary.person_id)
+
+    assert set(find_confirmers([row], DAY)[row]) == {cast.street_officer.person_id, cast.district_officer.person_id}
+
+
+def test_an_offices_step_was_recorded_on_its_behalf_if_the_author_has_no_post_at_that_level(cast, events):
+    def is_on_behalf(author: Account) -> bool:
+        event = store_entry(events, cast.first, author.username)
+        taken = store_step(event, "checked", by_person_id=author.person_id)
+        return is_recorded_for_owner(events.definition.steps["checked"], taken)
+
+    assert is_on_behalf(cast.secretary)
+    assert not is_on_behalf(cast.street_officer)
