@@ -1,12 +1,17 @@
 """Constants and steps that several test files share."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 from taizhang.core.actor import Actor
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.inspections.models import Visit
 from taizhang.domain.inspections.visits.actions.observations import ObservationEntry, store_observations
-from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.orgs.names import placement
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from tests.support.factories import inspections
 from tests.support.factories.orgs import person
 
@@ -27,3 +32,10 @@ def saw(item: str = "K1.1", seen: str = "met", **more) -> ObservationEntry:
 def sent(visit: Visit, by: Actor, *entries: ObservationEntry, at: datetime | None = None) -> list[str]:
     """What becomes of each entry."""
     return [one.received for one in store_observations(visit=visit, entries=entries, sent_at=at or by.at, by=by)]
+
+
+def read_indicators(organization: Organization, period: str, on: date, *codes: str) -> list[int]:
+    """Count some indicators of a period, as they are known on a day."""
+    calculation = Calculation(Viewer(None, on, on), placement(organization, on))
+    catalogue = Catalogue(on)
+    return [calculation.read(catalogue.parse(code), Period.parse(period)).part for code in codes]

@@ -19,13 +19,13 @@ from taizhang.domain.inspections.visits.actions.plans import RoundEntry, change_
 from taizhang.domain.inspections.visits.actions.visits import cancel_visit
 from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.actions.posts import appoint_person
-from taizhang.domain.orgs.kinds import Category, PostKind
+from taizhang.domain.orgs.kinds import Category, Kind, Level, PostKind
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.drawing import digest, verified
 from tests.domain.refusals import refused
 from tests.support.factories.duties import pack
 from tests.support.factories.inspections import draw, draw_result, inspector, plan, round, visit
-from tests.support.factories.orgs import DAY, SEED, branch, person, street
+from tests.support.factories.orgs import DAY, SEED, branch, organization, person, street
 from tests.support.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -116,6 +116,7 @@ def test_an_inspector_never_goes_where_he_belongs(branches):
     assert {line[2]: line[4] for line in lines(made, "unit")} == {
         each.code: str(one.number) for each, one in zip(branches, own, strict=True)
     }
+    inspector(branches[0].placements.get().parent, person(branches[1]))  # has the same number as one of ours
     draw_result(made)
     for one in Visit.objects.all():
         going = {each.person_id for each in one.assignments.all()}
@@ -223,3 +224,21 @@ def test_a_draw_that_an_earlier_version_published_is_finished_whatever_its_codes
     values = {each.attname: getattr(made, each.attname) for each in Draw._meta.fields if each.name != "id"}
     draw_result(Draw.add(**values | {"number": 2, "frame": frame, "frame_hash": digest(frame)}))
     assert Visit.objects.get().organization == of
+
+
+def test_a_frame_holds_those_below_the_office_that_have_the_chosen_level_and_category():
+    east = street()
+    community = organization(Kind.COMMUNITY, east)
+    organization(Kind.COMMUNITY, east, category=Category.RURAL)
+    branch(community)
+    made = draw(round(plan(east), "random"), DrawRequest({"A": 1}, each=0, level=Level.COMMITTEE))
+    assert [line[2] for line in lines(made, "unit")] == [community.code]
+
+
+def test_only_a_drawn_visit_of_the_same_plan_holds_up_the_next_draw(branches):
+    east = branches[0].placements.get().parent
+    draw_result(draw(round(plan(east), "random"), TWO))  # The street has not reported on its visits.
+    visit(branches[0], date(2018, 6, 2))  # Nor has the district on this one, which it chose itself.
+    september = round(kind="random", first_on=date(2018, 9, 3), last_on=date(2018, 9, 28))
+    entry = DrawEntry(TWO, "当众掷骰子", AUGUST.at + timedelta(hours=1))
+    assert publish_draw(round=september, entry=entry, by=AUGUST).number == 1

@@ -20,6 +20,8 @@ from taizhang.domain.inspections.findings.actions.escalation import (
 from taizhang.domain.inspections.findings.actions.findings import accept_rectification, withdraw_finding
 from taizhang.domain.inspections.models import Finding, Letter
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.waiting import find_notices_to_act_on
+from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.periods import Period
@@ -170,3 +172,39 @@ def test_points_are_taken_off_once_by_a_clause_and_come_back_when_the_district_w
     assert not Letter.objects.standing().exists()
     assert not Finding.objects.escalated().exists()
     assert list(Finding.objects.past_due(AFTER)) == [other]
+
+
+def test_each_office_counts_its_own_letters(ruled):
+    of_street = inspections.finding(inspections.visited(ruled.second), due_on=LAST)
+    Finding.objects.filter(pk=of_street.pk).update(office=ruled.street)
+    letters = sent(ruled, raised(ruled), 1, AFTER), sent(ruled, of_street, 1, AFTER, signer=ruled.street_officer.person)
+    assert [(letter.office, letter.serial) for letter in letters] == [(ruled.district, 1), (ruled.street, 1)]
+
+
+def test_a_letter_is_on_the_to_do_list_until_it_is_answered_or_its_finding_is_out_of_reach(ruled):
+    def count_listed(on: date) -> int:
+        notices = find_notices_to_act_on(ruled.reloaded("secretary"), by(ruled.secretary, on).at).fetch()
+        return sum(notice.kind == "letter-issued" for notice in notices)
+
+    finding = raised(ruled)
+    sent(ruled, finding, 1, AFTER)
+    assert count_listed(AFTER) == 1
+
+    # The first letter is not answered, but that does not keep the second one on the list.
+    later = AFTER + timedelta(days=40)
+    second = sent(ruled, finding, 2, later)
+    assert count_listed(later) == 1
+    Finding.objects.update(organization=ruled.second)
+    assert count_listed(later) == 0
+    Finding.objects.update(organization=ruled.first)
+    answer_letter(letter=second, words="正在补", by=by(ruled.recorder, later))
+    assert count_listed(later) == 0
+
+
+def test_points_that_were_given_back_are_deducted_again_in_a_second_round(ruled):
+    finding = undertaken(ruled)
+    officer = by(ruled.district_officer)
+    first = deduct_points(finding=finding, clause="finding", by=officer)
+    reverse_sources(source_ids=[finding.pk], because="先予辅导", by=officer)
+    second = deduct_points(finding=finding, clause="finding", by=officer)
+    assert (first.round, second.round) == (1, 2)

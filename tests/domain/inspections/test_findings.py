@@ -107,6 +107,11 @@ def test_a_branch_may_name_what_it_found_itself_and_the_office_above_deals_with_
     made = raise_reported_finding(**told(cast), by=by(cast.street_officer))
     assert (made.visit, made.institution, made.came_to_light) == (None, "L14", "complaint")
 
+    # Each year counts its findings from one.
+    next_year = told(cast) | {"entry": FindingEntry(words="党费未公示", due_on=date(2019, 2, 1), institution="L14")}
+    numbered = raise_reported_finding(**next_year, by=by(cast.street_officer, date(2019, 1, 7)))
+    assert (made.number, numbered.number) == ("2018-0002", "2019-0001")
+
 
 def test_a_finding_names_an_institution_of_the_pack(cast):
     duties.pack()

@@ -117,6 +117,24 @@ def test_impossible_numbers_and_differences_without_words_are_refused():
     assert recount(where, found=9, by=by).agrees
 
 
+def test_a_later_visit_recounts_a_record_afresh_and_a_correction_counts_from_its_own_day():
+    where = records.branch()
+    by = recounter()
+    first = recount(where, found=7, words=WHY, by=by)
+    tomorrow = by.later(SEED.at + timedelta(days=1))
+    correction = store_recount(
+        visit=first.visit, entry=RecountEntry(first.activity_id, 9, replaces=first.pk), by=tomorrow
+    )
+    assert list(Recount.objects.standing(DAY)) == [first]
+
+    autumn = by.later(SEED.at.replace(month=10))
+    again = store_recount(
+        visit=visit(where.organization, autumn.on), entry=RecountEntry(first.activity_id, 9), by=autumn
+    )
+    assert again.replaces is None
+    assert set(Recount.objects.standing()) == {correction, again}
+
+
 def test_a_record_of_others_or_of_years_ago_is_not_there():
     where = records.branch()
     other = records.branch(code="B2", street=where.street)

@@ -1,6 +1,7 @@
 """Whoever answers for something says so, tells how it goes if he likes, and another person accepts it."""
 
 from datetime import date
+from uuid import UUID
 
 import pytest
 from django.core.files.base import ContentFile
@@ -22,11 +23,14 @@ from taizhang.domain.inspections.findings.actions.rectification import (
     report_progress,
     submit_rectification,
 )
+from taizhang.domain.inspections.findings.responsible_office import find_responsible_people, find_secretary_id
 from taizhang.domain.inspections.models import Finding, FindingState, Progress, Recheck, Rectification
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.records.evidence import keep
 from taizhang.domain.reviews.actions.transitions import reassign_reviewers
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.ids import uuid7
 from tests.domain.inspections.supervision import AFTER, LAST, MAY, by, handed_in, raised, undertaken
 from tests.domain.refusals import refused
 from tests.support.factories import inspections
@@ -74,6 +78,38 @@ def test_another_file_is_not_dropped_when_the_rectification_is_submitted_again(c
     submit_rectification(upload=Progress.objects.get().evidence_id, **sent)
     with pytest.raises(Refused, match="saved with other content"):
         submit_rectification(upload=ContentFile(b"second", "记录.txt"), **sent)
+    other = keep(upload=ContentFile(b"second", "记录.txt"), organization=cast.first, draft_id=uuid7(), by=sent["by"])
+    with refused("entries.saved-already"):
+        submit_rectification(upload=other.pk, **sent)
+
+
+def test_progress_takes_only_a_file_that_the_organisation_uploaded_for_this_finding(cast):
+    finding = undertaken(cast)
+    recorder = by(cast.recorder)
+
+    def upload(organization, draft_id) -> UUID:
+        return keep(
+            upload=ContentFile(uuid7().hex.encode(), "记录.txt"),
+            organization=organization,
+            draft_id=draft_id,
+            by=recorder,
+        ).pk
+
+    own = upload(cast.first, finding.pk)
+    for wrong in (upload(cast.first, uuid7()), upload(cast.second, finding.pk)):
+        with refused("findings.file"):
+            report_progress(finding=finding, words="已补记", upload=wrong, by=recorder)
+    assert report_progress(finding=finding, words="已补记", upload=own, by=recorder).evidence_id == own
+
+
+def test_the_members_of_an_organisation_and_those_with_a_post_there_can_answer_for_a_correction(cast):
+    members = {membership.person for membership in cast.second.memberships.all()}
+    assert set(find_responsible_people(cast.second.pk, MAY)) == members
+    assert list(find_responsible_people(cast.street.pk, MAY)) == [cast.street_officer.person]
+
+    # The secretary is proposed; the street has staff, but no secretary.
+    proposed = [find_secretary_id(organization.pk, MAY) for organization in (cast.first, cast.second, cast.street)]
+    assert proposed == [cast.secretary.person_id, cast.other_secretary.person_id, None]
 
 
 def test_a_finding_is_overdue_until_it_is_handed_in_and_time_that_was_given_is_not_taken_away(cast):
@@ -126,7 +162,11 @@ def test_what_came_back_is_a_new_finding_that_names_the_old_one_and_has_time_of_
     assert not Finding.objects.to_recheck(SOON).exists()
     with refused("findings.rechecked"):
         undo_decision(finding=finding, because="点错了", by=later)
+    seen_on_a_visit = inspections.finding(
+        finding.visit, item="A2", came_back_of=Finding.objects.told().get(pk=finding.pk)
+    )
     undo_recheck(finding=finding, because="看错了支部", by=later)
+    assert list(finding.came_back.standing()) == [seen_on_a_visit]
     assert Finding.objects.told().get(pk=anew.pk).state is FindingState.WITHDRAWN
     assert Finding.objects.to_recheck(SOON).get() == finding
     assert Recheck.objects.get() == holds

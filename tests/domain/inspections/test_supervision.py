@@ -71,6 +71,7 @@ def test_nothing_is_published_until_each_unit_has_exactly_one_group(units):
     first = supervision_group()
     second = supervision_group("派驻民政局纪检组")
     assert given(draft, first, *units[:2], street()) == 2
+    assert given(draft, first, units[0]) == 0
     said = refused("supervision.not-whole", publish_coverage, draft=draft)
     assert "区档案局" in said and "区教育局" not in said
     assert read_figure("supervision.coverage_gaps", DAY) == 3
@@ -84,7 +85,8 @@ def test_nothing_is_published_until_each_unit_has_exactly_one_group(units):
     assert [end_charges(draft=draft, charges=[claimed.pk], by=SEED) for _twice in range(2)] == [1, 0]
     publish_coverage(draft=draft, by=SEED)
     assert (read_figure("supervision.coverage_gaps", DAY), read_figure("supervision.groups", DAY)) == (0, 2)
-    assert Charge.objects.on(DAY).count() == 3
+    assert Charge.objects.on(DAY).count() == draft.charges.count() == 3
+    assert Coverage.objects.draft() is None
     assert AuditEntry.objects.telling(units[0].pk).get(verb="supervision.publish").subject_id == draft.pk
 
     # A unit founded later is a gap, and a group counts only while one of its units exists.
@@ -95,6 +97,7 @@ def test_nothing_is_published_until_each_unit_has_exactly_one_group(units):
     later = date(2018, 8, 1)
     counts = [count("supervision", "groups uncovered", district(), month, later) for month in ("2018-M06", "2018-M07")]
     assert counts == [["2", "1"], ["1", "1"]]
+    assert count("supervision", "uncovered", units[0], "2018-M06", later) == ["0"]
 
 
 def test_who_supervises_an_organisation_is_told_of_any_day(units):
@@ -181,3 +184,28 @@ def test_groups_share_no_name_on_a_day_and_stay_when_they_were_in_charge(units):
     refused("supervision.group-day", dissolve_group, group=other, on=DAY)
     withdraw_group(group=other, by=SEED)
     assert not SupervisionGroup.objects.filter(pk=other.pk).exists()
+
+
+def test_undoing_one_step_leaves_the_other_steps_of_a_draft(units):
+    education, civil_affairs, archives = units
+    whole(*units)
+    draft = coverage(JULY)
+    new = supervision_group("派驻科教纪检组")
+    first, second, third, fourth = (SEED.later(SEED.at + timedelta(minutes=minutes)) for minutes in range(1, 5))
+    end_charges(draft=draft, charges=[draft.charges.get(organization=education).pk], by=first)
+    end_charges(draft=draft, charges=[draft.charges.get(organization=archives).pk], by=second)
+    assign_organizations(draft=draft, group=new, organizations=[education.pk], by=third)
+    assign_organizations(draft=draft, group=new, organizations=[civil_affairs.pk], by=fourth)
+
+    assert [undo_charges(draft=draft, at=step.at, by=SEED) for step in (second, fourth)] == [1, 1]
+    old = supervision_group()
+    standing = [(charge.organization, charge.group) for charge in Charge.objects.of(draft, JULY)]
+    assert len(standing) == 3
+    assert set(standing) == {(education, new), (civil_affairs, old), (archives, old)}
+
+    # Only the unit whose group has changed hears of the new version.
+    publish_coverage(draft=draft, by=SEED)
+    told = [
+        AuditEntry.objects.telling(unit.pk).filter(verb="supervision.publish", subject_id=draft.pk) for unit in units
+    ]
+    assert [entries.exists() for entries in told] == [True, False, False]

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import Cancellation, RoundKind, Visit
 from taizhang.domain.inspections.visits.actions.visits import (
     VisitEntry,
@@ -12,6 +13,7 @@ from taizhang.domain.inspections.visits.actions.visits import (
     restore_visit,
 )
 from taizhang.domain.inspections.visits.rules import DayRequest, find_day_conflicts, find_free_day, is_too_close
+from taizhang.domain.orgs.actions.placements import close_organization, move_organization, rename_organization
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
@@ -98,6 +100,7 @@ def test_cancelling_and_restoring_twice_is_once():
     refused("entries.saved-already", cancel_visit, visit=one, because="又说一遍")
     restore_visit(visit=one, by=SEED)
     restore_visit(visit=one, by=SEED)
+    assert AuditEntry.objects.filter(verb="visits.restore").count() == 1
     cancel_visit(visit=one, because="第二次", by=SEED)
     assert Cancellation.objects.count() == 2
     assert Visit.objects.known().get().times == 2
@@ -160,6 +163,25 @@ def test_a_visit_of_a_round_stays_within_it():
     alone = visit()
     assert list(Visit.objects.of_kind(RoundKind.REGULAR)) == [alone]
     assert not Visit.objects.of_kind(RoundKind.RANDOM).exists()
+
+
+def test_a_coming_visit_is_cancelled_only_if_its_organisation_or_its_office_ends_before_its_day():
+    east = street()
+    west = street()
+    closed, renamed, moved = branch(west), branch(west), branch(east)
+    july = date(2018, 7, 10)
+    before_closure = visit(closed)
+    after_closure = visit(closed, july)
+    after_renaming = visit(renamed, july)
+    of_closed_office = visit(moved, july, plan(east))
+
+    change = {"on": date(2018, 7, 1), "because": "区划调整", "by": SEED}
+    rename_organization(organization=renamed, name="新华支部", short_name="新华支部", **change)
+    move_organization(organization=moved, under=west, **change)
+    close_organization(organization=closed, **change)
+    close_organization(organization=east, **change)
+    assert set(Visit.objects.cancelled()) == {after_closure, of_closed_office}
+    assert set(Visit.objects.standing()) == {before_closure, after_renaming}
 
 
 def refused_later(code: str, act, **values) -> None:

@@ -1,17 +1,22 @@
 """An office sends its own inspectors, and nobody to where he belongs or holds a post."""
 
 from datetime import date, timedelta
+from uuid import UUID
 
 import pytest
 
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.inspections.models import Inspector
 from taizhang.domain.inspections.visits.actions.visits import add_inspector, assign_inspectors, remove_inspector
+from taizhang.domain.inspections.visits.queries import find_office_people
 from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.merges import preview_merge
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.errors import Refused
-from tests.support.factories.inspections import assignment, conclusion, inspector, observation, visit, visited
+from tests.support.factories.access import grant
+from tests.support.factories.inspections import assignment, conclusion, inspector, observation, round, visit, visited
 from tests.support.factories.orgs import FOUNDED, SEED, branch, district, person, street
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -81,6 +86,10 @@ def test_a_slip_of_the_same_day_leaves_no_row():
     remove_inspector(inspector=inspector(), by=SEED)
     assert not Inspector.objects.exists()
 
+    first, second = inspector(), inspector()
+    remove_inspector(inspector=second, by=SEED)
+    assert Inspector.objects.get() == first
+
 
 def test_an_inspector_who_died_leaves_the_list_and_the_coming_visits_from_that_day():
     died = inspector().person
@@ -94,3 +103,25 @@ def test_an_inspector_who_died_leaves_the_list_and_the_coming_visits_from_that_d
     refused("orgs.ended-already", add_inspector, office=district(), person=died)
     assert died.visit_assignments.get() == past
     assert [(each, each.leads) for each in coming.assignments.all()] == [(others[0], True), (others[1], False)]
+
+
+def test_an_office_may_send_those_with_a_post_or_an_office_role_there_and_its_listed_inspectors(cast):
+    listed = inspector(cast.district, cast.member.person).person
+    inspector(cast.street, cast.recorder.person)
+    grant(cast.secretary, Role.LEADER, cast.district)  # a role there, but not one of the office
+    with_post, with_role = cast.leader.person, cast.district_officer.person
+    assert set(find_office_people(cast.district.pk, SEED.on)) == {with_post, with_role, listed}
+
+
+def test_the_preview_of_a_merge_counts_only_the_visits_of_which_its_reader_may_know():
+    east = street()
+    duplicate, survivor = person(branch(east)), person(branch(east))
+    announced, elsewhere = visit(branch(east)), visit(branch(east))
+    secret = visit(branch(east), round=round(kind="unannounced"))
+    for each in (announced, elsewhere, secret):
+        assignment(each, duplicate)
+
+    def find_reach(permission: Permission) -> list[UUID]:
+        return [announced.organization_id, secret.organization_id] if permission == Permission.VISITS_VIEW else []
+
+    assert preview_merge(duplicate, survivor, SEED, find_reach).moves["Visits"] == 1
