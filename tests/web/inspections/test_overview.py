@@ -10,13 +10,9 @@ from taizhang.domain.inspections.supervision.actions import assign_organizations
 from taizhang.domain.orgs.kinds import Kind
 from tests.support.factories import inspections, orgs
 from tests.support.factories.orgs import SEED
-from tests.support.scenarios.district import browser_of
+from tests.web.inspections.helpers import open_page
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-def open_page(account, address: str = "/visits/") -> html.HtmlElement:
-    return html.fromstring(browser_of(account).get(address).text).find(".//main")
 
 
 def list_cards(account) -> list[str]:

@@ -1,5 +1,6 @@
 """Everybody may know who supervises his unit; the district's office decides it, and nobody reads a draft."""
 
+import re
 from datetime import date
 
 import pytest
@@ -7,15 +8,22 @@ from django.urls import reverse
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.inspections.models import Charge, Coverage, SupervisionGroup
-from taizhang.domain.inspections.supervision.actions import assign_organizations, publish_coverage
+from taizhang.domain.inspections.supervision.actions import (
+    assign_organizations,
+    discard_coverage,
+    dissolve_group,
+    publish_coverage,
+)
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from tests.modules.indicator_steps import read_figure
 from tests.support.factories.inspections import coverage, supervision_group
-from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.orgs import DAY, SEED, organization
 from tests.support.scenarios.district import browser_of
 from tests.support.snapshots import built_once
 from tests.web.cast import hold
+from tests.web.inspections.helpers import list_links, open_page
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)
@@ -121,3 +129,35 @@ def test_the_list_is_searched_and_taken_along_and_a_branch_reads_only_its_reach(
     for query in ("?format=xlsx", "?group=nonsense", "?state=nonsense"):
         assert officer.get(at("supervised") + query).status_code == 200, query
     assert "区教育局" not in said(browser_of(town.secretary).get(at("supervised")))
+
+
+def test_each_group_is_shown_with_its_own_units(town):
+    education, civil_affairs, ended = (supervision_group(name) for name in ("教育组", "民政组", "档案组"))
+    dissolve_group(group=ended, on=DAY, by=SEED)
+    units = [organization(Kind.UNIT, town.district, name=name) for name in ("区民政局", "区档案局", "区大数据局")]
+    draft = coverage()
+    assign_organizations(draft=draft, group=education, organizations=[town.unit.pk], by=SEED)
+    assign_organizations(draft=draft, group=civil_affairs, organizations=[unit.pk for unit in units], by=SEED)
+    publish_coverage(draft=draft, by=SEED)
+
+    page = open_page(town.district_officer, at("groups"))
+    assert page.xpath(".//tbody//a[contains(@href, '?group=')]/text()") == ["1", "3"]
+    assert [link for link in list_links(page) if link.endswith("/reinstatement/")] == [at("reinstatement", ended.pk)]
+    page = open_page(town.district_officer, at("group", civil_affairs.pk))
+    assert re.findall(r"\d+", page.findtext(f".//form[@action='{at('dissolution', civil_affairs.pk)}']/p")) == ["3"]
+
+    for query, expected in ((f"?group={education.pk}", 1), ("?state=one", 4), ("?state=several", 0)):
+        text = open_page(town.district_officer, at("supervised") + query).text_content()
+        assert sum(name in text for name in ("区教育局", "区民政局", "区档案局", "区大数据局")) == expected, query
+
+
+def test_neither_a_published_nor_a_discarded_version_counts_as_being_prepared(town, published):
+    def list_versions(address: str) -> set[str]:
+        links = list_links(open_page(town.district_officer, address))
+        return {link for link in links if link.startswith("/supervision/versions/")}
+
+    draft = coverage(JULY)
+    assert list_versions("/visits/") == {at("version", draft.pk)}
+    discard_coverage(draft=draft, by=SEED)
+    assert list_versions(at("versions")) == {at("version", published.pk), at("new_version")}
+    assert list_versions("/visits/") - {at("new_version")} == set()
