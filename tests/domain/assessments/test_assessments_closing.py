@@ -14,16 +14,19 @@ from taizhang.domain.assessments.calculation import (
     stored_results,
 )
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Result, SchemeVersion, Stage
+from taizhang.domain.assessments.notifications import notify_preview
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.waiting import find_notices_to_act_on
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import CLOSING, Q1, WINDOW, by, closed, joined, result, scheme, set_up
 from tests.domain.refusals import refused
+from tests.support.factories import assessments
 from tests.support.factories.orgs import branch
 
 pytestmark = pytest.mark.slow
@@ -159,3 +162,22 @@ def _open_duty(cast) -> Duty:
     """One that the second branch did not meet, its books still open."""
     rows = Duty.objects.filter(organization=cast.second, fulfilment__isnull=True)
     return rows.filter(due_on__lte=Q1.last).order_by("-closes_on")[0]
+
+
+def test_the_notice_of_a_preview_is_about_the_current_result_and_waits_only_while_one_may_object(cast):
+    version = scheme()
+    preview = assessments.assessment(organization=cast.district, scheme=version, revision=2, objections_until=WINDOW)
+    current = assessments.result(preview, cast.first, revision=2)
+    assessments.result(preview, cast.first, revision=1)
+    earlier = assessments.assessment(organization=cast.district, scheme=version, period="2017-Q4")
+    assessments.result(earlier, cast.first, revision=2)
+    notify_preview(preview, by(cast.district_officer))
+
+    def list_waiting(day: date) -> list:
+        notices = find_notices_to_act_on(cast.secretary, by(cast.secretary, day).at).fetch()
+        return [notice.about_id for notice in notices]
+
+    assert list_waiting(WINDOW) == [current.pk]
+    assert list_waiting(date(2018, 4, 10)) == []
+    Assessment.objects.update(stage=Stage.SECOND)
+    assert list_waiting(WINDOW) == []

@@ -1,9 +1,6 @@
 """The refusals that protect marks and results. Most tests store an assessment, which is faster than closing it."""
 
-from dataclasses import dataclass, replace
-from datetime import date, datetime, time
-from functools import cache
-from uuid import UUID
+from datetime import date
 
 import pytest
 
@@ -15,11 +12,9 @@ from taizhang.domain.assessments.actions.assessments import (
     publish_results,
     publish_second_preview,
 )
-from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revoke_mark
+from taizhang.domain.assessments.actions.marks import revoke_mark
 from taizhang.domain.assessments.actions.objections import (
-    ObjectionEntry,
     answer_objection,
-    raise_objection,
     withdraw_objection,
 )
 from taizhang.domain.assessments.actions.overrides import (
@@ -30,78 +25,20 @@ from taizhang.domain.assessments.actions.overrides import (
 )
 from taizhang.domain.assessments.actions.uses import UseEntry, record_use
 from taizhang.domain.assessments.calculation import calculate_period
-from taizhang.domain.assessments.models import Assessment, Deviation, Purpose, SchemeVersion, Stage
+from taizhang.domain.assessments.models import Assessment, Deviation, Purpose, Stage
 from taizhang.domain.assessments.rules import find_requested_marks, require_marks_open, require_text
-from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.duties.models import Seal
-from taizhang.domain.orgs.kinds import Kind, PostKind
-from taizhang.domain.orgs.models import Organization, Person, Placement, Post
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Post
 from taizhang.kernel.periods import Period
-from tests.domain.assessments.quarter import Q1, SMALL
+from tests.domain.assessments.office import COLLEAGUE, DAY_AFTER, LAST_DAY, OFFICER, SECRETARY, load_content, on
+from tests.domain.assessments.office import office as office
+from tests.domain.assessments.quarter import Q1
 from tests.domain.refusals import refused
 from tests.support.factories import assessments, schemes
-from tests.support.factories.duties import FOUNDED, people, stand
+from tests.support.factories.duties import FOUNDED
 from tests.support.factories.orgs import NOW, set_day
-
-# Of the objection period.
-LAST_DAY = date(2018, 6, 7)
-DAY_AFTER = date(2018, 6, 8)
-OFFICER = Actor("孙丽", NOW, UUID(int=1))
-COLLEAGUE = Actor("单国强", NOW, UUID(int=2))
-SECRETARY = Actor("周建华", NOW, UUID(int=3))
-
-
-def on(day: date, actor: Actor = OFFICER) -> Actor:
-    return actor.later(datetime.combine(day, time(10), NOW.tzinfo))
-
-
-@cache
-def load_content() -> dict:
-    return dict(load_scheme(SMALL).content)
-
-
-@dataclass
-class Office:
-    """A district with two branches, and the scheme that judges them."""
-
-    district: Organization
-    place: Placement
-    other: Organization
-    scheme: SchemeVersion
-
-    @property
-    def branch(self) -> Organization:
-        return self.place.organization
-
-    def assess(self, stage: Stage = Stage.PREVIEW, **values) -> Assessment:
-        """Store the first quarter at a stage, with 92.4 points for each branch."""
-        values = {"scheme": self.scheme, "objections_until": LAST_DAY, **values}
-        assessment = assessments.assessment(organization=self.district, stage=stage, **values)
-        for organization in (self.branch, self.other):
-            assessments.result(assessment, organization)
-        return assessment
-
-    def add_member(self) -> Actor:
-        return replace(SECRETARY, person_id=people(self.place, 1)[0].pk)
-
-    def mark(self, by: Actor = OFFICER, **changes):
-        return give_mark(entry=replace(MarkEntry(self.branch, Q1, "mark:visit", 85, 100, "现场查看"), **changes), by=by)
-
-    def propose(self, assessment: Assessment, by: Actor = OFFICER, **values):
-        entry = OverrideEntry(Deviation.OVERRIDE, "集体研究", self.branch, **values)
-        return propose_override(assessment=assessment, entry=entry, by=by)
-
-    def object_to(self, assessment: Assessment, by: Actor = SECRETARY, node: str = "visit"):
-        return raise_objection(assessment=assessment, entry=ObjectionEntry(self.branch, "走访当天停电", node), by=by)
-
-
-@pytest.fixture
-def office(db) -> Office:
-    Person.objects.bulk_create(Person(id=actor.person_id, name=actor.name) for actor in (OFFICER, COLLEAGUE, SECRETARY))
-    district = stand("D", Kind.DISTRICT)
-    scheme = assessments.scheme_version(content=load_content())
-    return Office(district.organization, stand("B1", under=district), stand("B2", under=district).organization, scheme)
 
 
 def answer(objection, by: Actor = OFFICER):

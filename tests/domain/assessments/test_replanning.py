@@ -9,13 +9,16 @@ from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.facts.replanning import replan_duties
+from taizhang.domain.assessments.pack_trial import find_days_met, plan_duties
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack, load_pack_file
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from tests.support.factories.duties import ERQI, actor
+from tests.domain.assessments.gathered import gathered as gathered
+from tests.domain.assessments.gathered import name_as_false
+from tests.support.factories.duties import ERQI, actor, pack_file
 from tests.support.factories.records import branch
 from tests.support.snapshots import built_once
 
@@ -101,3 +104,16 @@ def test_a_rhythm_that_changes_is_owed_and_met_anew(first):
     # One gathering does not meet what is asked twice, and a branch that is not addressed owes nothing.
     assert [counted(table, first, "L05") for table in (before, after)] == [Measure(1, 2), Measure(0, 2)]
     assert counted(after, first, "L02") == Measure(0, 0) != counted(before, first, "L02")
+
+
+def test_a_false_or_doubted_gathering_meets_no_planned_duty(gathered):
+    planned = plan_duties(pack_file(), 2018, TODAY)
+
+    def list_meeting() -> set:
+        return {organization_id for organization_id, *_rest in find_days_met(planned, 2018, TODAY)}
+
+    assert list_meeting() == {gathered.first.id, gathered.second.id}
+    name_as_false(gathered.first_record)
+    assert list_meeting() == {gathered.second.id}
+    gathered.second_record.claims.update(doubted=True)
+    assert list_meeting() == set()

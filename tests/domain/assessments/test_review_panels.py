@@ -16,14 +16,20 @@ from taizhang.domain.assessments.actions.review_meetings import (
     open_voting,
     remove_seat,
 )
-from taizhang.domain.assessments.actions.review_reports import cast_ballot, comment_on_report
+from taizhang.domain.assessments.actions.review_reports import cast_ballot, comment_on_report, find_voting_seat
 from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewReport
-from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review_votes
-from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.assessments.review_meetings import (
+    Printing,
+    ReviewVotes,
+    count_coded_seats,
+    find_printing,
+    find_review_votes,
+)
+from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Organization
 from tests.domain.assessments.reviewed import OFFICER, PRINTER, called
 from tests.domain.refusals import refused
-from tests.support.factories.duties import stand
+from tests.support.factories.duties import people, stand
 from tests.support.factories.orgs import NOW
 from tests.support.snapshots import once_built
 
@@ -126,3 +132,34 @@ def test_a_meeting_reviews_this_or_last_year_and_is_not_held_before_that_year(db
         with refused("reviewing.year"):
             create_review_meeting(entry=ReviewMeetingEntry(district, year, day), by=OFFICER)
     assert create_review_meeting(entry=ReviewMeetingEntry(district, 2017, date(2018, 1, 10)), by=OFFICER).year == 2017
+
+
+def test_a_meeting_counts_only_its_own_codes_and_knows_who_printed_them(review):
+    meeting, _report, _codes = review
+    last_year = create_review_meeting(entry=ReviewMeetingEntry(meeting.organization, 2017, NOW.date()), by=OFFICER)
+    add_seats(meeting=last_year, who="党员代表", by=OFFICER)
+    issue_panel_codes(meeting=last_year, by=OFFICER)
+    remove_seat(seat=meeting.seats.first(), by=OFFICER)
+    assert (meeting.seats.count(), count_coded_seats(meeting), count_coded_seats(last_year)) == (2, 2, 1)
+    assert find_printing(meeting) == Printing(PRINTER.person_id, PRINTER.name, 3)
+
+
+def test_of_those_with_a_post_only_the_secretary_who_reports_may_not_open_the_voting(review):
+    meeting, report, codes = review
+    reporting, silent = (Organization.objects.get(code=code).placements.get() for code in ("B1", "B2"))
+    secretary, committee_member = people(reporting, 2, PostKind.SECRETARY, PostKind.ORGANIZATION)
+    (other_secretary,) = people(silent, 1, PostKind.SECRETARY)
+    with refused("ballots.candidate"):
+        open_voting(meeting=meeting, by=replace(OFFICER, person_id=secretary.pk))
+    open_voting(meeting=meeting, by=replace(OFFICER, person_id=committee_member.pk))
+    vote(report, codes)
+    assert close_voting(meeting=meeting, by=replace(OFFICER, person_id=other_secretary.pk)).ballots == 3
+
+
+def test_the_code_of_another_kind_of_ballot_opens_no_seat(review):
+    meeting, _report, codes = review
+    open_voting(meeting=meeting, by=OFFICER)
+    assert find_voting_seat(codes[0]).number == 1
+    ReviewMeeting.objects.update(ballot=None)
+    with refused("reviewing.code.unknown"):
+        find_voting_seat(codes[0])

@@ -13,6 +13,7 @@ from taizhang.domain.assessments.actions.schemes import (
     save_draft,
 )
 from taizhang.domain.assessments.models import SchemeDraft
+from taizhang.domain.assessments.retention import delete_old_drafts
 from taizhang.kernel.errors import Refused
 from tests.support.factories.assessments import scheme_draft
 from tests.support.factories.orgs import NOW, person
@@ -52,3 +53,10 @@ def test_one_person_keeps_so_many_and_no_more():
         create_draft(content={}, base=None, person=mine, at=NOW)
     create_draft(content={}, base=None, person=person(), at=NOW)
     assert find_drafts(mine).count() == MOST_DRAFTS
+
+
+def test_only_a_draft_that_was_not_edited_for_long_is_swept_away():
+    recent = scheme_draft()
+    scheme_draft(recent.person, updated_at=NOW - timedelta(days=400))
+    assert delete_old_drafts(NOW) == 1
+    assert list(SchemeDraft.objects.all()) == [recent]

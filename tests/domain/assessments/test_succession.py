@@ -5,11 +5,28 @@ from datetime import UTC, date, datetime
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.domain.assessments.actions.schemes import continue_scheme, publish_successor, withdraw_scheme
+from taizhang.domain.assessments.actions.schemes import (
+    continue_scheme,
+    publish_scheme,
+    publish_successor,
+    withdraw_scheme,
+)
+from taizhang.domain.assessments.member_points import select_any_scheme
+from taizhang.domain.assessments.models import SchemeVersion
+from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.assessments.schemes import find_main_version
-from taizhang.domain.assessments.succession import begin_successor, list_starts, list_unweighed, propose_start
+from taizhang.domain.assessments.succession import (
+    begin_successor,
+    build_successor,
+    find_series,
+    list_starts,
+    list_unweighed,
+    propose_start,
+)
 from tests.domain.assessments.helpers import published
+from tests.domain.assessments.office import add_scheme
 from tests.domain.refusals import refused
+from tests.support.factories.assessments import assessment, scheme_version
 from tests.support.factories.duties import pack
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -77,3 +94,41 @@ def test_a_version_for_next_year_does_not_reopen_the_running_one():
     content = published("default-year").content
     publish_successor(content=content, first=date(2020, 1, 1), by=on("2019-11-01"))
     assert str(list_starts(content, date(2019, 12, 1))[0].period) == "2020"
+
+
+def test_main_schemes_each_overlay_and_schemes_of_members_are_separate_series():
+    main = add_scheme("main")
+    stars = add_scheme("stars", overlay=True, version=2)
+    add_scheme("flags", overlay=True, version=7)
+    add_scheme("year", "year")
+    scores_members = SchemeVersion.objects.filter(select_any_scheme())
+    assert not scores_members.exists()
+    members = scheme_version(code="members", period_kind="month", content={"judges": "members"})
+    assert scores_members.exists()
+    for version in (main, stars, members):
+        assert list(find_series(version.content)) == [version]
+    assert build_successor(stars.content, NEW_YEAR)["version"] == 3
+
+
+def test_each_version_is_withdrawn_by_itself():
+    versions = [add_scheme(code, overlay=True, valid_from=NEW_YEAR) for code in ("stars", "flags", "kept")]
+    for version in versions[:2]:
+        withdraw_scheme(scheme=version, by=on("2018-12-16"))
+    assert list(SchemeVersion.objects.standing()) == versions[2:]
+
+
+def test_another_main_scheme_of_the_new_year_is_not_taken_for_the_continuation():
+    ending = add_scheme("ending", valid_to=date(2018, 12, 31))
+    add_scheme("other", valid_from=NEW_YEAR)
+    with refused("assessments.scheme-overlap"):
+        continue_scheme(scheme=ending, year=2019, by=on("2018-12-16"))
+
+
+def test_a_closed_overlay_holds_back_only_its_own_next_version():
+    stars = add_scheme("stars", overlay=True)
+    assessment(scheme=stars, period="2018-Q2")
+    from_april = {**stars.content, "version": 2, "valid_from": "2018-04-01"}
+    with refused("assessments.scheme-closed"):
+        publish_scheme(scheme_file=from_content(from_april), by=on("2018-07-02"))
+    for changes in ({"scheme": "flags"}, {"scheme": "main", "overlay": False}):
+        assert publish_scheme(scheme_file=from_content(from_april | changes), by=on("2018-07-02")).version == 2

@@ -62,6 +62,10 @@ def test_a_finding_counts_after_its_last_day_and_is_open_until_an_answer_stands(
     assert count_findings(finding, date(2018, 7, 16)) == [Measure(1, 1), Measure(1, 1)]
     assert count_findings(finding) == [Measure(1, 1), Measure(0, 1)]
 
+    # It counts in the year of its last day only.
+    next_year = facts.load_only([finding.organization_id], 2019, date(2019, 12, 31), measures=["findings:late"])
+    assert next_year.facts(0).read("findings:late", YEAR.next) is None
+
 
 def test_a_year_takes_a_quarter_once_it_is_published_and_follows_a_correction_by_two_people(cast):
     assessment = quarter.second(cast, quarter.closed(cast))

@@ -37,6 +37,7 @@ def concluded(plan, branch, day, earned, possible=10000):
 def test_visits_held_in_a_period_are_added_in_whole_points(branch, plan):
     assert read(branch, Q2) is None
     concluded(plan, branch, date(2018, 6, 12), 8800, 9600)
+    concluded(inspections.plan(year=2019), branch, date(2019, 6, 12), 5000)
     assert read(branch, JUNE) == read(branch, Q2) == read(branch, YEAR) == Measure(88, 96)
     assert read(branch, Q1) is None and read(branch, MAY) is None
 
