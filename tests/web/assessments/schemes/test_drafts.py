@@ -1,5 +1,7 @@
 """A draft is one person's: typed beside today's values, wrong at its place, parts added, taken out and brought back."""
 
+from datetime import timedelta
+
 import pytest
 import yaml
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -7,7 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from taizhang.domain.assessments.actions.schemes import find_drafts
 from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
 from tests.support.factories import schemes
-from tests.support.factories.assessments import scheme_draft
+from tests.support.factories.assessments import scheme_draft, scheme_version
 from tests.support.scenarios.district import browser_of
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
 
@@ -109,3 +111,20 @@ def test_what_is_no_scheme_is_refused_in_words(quarter, officer):
         response = officer.post("/schemes/drafts/", {"file": SimpleUploadedFile("x.yaml", content)}, follow=True)
         assert "tz-alert-wrong" in response.content.decode(), content
         assert not SchemeDraft.objects.exists(), content
+
+
+def test_a_draft_that_is_brought_back_keeps_its_version_and_leaves_the_other_drafts_alone(draft, officer):
+    later = draft.updated_at + timedelta(hours=1)
+    other = scheme_draft(draft.person, base=scheme_version(code="another"), updated_at=later)
+    officer.post(here(draft, "removal/"))
+    assert list(SchemeDraft.objects.all()) == [other]
+    officer.post(here(draft, "restoration/"))
+    assert {each.pk: each.base for each in SchemeDraft.objects.all()} == {draft.pk: draft.base, other.pk: other.base}
+
+
+def test_a_new_draft_rests_on_the_version_that_is_named_or_on_the_last_of_its_files_code(quarter, town, officer):
+    unrelated = {"period_kind": "month", "content": quarter.content}
+    scheme_draft(town.district_officer.person, base=scheme_version(code="another", version=9, **unrelated))
+    officer.post("/schemes/drafts/", {"code": quarter.code, "version": quarter.version})
+    officer.post("/schemes/drafts/", sent(schemes.find_file("default-quarter").read_text("utf-8")))
+    assert quarter.drafts.count() == 2

@@ -1,9 +1,15 @@
 """Marks: who gives them, one by one or in a batch, seen before they are saved, undone as a whole."""
 
+from datetime import timedelta
+
 import pytest
 
 from taizhang.domain.assessments.models import Mark
+from taizhang.domain.orgs.models import Organization
+from taizhang.web.ui.batch_numbers import batch_number
 from tests.support.factories.assessments import mark
+from tests.support.factories.orgs import NOW
+from tests.support.scenarios.district import browser_of
 
 pytestmark = pytest.mark.slow
 GIVEN = {
@@ -18,8 +24,6 @@ GIVEN = {
 
 @pytest.fixture
 def street(schemed):
-    from tests.support.scenarios.district import browser_of
-
     return browser_of(schemed.street_officer)
 
 
@@ -97,8 +101,6 @@ def test_a_batch_without_a_reason_or_a_whole_is_refused(street, schemed):
 
 
 def test_a_branch_reads_its_marks_and_gives_none(schemed, street):
-    from tests.support.scenarios.district import browser_of
-
     street.post("/scores/marks/new/", GIVEN)
     secretary = browser_of(schemed.secretary)
     neighbour = browser_of(schemed.other_secretary)
@@ -107,3 +109,22 @@ def test_a_branch_reads_its_marks_and_gives_none(schemed, street):
     assert "/scores/marks/new/" not in page
     assert secretary.get("/scores/marks/new/").status_code == 403
     assert "活动室和记录本齐全" not in neighbour.get("/scores/?view=marks").content.decode()
+
+
+def test_undoing_a_batch_leaves_ones_marks_of_another_moment_and_those_of_a_colleague(street, schemed):
+    officer = schemed.street_officer.person_id
+    mark(schemed.first, by_id=officer)
+    earlier = mark(schemed.second, by_id=officer, at=NOW - timedelta(hours=1))
+    of_colleague = mark(schemed.joint)
+    street.post(f"/scores/marks/batch/{batch_number(NOW)}/withdrawal/")
+    assert set(Mark.objects.standing()) == {earlier, of_colleague}
+
+
+def test_the_table_of_a_batch_offers_those_below_the_office_except_ones_own(schemed):
+    def list_offered(office: Organization) -> set[Organization]:
+        page = browser_of(schemed.district_officer).get("/scores/marks/batch/", {"organization": office.code}).text
+        return {each for each in Organization.objects.all() if f'name="mark-{each.pk}"' in page}
+
+    in_street = {schemed.community, schemed.first, schemed.second, schemed.joint}
+    assert list_offered(schemed.street) == in_street
+    assert list_offered(schemed.district) == {schemed.street, schemed.unit, *in_street}

@@ -8,11 +8,19 @@ import pytest
 from lxml import html
 
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revoke_mark
-from taizhang.domain.assessments.models import Mark
+from taizhang.domain.assessments.models import Deviation, Mark
+from taizhang.domain.assessments.scores import open_result
+from taizhang.domain.orgs.names import placement
 from taizhang.kernel.scoring import shown
+from taizhang.web.assessments.scores.choice import Choice
+from taizhang.web.assessments.scores.statistics import compare_score
+from taizhang.web.assessments.scores.views.scores import describe_own_score
+from tests.domain.assessments.office import decide, judge, propose
 from tests.support.factories import policies
-from tests.support.factories.assessments import objection
+from tests.support.factories.assessments import assessment, objection, result
+from tests.support.factories.duties import stand
 from tests.support.scenarios.district import actor
+from tests.web.assessments.helpers import request_of
 from tests.web.assessments.scores.helpers import read
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
 
@@ -86,3 +94,36 @@ def test_by_marks_one_is_compared_within_the_category_and_not_in_a_small_group(a
     assert others == [name for name in best if name in others] == [name for name in last if name in others]
     assert ordered(after, "&sort=rank") == best
     assert ordered(after, "&category=B&sort=rank") == villages
+
+
+def store_earlier_quarter(judged: Judged):
+    return assessment(organization=judged.cast.district, scheme=judged.preview.scheme, period="2017-Q4")
+
+
+def test_a_score_shows_its_own_objections_confirmed_decisions_and_latest_results(judged):
+    cast = judged.cast
+    earlier = store_earlier_quarter(judged)
+    earlier_result = judge(earlier, cast.first)
+    own_objection = objection(judged.preview, cast.first)
+    own_decision = decide(judged.preview, cast.first, Deviation.CORRECTION)
+    propose(judged.preview, cast.first, Deviation.CORRECTION)
+    for other_assessment, branch in ((judged.preview, cast.second), (earlier, cast.first)):
+        objection(other_assessment, branch)
+        decide(other_assessment, branch, Deviation.CORRECTION)
+    score = describe_own_score(Choice(request_of(cast.street_officer), placement(cast.first, Q1.last), Q1))
+    assert (score["objections"], score["overrides"]) == ([own_objection], [own_decision])
+    assert {line["result"] for line in score["results"]} == {judged.result(), earlier_result}
+
+
+def test_a_result_is_compared_with_those_of_its_kind_and_category_in_the_same_revision(judged):
+    cast = judged.cast
+    street = placement(cast.street, Q1.last)
+    peers = [stand(f"P{number}", under=street).organization for number in range(5)]
+    for peer in peers[:3]:
+        result(judged.preview, peer)
+    result(judged.preview, peers[3], kind="community")
+    result(judged.preview, peers[4], category="B")
+    result(judged.preview, peers[0], revision=2)
+    result(store_earlier_quarter(judged), peers[0])
+    found = open_result(judged.result())
+    assert compare_score(placement(cast.first, Q1.last), found, found.score).group.size == 5  # with the two branches

@@ -1,16 +1,19 @@
 """An office learns before it publishes that equal scores do not fit into the share of the best grade."""
 
+import re
 from datetime import UTC, date, datetime
 
 import pytest
 from django.urls import reverse
 
 from taizhang.domain.assessments.actions.assessments import close_period, publish_second_preview
+from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.scores import ResultChange
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT
 from taizhang.web.assessments.scores.shares import describe_full_grades
+from tests.support.factories import assessments
 from tests.support.factories.assessments import result
 from tests.support.factories.duties import stand
 from tests.support.scenarios.district import actor, browser_of
@@ -44,3 +47,18 @@ def test_a_grade_that_publishing_itself_would_lower_is_counted(with_share, asses
     change = ResultChange(row.organization_id, row.path, (row.units, row.units), ("good", "fairly"), (1, 1))
     assert list(describe_full_grades(assessment, [])) == []
     assert "有1个党组织" in next(describe_full_grades(assessment, [change]))
+
+
+def test_results_of_small_groups_and_of_other_revisions_and_assessments_do_not_drop(with_share):
+    version = SchemeVersion.objects.get(period_kind="year")
+    year, other_year = (
+        assessments.assessment(organization=with_share.district, scheme=version, period=period, revision=2)
+        for period in ("2018", "2019")
+    )
+    dropped = {"units": 95 * POINT, "grade": "fairly", "group_size": 5, "revision": 2}
+    result(year, with_share.first, **dropped)
+    result(year, with_share.first, **dropped | {"revision": 1})
+    result(year, with_share.second, **dropped | {"group_size": 2})
+    result(other_year, with_share.first, **dropped)
+    (sentence,) = describe_full_grades(year, [])
+    assert re.findall(r"\d+", sentence) == ["1"]
