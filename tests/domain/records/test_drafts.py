@@ -36,6 +36,7 @@ def test_a_draft_is_its_writers_own():
     branch = records.branch(2)
     key = uuid7()
     draft = save(branch, key, "学习")
+    assert [list(find_drafts(member)) for member in branch.members] == [[draft], []]
     with refused("records.draft-not-yours"):
         save(branch, key, "别的", 1, who=1)
     with refused("records.draft-not-yours"):

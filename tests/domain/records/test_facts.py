@@ -9,9 +9,10 @@ from django.db.models import Sum
 from taizhang.config.clock.actions import undo_wrong_days
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records import facts
+from taizhang.domain.records.actions.clock import follow_future_facts_again
 from taizhang.domain.records.actions.facts import follow_all_facts, follow_facts
 from taizhang.domain.records.actions.issuing import issue_period
 from taizhang.domain.records.actions.reviews import undo_approvals
@@ -141,3 +142,38 @@ def test_undoing_a_wrong_date_judges_the_facts_as_of_the_right_one(receipts, day
     undo_wrong_days(day=by.on, by=by)
     assert Duty.objects.met(by.on).exists() == is_met
     assert receipts.state == (("facts:test", day, POINTS) if is_met else (None, None, 0))
+
+
+def read_dues(branch):
+    """Read the rows of a branch's fulfilments and points for dues."""
+    fulfilments = Fulfilment.objects.filter(duty__organization=branch.id, duty__institution="L14")
+    return list(fulfilments.values()), list(PointEntry.objects.filter(organization=branch.id).values())
+
+
+def test_what_happens_to_the_dues_of_one_branch_leaves_those_of_others_alone(receipts):
+    paid, silent = (records.branch(3, code, receipts.branch.street) for code in ("PAID", "SILENT"))
+    by = receipts.branch.reviewer
+    receipts.day = PAID_ON
+    follow_facts(evidence="receipts", organizations=[paid.id], by=by)
+    before = read_dues(paid)
+    assert [len(rows) for rows in before] == [1, 1]
+
+    waive_duty(duty=receipts.duty, because="全体外出", by=by)
+    withdraw_waiver(duty=receipts.duty, because="免错了", by=by)
+    receipts.undo(receipts.approve_gathering())
+    receipts.change(None)
+    receipts.move_to_july()
+    assert [receipts.change(PAID_LATE), receipts.change(PAID_ON)] == [1, 1]
+    follow_future_facts_again(by=by)  # The date was wrong in July, but right when the other branch paid.
+    assert receipts.state[:2] == ("facts:test", PAID_ON)
+    assert (read_dues(paid), read_dues(silent)) == (before, ([], []))
+
+
+def test_facts_meet_no_duty_that_needs_two_gatherings_or_was_due_before_last_year(receipts):
+    duty = Duty.objects.filter(pk=receipts.duty.pk)
+    duty.update(needed=2)
+    assert receipts.change(PAID_ON) == 0
+    duty.update(needed=1)
+    for year, changed in ((2020, 0), (2019, 1)):
+        receipts.branch.reviewer = receipts.branch.reviewer.later(records.NEXT_DAY.replace(year=year))
+        assert receipts.change(PAID_ON) == changed
