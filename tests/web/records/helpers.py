@@ -2,12 +2,16 @@
 
 from datetime import date
 
+from django.test import RequestFactory
+
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.actions import findings
 from taizhang.domain.inspections.findings.actions.false_records import name_false_records
 from taizhang.domain.inspections.models import Shortfall
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
+from taizhang.web.ui.pages import Gate, prepare_request
 from tests.support.scenarios.district import MOMENT, actor
 
 TYPED = {"organization": "HJ1", "title": "主题党日", "held_on": "2018-05-16", "institutions": ["L05"]}
@@ -57,3 +61,10 @@ def typed(key=None, **changes):
 def opened(client, address=NEW):
     """The form, after the redirect that gives it its identifier."""
     return client.get(address, follow=True)
+
+
+def request_of(account, **query):
+    """The request of a user who reads records, for what a page calls without rendering the page."""
+    request = RequestFactory().get("/", query)
+    request.user = account
+    return prepare_request(request, Gate(Permission.RECORDS_VIEW))

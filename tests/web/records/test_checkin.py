@@ -9,11 +9,12 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.memberships import exempt_person
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.policies.switches import Switch
+from taizhang.domain.records.actions.drafts import find_checked_in
 from taizhang.domain.records.models import Activity, Attendance, CheckIn, Draft
 from taizhang.kernel.ids import uuid7
 from taizhang.web.records.views.drafts import SIGNER
 from tests.support.factories import policies
-from tests.support.scenarios.district import actor
+from tests.support.scenarios.district import MOMENT, actor
 from tests.web.records.helpers import TYPED, begun
 
 pytestmark = pytest.mark.slow
@@ -112,3 +113,19 @@ def test_a_stranger_is_no_guest_by_himself_and_nobody_shows_the_code_of_another(
     assert not CheckIn.objects.exists()
     assert signed_in("recorder").get(address).status_code == 404
     assert signed_in("member").get(address).status_code == 403
+
+
+def test_a_check_in_belongs_to_one_person_and_one_gathering(signed_in, cast, switched_on):
+    member = cast.member.person
+    morning, evening = (
+        cast.first.drafts.create(person=cast.secretary.person, updated_at=MOMENT) for _draft in range(2)
+    )
+    morning.check_ins.create(person=member)
+    evening.check_ins.create(person=cast.recorder.person)
+    client = signed_in("member")
+    here = f"/check-in/{SIGNER.sign(str(evening.pk))}/"
+    assert 'name="back"' not in client.get(here).text
+    client.post(here)
+    assert 'name="back"' in client.get(here).text
+    client.post(here, {"back": "1"})
+    assert (find_checked_in(morning.pk), find_checked_in(evening.pk)) == ({member.pk}, {cast.recorder.person_id})

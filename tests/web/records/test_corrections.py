@@ -26,6 +26,7 @@ from taizhang.domain.records.entry import BallotEntry, DecisionEntry, Headcount,
 from taizhang.domain.records.models import Activity, Evidence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
+from tests.domain.records.helpers import store_file
 from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.scenarios.district import MOMENT, actor, gathering, read_to_do
@@ -234,6 +235,9 @@ def test_a_file_joins_the_record_on_acceptance_and_that_of_a_returned_request_ex
     address = f"/records/{record.pk}/evidence/{Evidence.objects.get().pk}/"
     assert address in office.get(TAB).text
     assert (office.get(address).status_code, signed_in("member").get(address).status_code) == (200, 404)
+    foreign = store_file(cast.second, "of another branch")
+    assert office.get(f"/records/{record.pk}/evidence/{foreign.pk}/").status_code == 404
+    foreign.delete()
     decide(office, "accept")
     send(secretary, record, files=SimpleUploadedFile("传错了.txt", b"second"))
     Evidence.objects.filter(activity=None).update(received_at=AUTUMN)

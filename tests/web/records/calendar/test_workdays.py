@@ -9,6 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
+from taizhang.kernel.ids import uuid7
 from tests.support.factories.orgs import SEED
 
 pytestmark = pytest.mark.slow
@@ -46,6 +47,8 @@ def test_a_published_year_is_entered_and_one_not_published_is_offered_for_typing
     assert "录入已公布的安排" in said(officer.get("/calendar/workdays/?year=2019"))
     assert officer.post("/calendar/workdays/loading/", {"year": 2019}).status_code == 303
     assert CalendarDay.objects.filter(day__year=2019).exists()
+    assert "劳动节" in said(officer.get("/calendar/workdays/?year=2019")).partition("<table")[2]
+    assert "劳动节" not in said(officer.get("/calendar/workdays/?year=2020")).partition("<table")[2]
     assert "尚未公布" in said(officer.get("/calendar/workdays/?year=2028"))
     assert officer.post("/calendar/workdays/loading/", {"year": 2028}).status_code in {303, 422}
     assert not CalendarDay.objects.filter(day__year=2028).exists()
@@ -66,6 +69,7 @@ def test_a_preview_changes_nothing_and_the_change_is_undone(officer):
     change = CalendarChange.objects.get()
     page = said(officer.get("/calendar/workdays/?year=2018"))
     assert f"{CHANGES}{change.pk}/undoing/" in page
+    assert officer.post(f"{CHANGES}{uuid7()}/undoing/").status_code == 404
     assert officer.post(f"{CHANGES}{change.pk}/undoing/").status_code == 303
     assert not CalendarDay.objects.exists()
     assert officer.post(f"{CHANGES}{change.pk}/undoing/").status_code == 303  # back, with the sentence why not
