@@ -74,6 +74,8 @@ def test_a_temporary_branch_collects_no_dues_from_the_day_on_which_it_becomes_on
         find_refusal(import_sheet, town.first, "姓名,5月", "王师傅,40"),
     ]
     assert refusals == ["temporary"] * 4
+    assess(town.other_secretary.person)
+    assert pay(town.second, town.other_secretary.person, TODAY).organization == town.second
 
 
 def test_one_choice_assesses_all_farmers_and_one_month_settles_them(town):

@@ -112,5 +112,6 @@ def test_a_payment_that_is_withdrawn_from_a_locked_year_is_reversed_in_the_ledge
         return line.sums.total, line.sums.reversals
 
     assert read_sums(2017, date(2017, 12, 31)) == (47, 0)
+    assert read_sums(2017, cut_off_after(morning_of(date(2018, 1, 10)))) == (47, 0)
     assert read_sums(2017, TODAY) == (7, 40)
     assert read_sums(2018, TODAY) == (0, -40)

@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from taizhang.domain.orgs.names import placement
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues import lookups
-from taizhang.modules.dues.accounts import select_name
+from taizhang.modules.dues.accounts import find_senders, select_name
 from taizhang.modules.dues.members import find_with_predecessors, load_ever_members
 from taizhang.modules.dues.models import BandTable, Payment, Remittance
 from taizhang.modules.dues.views.lists import PaymentFilter, RemittanceFilter
@@ -68,6 +69,13 @@ def test_the_predecessors_of_an_organisation_were_merged_into_it_and_did_not_mer
     merge_first_branch(town)
     assert find_with_predecessors(town.second.pk, TODAY) == {town.first.pk, town.second.pk}
     assert find_with_predecessors(town.community.pk, TODAY) == {town.community.pk}
+
+
+def test_a_branch_passes_dues_to_its_committee_from_its_founding(town):
+    founded = orgs.branch(town.unit, founded_on=may(10))
+    unit = placement(town.unit, TODAY)
+    senders = [{place.organization for place in find_senders(unit, may(day))} for day in (9, 10)]
+    assert senders == [{town.unit_branch}, {town.unit_branch, founded}]
 
 
 def test_those_who_ever_belonged_to_a_branch_had_arrived_there_by_the_day(town):

@@ -5,7 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.orgs.actions.merges import undo_merge
+from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.merges import preview_merge, undo_merge
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.dues.sheets import Row
 from taizhang.modules.dues.accounts import load_accounts
@@ -17,6 +18,7 @@ from tests.modules.dues.rows import (
     APRIL,
     FEBRUARY,
     JANUARY,
+    JUNE,
     MARCH,
     MAY,
     morning_of,
@@ -169,3 +171,12 @@ def test_undoing_a_merge_takes_no_request_for_relief_from_the_survivor(town, rec
     requests = {store_relief(duplicate, town.street, MARCH): duplicate, store_relief(survivor, town.street): survivor}
     undo_merge(merge=merge(duplicate, survivor), by=SEED)
     assert {relief: relief.person for relief in Relief.objects.all()} == requests
+
+
+def test_undoing_a_merge_leaves_the_survivor_the_parts_of_their_own_divided_request(town, records):
+    duplicate, survivor = records
+    store_relief(survivor, town.street, MAY, last_month=JUNE)
+    transfer_member(person=survivor, to=town.unit_branch, on=MAY.replace(day=2), because="迁居", by=SEED)
+    options = list(preview_merge(duplicate, survivor, SEED).options)
+    undo_merge(merge=merge(duplicate, survivor, accepted=options), by=SEED)
+    assert [relief.person for relief in Relief.objects.all()] == [survivor, survivor]

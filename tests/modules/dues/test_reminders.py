@@ -14,9 +14,10 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues import additions
+from taizhang.modules.dues.actions.reliefs import decide_relief
 from taizhang.modules.dues.concerns import find_dues
 from taizhang.modules.dues.models import Collection, Relief, Remittance, State
-from taizhang.modules.dues.waiting import find_disputed, find_remittances_to_confirm, with_lapse
+from taizhang.modules.dues.waiting import find_disputed, find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
 from taizhang.web.additions import read_lines
 from taizhang.web.ui.desk import desks
 from tests.modules.attempts import request_of
@@ -31,7 +32,7 @@ from tests.modules.dues.rows import (
     store_relief,
     store_remittance,
 )
-from tests.modules.dues.steps import BY, TODAY, decline, may, merge_first_branch
+from tests.modules.dues.steps import BY, TODAY, decline, find_refusal, may, merge_first_branch
 from tests.support.factories import orgs
 from tests.support.scenarios.district import gathering
 
@@ -114,6 +115,16 @@ def test_a_request_lapses_only_if_its_own_person_was_a_member_in_none_of_its_mon
         store_relief(newcomer, town.street, MAY): (False, None),
     }
     assert {row: (row.is_lapsed, row.member_until) for row in with_lapse(Relief.objects.all())} == expected
+
+
+def test_a_lapsed_request_is_neither_offered_nor_decided_and_blocks_no_other(town):
+    leaver = town.member.person
+    end_membership(person=leaver, on=may(10), ground=Ending.MOVED_OUT, by=BY)
+    waiting, lapsed = (store_relief(leaver, town.street, month) for month in (MAY, JUNE))
+    assert list(find_reliefs_to_decide(town.street.pk, uuid7())) == [waiting]
+    assert find_refusal(decide_relief, relief=lapsed, accept=True, by=BY) == "relief-lapsed"
+    decide_relief(relief=waiting, accept=True, by=BY)
+    assert Relief.objects.get(state=State.ACCEPTED) == waiting
 
 
 def test_a_committee_confirms_what_waits_for_itself_or_was_passed_up_to_an_ended_one_right_below_it(town):

@@ -161,6 +161,13 @@ def test_only_its_own_committee_takes_over_from_a_branch_once_after_it_has_ended
     assert find_refusal(take_over, funded) == "nothing-left"
 
 
+def test_undoing_a_takeover_withdraws_it_and_no_other_remittance(funded):
+    earlier = confirm(send(funded.first, 30))
+    merge_first_branch(funded)
+    remittances.reopen_remittance(remittance=take_over(funded), by=BY)
+    assert list(Remittance.objects.standing()) == [earlier]
+
+
 def test_the_share_of_the_central_committee_in_a_takeover_is_at_most_what_is_held(town):
     mistaken = give(town.member.person, 200)
     send(town.first, 200)

@@ -11,6 +11,7 @@ from taizhang.domain.orgs.models import Membership, Organization, Person, Placem
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.dues import Dues
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.modules.dues.charges import load_payers
 from taizhang.modules.dues.models import Collection
@@ -102,6 +103,12 @@ def test_the_sum_of_a_record_counts_until_a_payment_for_its_month_has_come_into_
     store_payment(member, MAY, may(3), -10)  # a refund
     store_payment(town.other_secretary.person, MAY, may(3))
     store_payment(member, MAY, may(20))
+    assert [find_declared(town.first, may(day)) for day in (19, 20)] == [80, 0]
+
+
+def test_the_sum_of_a_record_no_longer_counts_once_it_is_found_false(town):
+    record = gathering(town, "L14", dues=Dues(Decimal(90), Decimal(80)))
+    record.false_records.create(finding_id=uuid7(), at=morning_of(may(20)))
     assert [find_declared(town.first, may(day)) for day in (19, 20)] == [80, 0]
 
 

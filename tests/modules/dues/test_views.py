@@ -106,6 +106,7 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
     for person in (paying, late):
         dues.assessment(person, by=actor(town.secretary))
     record = gathering(town, "L05", "L14", named={"L14": {late.pk}})
+    record.mentions.create(institution="L05", person=paying)  # as a speaker, not as somebody who did not pay
     address = at("roll", "HJ1") + "?day=2018-05-16"
     assert address in secretary.get(f"/records/{record.pk}/").text
     assert 'href="/dues/accounts/HJ1/roll/"' in secretary.get("/").text
