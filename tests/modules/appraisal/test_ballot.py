@@ -8,11 +8,14 @@ from django.urls import reverse
 from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.records.actions.records import withdraw_record
+from taizhang.domain.records.models import Presence
 from taizhang.kernel.ballots import Choice, Marks, PaperCount
 from taizhang.modules.appraisal.actions import sheets, voting
+from taizhang.modules.appraisal.additions import add_to_gathering
 from taizhang.modules.appraisal.dropped_ballots import find_dropped_ballots
 from taizhang.modules.appraisal.lookups import VIEW, find_appraisals
 from taizhang.modules.appraisal.models import Appraisal
+from taizhang.web.additions import read_lines
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt, request_of
 from tests.support.factories.appraisal import DECEMBER
@@ -58,6 +61,9 @@ def test_the_ballot_closes_when_five_of_eight_have_voted(branches):
 
 def test_a_count_on_paper_needs_as_many(branches):
     assert [count(branches.sheet, papers) for papers in (4, 5)] == [TOO_FEW, ACCEPTED]
+    branches.sheet.lines.filter(name="HJ1党员5").update(takes_part=False, grade="")
+    branches.sheet.refresh_from_db()
+    assert count(branches.sheet, 4) == ACCEPTED  # of seven
 
 
 def test_ticking_only_three_of_those_present_does_not_let_three_votes_close_the_ballot(branches):
@@ -74,6 +80,9 @@ def test_a_counted_sheet_is_discarded_only_with_a_reason_and_keeps_its_totals(br
     (dropped,) = find_dropped_ballots(branches.sheet.activity)
     assert (dropped.ballot.valid, dropped.totals["qualified"], "名单有误" in dropped.because) == (5, 40, True)
     assert find_dropped_ballots(branches.other_sheet.activity, 2018) == []
+    assert find_dropped_ballots(gathering(branches.town, "L07"), 2017) == []  # another gathering, for another year
+    other_page = add_to_gathering(request_of(branches.town.street_officer, DECEMBER), branches.other_sheet.activity)
+    assert read_lines(other_page) == []
 
 
 def test_the_ballot_of_a_withdrawn_record_is_shown_with_the_next_appraisal_of_the_year(branches):
@@ -81,6 +90,21 @@ def test_the_ballot_of_a_withdrawn_record_is_shown_with_the_next_appraisal_of_th
     withdraw_record(activity=branches.sheet.activity, because="录错了", by=actor(branches.town.secretary))
     again = gathering(branches.town, "L07", held_on=date(2018, 5, 15))
     assert [dropped.ballot.valid for dropped in find_dropped_ballots(again, 2018)] == [5]
+
+
+def test_a_ballot_that_was_never_closed_is_not_shown_when_its_record_is_withdrawn(branches):
+    open_phones(branches)
+    withdraw_record(activity=branches.sheet.activity, because="录错了", by=actor(branches.town.secretary))
+    assert find_dropped_ballots(branches.sheet.activity, 2018) == []
+
+
+def test_a_member_who_was_absent_does_not_raise_the_number_of_votes_that_are_needed(branches):
+    """Seven take part, so four votes are enough; with the two absent members it would be five."""
+    absent = branches.people["HJ1党员5"]
+    branches.sheet.lines.filter(person=absent).update(takes_part=False, grade="")
+    branches.sheet.activity.attendances.filter(person=absent).update(presence=Presence.ABSENT)
+    vote(branches.sheet, open_phones(branches)[:4])
+    assert close(branches) == ACCEPTED
 
 
 def test_the_office_still_finds_the_appraisal_of_a_merged_branch(branches):

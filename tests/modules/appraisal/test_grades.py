@@ -5,11 +5,14 @@ from datetime import date
 import pytest
 from django.db import IntegrityError, transaction
 
-from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models import PastAbsence, Person
+from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.ballots import Marks, PaperCount
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -17,11 +20,12 @@ from taizhang.kernel.quorum import ONE_THIRD
 from taizhang.kernel.scoring import ByRate, Label, Scheme
 from taizhang.modules.appraisal import rules
 from taizhang.modules.appraisal.actions import sheets, voting
-from taizhang.modules.appraisal.facts import MemberFacts, classify, load_facts
+from taizhang.modules.appraisal.facts import MemberFacts, classify, find_members, load_facts
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine
 from taizhang.modules.appraisal.rules import count_quota, list_years
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets
 from tests.modules.attempts import ACCEPTED, attempt
+from tests.support.factories import orgs
 from tests.support.factories.appraisal import DECEMBER, YEAR
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, gathering
@@ -203,6 +207,28 @@ def test_a_gathering_enters_the_score_once_it_is_approved_and_from_its_day_on(br
     found = [read_measure(branches, "王师傅", "attendance:L07", date(2018, 5, day)) for day in (15, 16)]
     assert found == [Measure(0, 0), Measure(1, 1)]
     assert read_measure(branches, ABSENT, "attendance") == Measure(0, 1)
+
+
+def test_a_false_gathering_and_an_absence_that_does_not_count_stay_out_of_the_score(branches):
+    record = branches.sheet.activity
+    approve_records(submission_ids=[record.submission_id], by=actor(branches.town.street_officer))
+    record.attendances.update(counts=False, why_not="exempt")
+    found = [read_measure(branches, name, "attendance") for name in ("王师傅", ABSENT)]
+    assert found == [Measure(1, 1), Measure(0, 0)]
+    FalseRecord.objects.create(activity=record, finding_id=uuid7(), at=SEED.at, by_name="赵敏")
+    assert read_measure(branches, "王师傅", "attendance") == Measure(0, 0)
+
+
+def test_only_a_members_own_exemption_or_time_of_floating_decides_their_class(branches):
+    orgs.exemption(Person.objects.get(name="王师傅"))
+    days = {"starts_on": date(2018, 1, 1), "ends_on": date(2018, 6, 30)}
+    PastAbsence.objects.create(person_id=branches.people["李小川"], kind=AbsenceKind.FLOATING, **days)
+    PastAbsence.objects.create(person_id=branches.people[ABSENT], kind=AbsenceKind.LOST_CONTACT, **days)
+    classes = {row.person.name: classify(row.person, row.ground, SEED.on) for row in find_members(SEED.on)}
+    assert {name: code for name, code in classes.items() if code != "working"} == {
+        "王师傅": "exempt",
+        "李小川": "floating",
+    }
 
 
 def test_a_second_paper_count_corrects_the_same_ballot(branches):

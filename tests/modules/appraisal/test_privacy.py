@@ -90,6 +90,32 @@ def test_a_member_reads_only_the_own_score(shown):
     assert [points in page for points in ("105.00", "127.00", "50.00")] == [True, False, False]
 
 
+def test_a_member_cannot_withdraw_the_objection_of_another(shown):
+    MemberScore.objects.update(objection="少记一次")
+    member = browser_of(shown.town.member)
+    addresses = (
+        reverse("appraisal:objection_withdrawal", args=[shown.score(name).pk]) for name in ("李小川", "王师傅")
+    )
+    assert [member.post(address).status_code for address in addresses] == [404, 303]
+    assert MemberScore.objects.get(objection="") == shown.score("王师傅")
+
+
+def test_the_form_of_marks_names_only_those_who_can_be_marked(shown):
+    MemberScore.objects.filter(person__name__in=["王师傅", "HJ2党员1"]).update(objection="少记一次")
+    page = read(shown.town.secretary, "marks", "HJ1")
+    assert [name for name, key in shown.people.items() if f'name="{key}"' in page] == ["王师傅"]
+
+
+def test_the_data_of_a_member_hold_a_score_as_it_was_shown_only_from_that_day_on(shown):
+    def list_scores(day):
+        _grades, _corrections, _marks, score_sheet, _notes = own.list_sheets(
+            request_of(shown.town.member, local_time(f"2018-12-{day} 10:00"))
+        )
+        return [points for _period, points, _objection, _answer in score_sheet.rows]
+
+    assert [list_scores(day) for day in (16, 17)] == [["62.00"], ["105.00"]]  # The mark of 43 is given on the 17th.
+
+
 def test_a_member_reads_only_the_own_grade(shown):
     shown.sheet.lines.filter(name="王师傅").update(comment="热心助人")
     shown.sheet.lines.filter(name="李小川").update(comment="常常迟到")
