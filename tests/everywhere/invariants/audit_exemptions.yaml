@@ -1,5 +1,6 @@
 # The actions that may change rows without an audit entry of their own, grouped by the reason. See audit_rules.py.
 It is a step of other actions, whose entries name the act: >
+  access.sign_out_departed
   ballots.cancel_ballot ballots.create_ballot ballots.enter_paper_count ballots.issue_codes ballots.limit_ballot
   ballots.open_ballot ballots.reopen_ballot ballots.set_questions ballots.void_code
   duties.await_review duties.end_judgements duties.fulfil duties.judge_duties duties.lift_seals duties.seal_duties
@@ -11,10 +12,11 @@ It is a step of correcting a wrong clock, which leaves one entry for all steps: 
   access.end_future_sessions cases.undo_future_offers duties.delete_future_duties duties.redate_future_duties
   notices.undo_future_notices points.reverse_future_deductions
 An action that it calls leaves the entry, and its own rows only accompany that act: >
-  assignments.answer_assignment duties.publish_draft exams.apply_import filling.publish_form orgs.apply_in_transaction
-  records.issue_due_months records.issue_months records.issue_period registers.convert_workbook
+  access.sign_out_elsewhere assignments.answer_assignment duties.publish_draft exams.apply_import filling.publish_form
+  orgs.apply_in_transaction records.issue_due_months records.issue_months records.issue_period registers.convert_workbook
   reports.issue_numbered_letter surveys.file_wish
 Its rows are notices, or are calculated from facts that have their own entries: >
-  notices.notify notices.notify_many notices.withdraw_notices oddities.detect_anomalies registers.follow_all_turns
+  notices.end_lapsed_grants notices.follow_ended_tenures notices.notify notices.notify_many notices.withdraw_notices
+  oddities.detect_anomalies registers.follow_all_turns
 It ends an upload from which nothing was stored: >
   orgs.cancel orgs.settle
