@@ -1,0 +1,127 @@
+"""What is done to an entry or one of its steps concerns no other entry, and no other step."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.actions.placements import rename_organization
+from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
+from taizhang.domain.registers.actions.naming import rename_entries
+from taizhang.domain.registers.actions.recording import StepInput, begin_entry
+from taizhang.domain.registers.actions.reviewing import get_submission
+from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
+from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
+from taizhang.domain.registers.actions.withdrawal import withdraw_register
+from taizhang.domain.registers.models import Entry, StepTaken
+from tests.domain.refusals import refused
+from tests.domain.registers.actions.helpers import (
+    REPAIRS,
+    Works,
+    build_works,
+    change_text,
+    duty_of,
+    next_repairs,
+    reload,
+)
+from tests.domain.registers.offices import standing
+from tests.support.factories.orgs import DAY, SEED, branch
+from tests.support.factories.registers import entry, register, step_taken
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+
+
+@pytest.fixture
+def works(db) -> Works:
+    return build_works()
+
+
+def test_a_new_entry_has_the_next_number_of_this_year_and_its_first_step(works):
+    Entry.objects.filter(pk=works.door.pk).update(year=2017, serial=40)
+    pipe = EntryInput(works.street, {"name": "水管"})
+
+    added = begin_entry(register=works.repairs, entry=pipe, steps=[StepInput("reported", DAY)], by=SEED)
+
+    assert (added.number, reload(added).step) == ("2018-0002", "reported")
+
+
+def test_a_removed_entry_takes_only_its_own_open_duty_and_waiting_step_with_it(works):
+    remove_entry(entry=works.lamp, because="重复", by=SEED)
+
+    assert set(Duty.objects.unfinished()) == {duty_of(works.door, "visited"), duty_of(works.hedge, "mended")}
+    assert Duty.objects.get(waiver__lapsed=True) == duty_of(works.lamp, "mended")
+    assert StepTaken.objects.waiting().get().entry == works.hedge
+
+
+def test_an_undone_step_reopens_only_its_own_duty_and_its_successor_counts_from_then_on(works):
+    mended = standing(works.lamp, "mended")
+    assert [get_submission(step).subject_id for step in StepTaken.objects.waiting().order_by("on")] == [
+        standing(works.hedge, "mended").pk,
+        mended.pk,
+    ]
+    confirm_step(step=mended, by=SEED)
+    assert Duty.objects.filter(fulfilment__isnull=False).count() == 3
+
+    undo_step(step=mended, because="填错", by=SEED)
+
+    met = Duty.objects.filter(fulfilment__isnull=False)
+    assert set(met) == {duty_of(works.lamp, "visited"), duty_of(works.hedge, "visited")}
+    with refused("registers.undone"):
+        undo_step(step=mended, because="填错", by=SEED)
+    assert (mended.since, step_taken(works.lamp, "mended").since) == (None, SEED.at)
+
+
+def test_a_return_confirms_only_the_step_that_it_brings_about(works):
+    given_up = "  dropped: {label: {zh: 不修}, between: [visited], closes: true}\nlogs:"
+    register(text=next_repairs(("review: district", "review: district, if_returned: dropped"), ("logs:", given_up)))
+    mended = standing(works.lamp, "mended")
+    reviewer = get_submission(mended).reviewer
+
+    return_step(step=mended, because="不必修理", by=SEED)
+
+    assert StepTaken.objects.get(confirmed_for=reviewer) == standing(works.lamp, "dropped")
+    assert StepTaken.objects.waiting().get().entry == works.hedge
+
+
+def test_a_later_book_goes_on_after_a_step_unless_that_waits_for_its_confirmation(works):
+    with refused("registers.waiting"):
+        take_over_progress(changes={works.lamp.pk: EntryProgress({"filed": DAY})}, by=SEED)
+
+    take_over_progress(changes={works.door.pk: EntryProgress({"visited": DAY})}, by=SEED)
+    visited = standing(works.door, "visited")
+    assert (visited.on, visited.since) == (DAY, None)
+
+    # A step that takes the place of an undone one counts from now on.
+    undo_step(step=visited, because="填错", by=SEED)
+    take_over_progress(changes={works.door.pk: EntryProgress({"visited": DAY})}, by=SEED)
+    assert standing(works.door, "visited").since == SEED.at
+
+
+def test_a_new_round_ends_only_the_steps_that_are_repeated(works):
+    again = ("days: 10}}", "days: 10}, again: {after: mended, log: rounds}}")
+    log = ("logs:", "logs:\n  rounds: {label: {zh: 以往维修}, fields: {visited: {type: day, label: {zh: 查看日期}}}}")
+    register(text=next_repairs(again, log, (", review: district, rests_on: [cost]", "")))
+    step_taken(works.door, "visited", date(2018, 5, 26))
+    step_taken(works.door, "mended", date(2018, 5, 27))
+
+    step_taken(works.door, "visited", date(2018, 5, 28))
+
+    steps = works.door.steps_taken.standing().values_list("step", "on")
+    assert list(steps) == [("reported", date(2018, 5, 25)), ("visited", date(2018, 5, 28))]
+
+
+def test_the_entries_that_name_a_renamed_organisation_follow_it_unless_their_register_was_withdrawn(works):
+    renamed = branch(works.street, name="汇金一支部")
+    visits = change_text(REPAIRS, ("name: {type: text", "name: {type: organization"))
+    named = [
+        entry(register(text=visits.replace("repairs", code)), works.street, name=renamed.code)
+        for code in ("visits", "former-visits")
+    ]
+    withdraw_register(code="former-visits", because="重复发布", by=SEED)
+
+    names = {"name": "汇金东支部", "short_name": "汇金东支部"}
+    rename_organization(organization=renamed, on=DAY, because="更名", by=SEED, **names)
+    rename_entries(by=SEED)
+
+    assert [reload(each).name for each in named] == ["汇金东支部", "汇金一支部"]
+    assert [reload(each).name for each in (works.lamp, works.hedge)] == ["路灯", "绿篱"]
