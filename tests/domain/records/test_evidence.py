@@ -300,3 +300,15 @@ def test_what_a_killed_upload_left_behind_goes_at_once_while_no_other_is_running
         assert running.exists()
     assert store.clear_abandoned() == 1
     assert not left.exists()
+
+
+def test_a_file_that_is_sent_again_is_the_same_only_for_the_same_draft_branch_and_content(branch):
+    def send(content, organization, draft_id):
+        return keep(upload=Upload("a.txt", content), organization=organization, draft_id=draft_id, by=branch.recorder)
+
+    draft_id = uuid7()
+    first = send(b"abc", branch.organization, draft_id)
+    assert send(b"abc", branch.organization, draft_id) == first
+    assert send(b"other", branch.organization, draft_id) != first
+    assert send(b"abc", branch.organization, uuid7()) != first
+    assert send(b"abc", branch.street.organization, draft_id) != first

@@ -94,6 +94,8 @@ def test_facts_take_the_place_of_a_record_that_does_not_show_the_duty(receipts):
     receipts.branch.approved("L14")
     assert [receipts.change(None), receipts.change(PAID_ON), receipts.change(PAID_ON)] == [0, 1, 0]
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
+    receipts.undo(receipts.branch.approved("L14", held_on=PAID_ON))  # A second such record earns nothing either.
+    assert receipts.state == ("facts:test", PAID_ON, POINTS)
     receipts.change(None)
     assert receipts.state == (None, None, 0)
 

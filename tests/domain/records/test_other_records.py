@@ -62,7 +62,7 @@ def read_rows(branch):
 def neighbour(town):
     """The second branch, with a row of every kind, and the lock of April over one of its doubts."""
     theirs = {"of": town.second, "by": town.other_secretary}
-    decisions = (DecisionEntry(text="已办的事", due_on=DUE_ON), DecisionEntry(text="未办的事", due_on=DUE_ON))
+    decisions = (DecisionEntry(text="已办的事", due_on=HELD_ON), DecisionEntry(text="未办的事", due_on=DUE_ON))
     approve(town, gathering(town, "L05", decisions=decisions, **theirs))
     done = Duty.objects.get(title="已办的事")
     close_decision(duty=done, done_on=HELD_ON, words="已办", by=actor(town.other_secretary))
@@ -121,6 +121,10 @@ def test_a_false_record_and_its_clearing_touch_only_the_duties_that_it_showed(to
     follow_false_records(records=[record], because="活动未开展", by=office)
     assert (list(judged.all()), town.first.duties.met().count()) == ([("L01", "false")], 0)
     assert read_rows(neighbour) == before
+
+    # An empty record in its place adds a doubt, and does not end the judgement.
+    empty = approve(town, gathering(town, "L01", held_on=date(2018, 5, 2), topics=()))
+    assert (empty.claims.get().doubted, list(judged.all())) == (True, [("L01", "false")])
 
     finding.ended_at = LATER
     finding.save()

@@ -211,3 +211,16 @@ def test_a_talk_and_dues_on_paper_ask_for_names_and_sums_and_not_for_a_roll(bran
     assert (talked.expected, talked.present) == (2, 2)
     assert (met.expected, met.present, str(met.dues_owed), str(met.dues_paid)) == (9, 9, "370.00", "350.50")
     assert met.mentions.get().person_id == branch.members[2].pk
+
+
+def test_a_scan_belongs_to_the_branch_of_its_sheet(branch):
+    neighbour = made.branch(3, "B2", branch.street)
+    blanks = [build_single_blank(owner.place, ["L05"], made.DAY) for owner in (branch, neighbour)]
+    book, typing = hands(*blanks)
+    for hand in typing:
+        hand.put("议题1", "学习党章")
+    reach = {"where": WholeTree(), "by": branch.reviewer}
+    upload = paper.upload_sheets(uploads=[sent(book)], **reach)
+    scan = made.Upload("扫描.txt", "签到表".encode())
+    files = [paper.attach_scan(upload=upload, key=blank.key, file=scan, **reach) for blank in blanks]
+    assert [file.organization_id for file in files] == [branch.id, neighbour.id]
