@@ -77,6 +77,7 @@ def test_a_draw_needs_an_unknown_value_enough_to_draw_from_and_a_round_that_is_n
         draw(wish=DrawRequest({"D": 1}, each=0))
     with refused("draws.nobody"):
         draw(wish=DrawRequest({"A": 0}, each=0))
+    inspector(street())  # of another office
     with refused("draws.too-few"):
         draw(wish=DrawRequest({"A": 1}, each=1))  # nobody could go there
     with refused("draws.regular"):

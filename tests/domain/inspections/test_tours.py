@@ -146,6 +146,7 @@ def test_the_tour_of_a_quarter_is_one_that_was_known_by_the_day_and_whose_host_s
     move_organization(organization=tours.lake, under=tours.east, **REORGANIZED)
     close_organization(organization=tours.west, **REORGANIZED)
     assert find("2018-Q3") is None
+    assert read_states() == ["held", "held", "planned", "cancelled"]
 
 
 def test_tours_and_their_villages_are_counted_by_place_and_period(tours):
