@@ -17,10 +17,12 @@ from taizhang.domain.registers.drafting.upgrades import write_upgrade
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.supplied import load_versions
 from taizhang.packs import REGISTERS
+from taizhang.web.registers.index import list_new_versions
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import SITES, STEPS, at, parse, read_earlier
+from tests.web.registers.lookup_helpers import request_of
 
 pytestmark = pytest.mark.slow
 TARGETS = "annual-targets"
@@ -51,6 +53,16 @@ def test_targets_keep_their_deadlines_and_get_only_a_lead_unit_that_is_certain(t
     assert (owed.count(), owed.filter(organization=town.street).count()) == (3, 1)
     assert address in office.post(at("settings_undoing", TARGETS, 11), follow=True).text
     assert (owed.count(), owed.filter(organization=town.street).count()) == (3, 0)
+
+
+@pytest.mark.django_db
+def test_a_new_version_is_offered_only_for_a_register_that_has_neither_ended_nor_been_withdrawn(town):
+    apartments = register(text=read_earlier(APARTMENTS))
+    office = request_of(town.district_officer)
+    assert [published for published, _supplied in list_new_versions(office)] == [apartments]
+    for ends_on, withdrawn_at in ((date(2018, 5, 30), None), (DAY, SEED.at)):
+        Register.objects.update(ends_on=ends_on, withdrawn_at=withdrawn_at)
+        assert list_new_versions(office) == []
 
 
 @pytest.mark.django_db

@@ -1,6 +1,7 @@
 """Entering: papers at steps, many entries in one table, and pages that show what was entered."""
 
 from io import BytesIO
+from uuid import uuid4
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -14,6 +15,7 @@ from tests.domain.registers.offices import Offices
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, read_inputs, said
+from tests.web.registers.lookup_helpers import publish_wells, store_entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -37,6 +39,7 @@ def test_the_papers_for_a_step_are_kept_with_it(town, street, officer):
     file = taken.files.get(name="投资协议.txt")
     assert at("file", taken.pk, file.pk) in said(officer.get(at("entry", made.pk)))
     assert b"".join(officer.get(at("file", taken.pk, file.pk)).streaming_content).decode() == "投资协议全文"
+    assert officer.get(at("file", taken.pk, uuid4())).status_code in (404, 422)
     harmful = SimpleUploadedFile("协议.exe", b"MZ\x90\x00")
     page = said(street.post(at("steps", made.pk), {"step": "planned", "on": "2018-05-31", "papers": harmful}), 422)
     assert "协议.exe" in page
@@ -60,6 +63,14 @@ def test_many_entries_are_corrected_and_added_in_one_table_or_none(town, street)
     }
 
 
+def test_a_refused_table_comes_back_with_only_the_rows_that_were_sent(town, street):
+    wells = publish_wells()
+    sent, other = (store_entry(wells, town.street, name) for name in ("sent", "other"))
+    cells = {"row": sent.pk, f"{sent.pk}-name": "sent", f"{sent.pk}-depth": "深"}
+    page = said(street.post(at("grid", "wells"), cells), 422)
+    assert (str(sent.pk) in page, str(other.pk) in page) == (True, False)
+
+
 def test_identifiers_that_are_none_are_passed_over(town, street):
     register()
     new = {"new-0-organization": town.street.code, "new-0-name": "乙园", "new-0-tier": "district"}
@@ -81,6 +92,7 @@ def test_a_volunteer_gets_a_certificate_that_anyone_can_check(town, client):
     assert stranger.url == address
     page = said(client.get(address))
     assert volunteer.name not in page and volunteer.name[0] in page and "2.5" in page
+    assert town.district.placements.get().name in page  # the issuer
     assert client.get(at("certificate", "ABCDEFGH2345")).status_code == 404
     assert browser_of(town.other_secretary).get(at("hours", volunteer.pk)).status_code == 404
 

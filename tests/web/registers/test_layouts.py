@@ -5,10 +5,14 @@ from openpyxl import load_workbook
 
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.registers.models import Entry, Layout
+from taizhang.web.registers.views.workbook_download import find_layout
+from taizhang.web.registers.workbooks import name_offices
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, downloaded, offered, workbook
+from tests.web.registers.lookup_helpers import publish_wells, request_of, store_entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YARDS = """
@@ -73,3 +77,15 @@ def test_the_district_gets_every_column_and_the_street_its_own_layout(town, stre
     title, *rows = cells(street)
     assert (title[0], rows) == (TITLE, [HEADS, [1, "梅院", 12.5, 2.25, 10.25], [2, "兰院", 100, 40, 60]])
     assert cells(officer, f"?organization={town.street.code}")[1] == HEADS
+
+
+def test_a_layout_serves_only_its_own_register_and_gains_a_column_for_the_entries_of_others(town):
+    wells = publish_wells()
+    own = {"organization": town.street, "above": [], "columns": [["名称", "name"]]}
+    kept = Layout.objects.create(register_code="wells", sheet="机井", kept_at=SEED.at.replace(day=1), **own)
+    Layout.objects.create(register_code="yards", sheet="楼院", kept_at=SEED.at, **own)
+    assert find_layout(request_of(town.street_officer), wells.definition) == kept
+    store_entry(wells, town.street, "own")
+    assert len(name_offices(kept, wells.definition, Entry.objects.all()).columns) == 1
+    store_entry(wells, town.first, "of a branch")
+    assert len(name_offices(kept, wells.definition, Entry.objects.all()).columns) == 2

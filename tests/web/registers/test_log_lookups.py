@@ -5,9 +5,11 @@ from uuid import uuid4
 import pytest
 
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.periods import Period
 from taizhang.web.registers.charts import build_charts
+from taizhang.web.registers.log_cards import list_logs
 from taizhang.web.registers.log_lookups import find_latest_row, find_waiting_rows, get_log_row
 from taizhang.web.registers.log_selection import build_log_filter, find_log_rows
 from taizhang.web.registers.log_tables import list_log_sheets
@@ -125,3 +127,14 @@ def test_the_table_of_a_period_shows_a_waiting_row_only_in_that_period_and_no_ro
         ("100", "2", True),
         (None, None, False),
     ]
+
+
+def test_a_returned_row_stands_only_in_the_card_of_its_own_log(town):
+    reviewed = register(
+        text=WELLS.replace("every: month,", "every: month, review: true,").replace("维修}", "维修}\n    review: true")
+    )
+    well = store_entry(reviewed, town.first, "own")
+    store_row(well, "repairs", MAY, 1, confirmed=False, removed_at=NOW, returned_at=NOW)
+    [state] = load_states([well], DAY)
+    cards = list_logs(request_of(town.secretary), state, {})
+    assert {card.log.code: list_tons(card.returned) for card in cards} == {"water": [], "repairs": [1]}

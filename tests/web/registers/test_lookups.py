@@ -1,6 +1,6 @@
 """A person finds the entries and steps of their own scope, on the day that they ask for, and no others."""
 
-from datetime import date
+from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
@@ -9,9 +9,11 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.placements import close_organization, move_organization
 from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import Entry, EntryMove, Register
 from taizhang.web.registers import lookups
 from taizhang.web.registers.lookups import WRITE, find_visible_entries
+from taizhang.web.registers.step_lines import find_undone
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, NOW, SEED, branch
 from tests.support.factories.registers import entry, step_taken
@@ -121,3 +123,14 @@ def test_an_office_confirms_the_steps_that_are_addressed_to_it_and_that_others_h
     assert lookups.get_waiting_step(street, steps["of the branch"].pk) == steps["of the branch"]
     with refused("registers.reviewer"):
         lookups.get_waiting_step(street, for_district.pk)
+
+
+def test_the_reason_for_a_next_step_is_that_of_its_own_withdrawn_submission(town):
+    well = store_entry(publish_wells(), town.first, "kept", step="listed", step_on=DAY)
+    store_step(well, "listed")
+    withdrawn = store_step(well, "drilled", confirmed=False, removed_at=NOW)
+    later = NOW + timedelta(hours=1)
+    store_step(well, "listed", confirmed=False, removed_at=later)
+    store_step(well, "drilled", confirmed=True, removed_at=later)
+    store_step(well, "drilled", confirmed=False, removed_at=later, proposes="correction")
+    assert find_undone(load_states([well], DAY)[0]) == withdrawn

@@ -9,6 +9,7 @@ from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.written import give_out
+from taizhang.web.registers.probationers import get_membership, offer_probationers
 from tests.domain.registers.imports.helpers import CODE, JOINED, list_days
 from tests.domain.registers.imports.offering import take_in, workbook
 from tests.support.factories.orgs import DAY, SEED, branch, id_number, person
@@ -17,6 +18,7 @@ from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
 from tests.web.registers.every_job_helpers import User
 from tests.web.registers.helpers import at
+from tests.web.registers.lookup_helpers import request_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -77,3 +79,13 @@ def test_an_arrival_offers_the_admission_in_which_the_oath_keeps_its_day_and_bra
     assert secretary.open(secretary.address).page.text_content().count("转入前在原党组织办理") == 1
     page = browser_of(town.street_officer).get(at("entry", case.pk)).text
     assert "paper-record" in page and "paper-admission_approval" not in page
+
+
+def test_a_probationer_is_offered_on_their_own_page_and_only_to_those_who_may_reveal(town):
+    admissions = register(CODE)
+    first, second = (person(town.first, standing="probationary", joined_on=JOINED) for _each in range(2))
+    secretary = request_of(town.secretary)
+    assert {row.person for row in offer_probationers(secretary, admissions).memberships} == {first, second}
+    assert [row.person for row in offer_probationers(secretary, admissions, second.pk).memberships] == [second]
+    assert get_membership(secretary, admissions, str(second.pk)).person == second
+    assert offer_probationers(request_of(town.recorder), admissions) is None

@@ -22,6 +22,7 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.transfers.letters import continue_number
 from taizhang.domain.registers.turn_filters import is_turn_of
 from taizhang.modules.dues.members import load_member
+from taizhang.web.registers.transfers.lookups import get_received_step
 from tests.domain.refusals import refused
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import dues, orgs
@@ -29,6 +30,7 @@ from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
+from tests.web.registers.lookup_helpers import request_of, select
 from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -253,3 +255,17 @@ def test_a_letter_of_last_year_is_proposed_a_number_of_that_year_once(town, tran
     values = {"name": "2018-001", "proposed-number": "2018-001", "member": town.member.person.name, "to": OUTSIDE}
     page = browser.post(address, {"id": new(), "organization": town.first.code, "letter-on": "2017-12-20", **values})
     assert "下一个编号是2017-001" in page.text and 'name="proposed-number" value=""' in page.text
+
+
+def test_the_list_the_form_and_the_answer_each_find_the_member_or_letter_that_was_named(town, transfers):
+    other, named = (
+        issue(transfers, town, member=str(account.person_id), branch=town.second.code)
+        for account in (town.member, town.recorder)
+    )
+    assert list(select(town.secretary, transfers, q=town.recorder.person.name).rows) == [named]
+    steps = [standing(letter, "letter") for letter in (other, named)]
+    assert [get_received_step(request_of(town.other_secretary), step.pk) for step in steps] == steps
+    secretary = browser_of(town.secretary)
+    for account, is_own in ((town.recorder, True), (town.other_secretary, False)):
+        form = secretary.get(f"{LIST}new/?member={account.person_id}").text
+        assert (f'value="{account.person.name}"' in form) is is_own

@@ -7,6 +7,7 @@ import pytest
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.imports.offering import PAY
+from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, drop, read, workbook
@@ -79,3 +80,8 @@ def test_the_page_offers_a_supplied_register_for_this_year(town, settings):
     for _sent_twice in range(2):
         assert office.post(address, {"publish": "1"}).url == at("entries", "annual-targets")
     assert Register.objects.get().starts_on == date(2026, 1, 1)
+
+    # Another register can still be adopted, and so can one that was withdrawn.
+    assert office.get(at("publication"), {"shipped": "honours"}).status_code == 200
+    Register.objects.update(withdrawn_at=SEED.at)
+    assert office.get(address).status_code == 200
