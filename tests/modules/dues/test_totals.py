@@ -99,9 +99,10 @@ def test_a_back_payment_came_by_the_day_for_a_month_that_had_ended(town):
 
 def test_the_sum_of_a_record_counts_until_a_payment_for_its_month_has_come_into_its_branch(town):
     gathering(town, "L14", dues=Dues(Decimal(90), Decimal(80)))
+    gathering(town, "L14", of=town.second, by=town.other_secretary, dues=Dues(Decimal(50), Decimal(50)))
     member = town.member.person
     store_payment(member, MAY, may(3), -10)  # a refund
-    store_payment(town.other_secretary.person, MAY, may(3))
+    store_payment(town.leader.person, MAY, may(3))  # in another branch
     store_payment(member, MAY, may(20))
     assert [find_declared(town.first, may(day)) for day in (19, 20)] == [80, 0]
 
