@@ -1,22 +1,27 @@
-"""Which applicants count as admitted in a year, and whose details have expired."""
+"""Which applicants count as admitted in a year, what they bring from elsewhere, and whose details expire."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
+from taizhang.core.actions import Note, note, run_action
 from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers import retention
 from taizhang.domain.registers.admissions import find_expired, keep_admitted
 from taizhang.domain.registers.applicants import load_cases
 from taizhang.domain.registers.endings import DUPLICATE
 from taizhang.domain.registers.keepers import is_before_arrival
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import load_definition, parse_definition
+from taizhang.domain.registers.step_rules import require_day
+from taizhang.domain.registers.supplied import find_supplied
 from taizhang.packs import REGISTERS
-from tests.domain.registers.helpers import at, state
+from tests.domain.refusals import refused
+from tests.domain.registers.helpers import CODE, at, state
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_step
 from tests.support.factories.applicants import DEFINITION
 from tests.support.factories.definitions import define
-from tests.support.factories.orgs import DAY
+from tests.support.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LAST_YEAR = date(2017, 11, 15)
@@ -87,6 +92,20 @@ def test_an_admission_that_a_member_brought_from_outside_is_not_the_districts(ca
     assert list_admitted(applications, cast.street) == expected
 
 
+def test_only_a_step_of_the_members_former_branch_may_precede_the_placing_in_a_group(cast):
+    joining = store_register(find_supplied(DAY)[CODE])
+
+    def swear_in_april(member: Person) -> None:
+        case = store_entry(joining, cast.second, member.name, person=member)
+        store_step(case, "approved", MARCH)
+        store_step(case, "placed", MAY)
+        require_day(state(case), joining.definition.steps["sworn"], APRIL)
+
+    swear_in_april(cast.member.person)  # In April, this member belonged to the first branch.
+    with refused("registers.day"):
+        swear_in_april(cast.other_secretary.person)
+
+
 def test_details_expire_when_a_person_who_is_no_member_gave_up_every_application_long_ago(cast, applications):
     def apply(name: str, person: Person | None = None, **columns) -> Entry:
         case = store_entry(applications, cast.first, name, person=person or applicant(name), **columns)
@@ -95,6 +114,7 @@ def test_details_expire_when_a_person_who_is_no_member_gave_up_every_application
 
     in_march = at(MARCH).at
     apply("still applying")
+    store_entry(applications, cast.first, "not linked to a person")
     apply("removed", removed_at=in_march)
     apply("ended", ending="died", ended_on=MARCH, ended_at=in_march)
     store_step(apply("withdrawn"), "withdrawn", MARCH)
@@ -108,3 +128,12 @@ def test_details_expire_when_a_person_who_is_no_member_gave_up_every_application
 
     assert names_of(find_expired(at(APRIL).at)) == {"removed", "ended", "withdrawn"}
     assert names_of(load_cases([first_attempt.person_id])) == {"second attempt"}
+
+
+def test_no_details_are_cleared_for_ninety_days_after_an_upgrade_has_linked_the_applications(cast, applications):
+    store_entry(applications, cast.first, "刘新", person=applicant("刘新"), removed_at=at(date(2010, 3, 1)).at)
+    upgrade = at(DAY - timedelta(days=90))
+    run_action(note, Note("registers.link", None, upgrade, details={"count": 1}))
+
+    assert retention.applicants(SEED.at - timedelta(days=1)) == 0
+    assert retention.applicants(SEED.at) == 1

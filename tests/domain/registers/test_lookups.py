@@ -4,27 +4,33 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.among import find_step_days
+from taizhang.domain.registers.closures import Reviewers
 from taizhang.domain.registers.directory import load_directory
 from taizhang.domain.registers.explanations import explain_unfit
+from taizhang.domain.registers.itineraries import Whereabouts
 from taizhang.domain.registers.links import find_links, name_links
 from taizhang.domain.registers.members import require_own_member
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.parties import locate_parties
 from taizhang.domain.registers.queries import load_known
 from taizhang.domain.registers.searching import match_text
+from taizhang.domain.registers.transfers.agreement import Places
 from taizhang.domain.registers.word_forms.details import Details
 from taizhang.domain.registers.word_forms.plan import choose_entries
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
 from tests.domain.registers.stored_rows import names_of, store_entry, store_move, store_register, store_row, store_step
 from tests.support.factories.definitions import define
+from tests.support.factories.duties import stand
 from tests.support.factories.orgs import DAY, FOUNDED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MARCH = date(2018, 3, 15)
 APRIL = date(2018, 4, 15)
+EVE_OF_FOUNDING = FOUNDED - timedelta(days=1)
 FIELDS = (
     "helper: {type: person, among: {standing: formal}, label: {zh: 帮扶人}}",
     "budget: {type: money, label: {zh: 预算}}",
@@ -72,9 +78,23 @@ def test_an_organisation_is_known_with_its_own_secretary_and_only_from_its_found
     known = load_known(["secretary"], [cast.first.pk, cast.street.pk], DAY)
     assert known == {cast.first.pk: {"secretary": cast.secretary.person.name}, cast.street.pk: {}}
 
-    for find in (load_directory, locate_parties):
+    for find in (load_directory, locate_parties, lambda on: Places(on).ids):
         assert cast.first.code in find(FOUNDED)
-        assert cast.first.code not in find(FOUNDED - timedelta(days=1))
+        assert cast.first.code not in find(EVE_OF_FOUNDING)
+
+
+def test_a_membership_is_known_from_its_first_day_on(cast):
+    member = cast.member.person_id
+    assert len(Whereabouts([member], FOUNDED).list_memberships(member)) == 1
+    assert Whereabouts([member], EVE_OF_FOUNDING).list_memberships(member) == []
+
+
+def test_the_top_of_its_own_tree_confirms_the_steps_of_an_organisation_without_an_office_above(cast):
+    targets = store_register(define(rest="steps: {agreed: {label: {zh: 审定}, review: true}}"))
+    stand("OTHER", Kind.DISTRICT, since=MARCH)
+    target = state(store_entry(targets, cast.district, "年度目标"))
+    step = targets.definition.steps["agreed"]
+    assert Reviewers([target], DAY).find(target, step) == cast.district.pk
 
 
 def test_links_and_documents_take_only_the_entries_that_were_asked_for(cast, pairings):

@@ -55,6 +55,7 @@ def test_a_register_repeats_neither_itself_nor_one_that_was_withdrawn():
 
 
 def test_what_a_live_form_asks_is_a_hint_where_entries_are_things_and_refused_where_they_are_organisations():
+    burden.drafted()  # It asks the same as the next one, but is not in force.
     burden.collection_form()  # of branches: 困难党员人数, 需要协调的问题
     dangers = listing("dangers", "隐患台账", "隐患名称", "需要协调的问题")
     assert ["already asks “需要协调的问题”" in each for each in hints(dangers)] == [True]
