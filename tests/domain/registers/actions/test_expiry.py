@@ -12,14 +12,16 @@ from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.actions.expiry import clear_applicants
+from taizhang.domain.registers.actions.linking import link_stored_applicants
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.models import Entry, StepMeeting, UncertainMatch
 from taizhang.kernel.ids import uuid7
 from tests.domain.registers.actions.helpers import reload
+from tests.domain.registers.helpers import GOODS
 from tests.domain.registers.offices import standing
 from tests.support.factories.applicants import DEFINITION
 from tests.support.factories.notices import notice
-from tests.support.factories.orgs import DAY, SEED, branch, person, person_merge
+from tests.support.factories.orgs import DAY, SEED, branch, person, person_merge, street
 from tests.support.factories.records import Upload
 from tests.support.factories.registers import entry, register, step_taken, uncertain_match
 from tests.support.snapshots import built_once
@@ -107,3 +109,26 @@ def test_removing_an_application_deletes_its_applicant_and_nobody_else():
 
     assert set(Person.objects.all()) == {cases.member, cases.given_up.person, without_entry}
     assert (reload(cases.running).person, reload(cases.given_up).person) == (None, cases.given_up.person)
+
+
+def test_removing_an_application_leaves_somebody_who_is_known_otherwise_or_is_no_applicant():
+    cases = build_applications()
+    notice(cases.running.person)
+    Person.objects.filter(pk=cases.given_up.person_id).update(applicant_of=None)
+
+    for case in (cases.running, cases.given_up):
+        remove_entry(entry=case, because="重复", by=SEED)
+
+    assert set(Person.objects.all()) == {cases.member, cases.running.person, cases.given_up.person}
+
+
+def test_an_upgrade_gives_no_person_to_a_cleared_application_or_to_an_entry_of_another_register():
+    cases = build_applications()
+    sandbags = entry(register(text=GOODS), street(), name="沙袋")
+    clear()
+    Entry.objects.filter(pk=cases.running.pk).update(person=None)
+
+    link_stored_applicants(by=SEED)
+
+    assert reload(cases.running).person.name == "孟书瑶"
+    assert (reload(cases.given_up).person, reload(sandbags).person) == (None, None)

@@ -19,6 +19,7 @@ from taizhang.domain.registers.actions.grouping import find_groups, find_own_gro
 from taizhang.domain.registers.actions.letters import accept_member
 from taizhang.domain.registers.actions.passing import pass_entry
 from taizhang.domain.registers.actions.probationers import continue_probationer, find_probationers
+from taizhang.domain.registers.actions.reviewing import get_submission
 from taizhang.domain.registers.actions.steps import confirm_step, undo_step
 from taizhang.domain.registers.actions.upkeep import follow_registers
 from taizhang.domain.registers.models import Entry, EntryMove, Register, StepTaken
@@ -133,9 +134,10 @@ def test_the_group_of_a_step_is_one_of_the_own_branch_and_only_its_member_joins_
     assert find_own_group(reload(placed), DAY) is None
 
 
-def test_an_applicant_passes_only_to_a_keeper_and_leaves_other_moves_and_notices_alone(branches):
+def test_an_applicant_passes_only_to_a_keeper_and_leaves_other_moves_reviews_and_notices_alone(branches):
     passed, other = branches.apply("刘新"), branches.apply("孟书瑶")
     pass_entry(entry=other, to=branches.west, on=MAY, by=SEED)
+    waiting = step_taken(other, "approved", MAY)
     notice(branches.of_east, Kind.ENTRY_ARRIVED, about=About("entry", passed.pk, passed.name))
     kept = {
         notice(branches.of_east, Kind.ENTRY_CONFIRMED, about=About("entry", passed.pk, passed.name)),
@@ -148,6 +150,7 @@ def test_an_applicant_passes_only_to_a_keeper_and_leaves_other_moves_and_notices
 
     assert {move.entry for move in EntryMove.objects.all()} == {passed, other}
     assert set(Notice.objects.all()) == kept
+    assert get_submission(waiting).organization == branches.west
 
 
 def test_only_the_step_whose_result_the_roster_has_is_marked_as_found_there(branches):

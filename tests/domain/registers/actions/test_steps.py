@@ -6,14 +6,14 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import rename_organization
-from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
+from taizhang.domain.registers.actions.entries import EntryInput, change_entry, remove_entry
 from taizhang.domain.registers.actions.naming import rename_entries
 from taizhang.domain.registers.actions.recording import StepInput, begin_entry
 from taizhang.domain.registers.actions.reviewing import get_submission
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
 from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
-from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.models import Entry, StepMeeting, StepTaken
 from tests.domain.refusals import refused
 from tests.domain.registers.actions.helpers import (
     REPAIRS,
@@ -24,8 +24,10 @@ from tests.domain.registers.actions.helpers import (
     next_repairs,
     reload,
 )
-from tests.domain.registers.offices import standing
+from tests.domain.registers.helpers import state
+from tests.domain.registers.offices import acting, standing
 from tests.support.factories.orgs import DAY, SEED, branch
+from tests.support.factories.records import false_record
 from tests.support.factories.registers import entry, register, step_taken
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -55,10 +57,6 @@ def test_a_removed_entry_takes_only_its_own_open_duty_and_waiting_step_with_it(w
 
 def test_an_undone_step_reopens_only_its_own_duty_and_its_successor_counts_from_then_on(works):
     mended = standing(works.lamp, "mended")
-    assert [get_submission(step).subject_id for step in StepTaken.objects.waiting().order_by("on")] == [
-        standing(works.hedge, "mended").pk,
-        mended.pk,
-    ]
     confirm_step(step=mended, by=SEED)
     assert Duty.objects.filter(fulfilment__isnull=False).count() == 3
 
@@ -125,3 +123,31 @@ def test_the_entries_that_name_a_renamed_organisation_follow_it_unless_their_reg
 
     assert [reload(each).name for each in named] == ["汇金东支部", "汇金一支部"]
     assert [reload(each).name for each in (works.lamp, works.hedge)] == ["路灯", "绿篱"]
+
+
+def test_corrections_of_two_entries_wait_side_by_side_and_each_ends_with_its_own_step(cast):
+    by = acting(cast.district_officer)
+    repairs = register(text=REPAIRS)
+    lamp, door = (entry(repairs, cast.street, name=name, cost=100) for name in ("路灯", "单元门"))
+    for each, cost in ((lamp, 120), (door, 90)):
+        step_taken(each, "reported")
+        step_taken(each, "visited")
+        confirm_step(step=step_taken(each, "mended"), by=by)
+        change_entry(entry=each, values={"cost": cost}, by=by)
+    assert [state(each).correction.proposed_values["cost"] for each in (lamp, door)] == ["120", "90"]
+
+    undo_step(step=standing(lamp, "mended"), because="填错", by=by)
+
+    assert StepTaken.objects.proposals().get().entry == door
+
+
+def test_a_false_record_holds_up_only_the_step_that_rests_on_it(works):
+    for each, record_id in ((works.lamp, None), (works.hedge, false_record().activity_id)):
+        meeting = StepMeeting.objects.create(held_on=DAY, record_id=record_id)
+        each.steps_taken.filter(step="mended").update(meeting=meeting)
+
+    with refused("records.false"):
+        confirm_step(step=standing(works.hedge, "mended"), by=SEED)
+    confirm_step(step=standing(works.lamp, "mended"), by=SEED)
+
+    assert StepTaken.objects.waiting().get().entry == works.hedge

@@ -171,6 +171,7 @@ def test_a_version_updates_what_finishes_an_entry_for_this_year_of_its_own_regis
 
 
 def test_a_new_way_of_storing_values_applies_from_the_first_day_of_its_own_register(works):
+    restart("gardens", 2019)  # A later year of another register does not hold up the repairs.
     revision = Revision(restart_register(code="repairs", year=2018, by=SEED).definition)
     revision.set_type("size", FieldType.DECIMAL)
 

@@ -9,6 +9,7 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.registers.imports.last_file import find_last_period, find_layout
+from taizhang.domain.registers.imports.own_rows import mark_own_rows
 from taizhang.domain.registers.imports.periods import Period
 from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.imports.revising import may_publish
@@ -155,3 +156,23 @@ def test_a_file_gives_a_step_its_unknown_day(cast):
 
     steps = Entry.objects.get(name="校园井").steps_taken.standing()
     assert [(step.step, step.day) for step in steps] == [("begun", date(2018, 3, 5)), ("tested", date(2018, 4, 2))]
+
+
+def test_a_row_that_may_be_a_total_is_asked_about_unless_an_entry_has_its_name(cast):
+    rows = [PAY_HEADS, ["张三", 100], ["李四", 100], ["王五", 100], ["赵六", 300]]
+    pay = Register.objects.get(code="pay")
+
+    entry(pay, cast.street, name="张三")
+    assert keys(offer(workbook(*rows), cast.street, "pay")) == ["total:赵六"]
+
+    entry(pay, cast.street, name="赵六")
+    assert keys(offer(workbook(*rows), cast.street, "pay")) == []
+
+
+def test_an_export_is_read_with_the_marked_texts_of_its_own_office(cast):
+    take_in(workbook(["机井名称", "深度", "4月抽水量"], ["校园井", "不详", 3], ["操场井", 30, 4]), cast.unit)
+    wells = Register.objects.get(code="wells").definition
+
+    for office, expected in ((cast.unit, {"depth": {"不详"}}), (cast.street, {})):
+        _sheets, marked_texts = mark_own_rows([], wells, office.code, DAY)
+        assert marked_texts == expected
