@@ -4,10 +4,11 @@ from datetime import timedelta
 
 import pytest
 
+from taizhang.domain.access.actions.accounts import build_recorder_grants
 from taizhang.domain.access.actions.departures import revoke_keys_without_role, sign_out_departed
-from taizhang.domain.access.actions.grants import record_bases
+from taizhang.domain.access.actions.grants import GrantEntry, record_bases
 from taizhang.domain.access.models import Basis, Grant, Key
-from taizhang.domain.access.roles import Role
+from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Post
 from tests.domain.access.helpers import (
@@ -99,3 +100,13 @@ def test_keys_are_revoked_only_of_those_who_left_or_lost_their_last_role(cast):
     assert list_key_holders() == {not_named, in_office}
     revoke_keys_without_role(by=SEED)
     assert list_key_holders() == {in_office}
+
+
+def test_staff_need_the_role_of_recorder_unless_they_have_that_very_role_in_their_office(cast):
+    add_grant(cast.district_officer.person, Role.RECORDER, cast.district)
+    entries = [
+        GrantEntry(cast.street_officer.person, Role.OFFICE, cast.street, Reach.SUBTREE, DAY),
+        GrantEntry(cast.district_officer.person, Role.DISTRICT_OFFICE, cast.district, Reach.SUBTREE, DAY),
+    ]
+    needed = GrantEntry(cast.street_officer.person, Role.RECORDER, cast.street, Reach.OWN, DAY)
+    assert build_recorder_grants(entries) == [needed]

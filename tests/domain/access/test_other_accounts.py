@@ -5,15 +5,20 @@ from datetime import timedelta
 
 import pytest
 from allauth.socialaccount.models import SocialAccount
+from django.contrib.sessions.models import Session
+from django.utils import timezone
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access import attempts, retention
-from taizhang.domain.access.actions import links, networks, recoveries
+from taizhang.domain.access.actions import keys, links, networks, recoveries
 from taizhang.domain.access.actions.networks import Entrance
-from taizhang.domain.access.models import RECOVERY_LIFETIME, Attempt, Key, Loss, Recovery
+from taizhang.domain.access.models import RECOVERY_LIFETIME, Account, Attempt, Grant, Key, Loss, Recovery
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.sessions import list_sessions
 from tests.domain.refusals import refused
 from tests.support.factories import access
-from tests.support.factories.orgs import NOW, SEED
+from tests.support.factories.orgs import DAY, NOW, SEED
+from tests.web.signed import browser_of
 
 pytestmark = pytest.mark.slow
 
@@ -107,3 +112,32 @@ def test_a_key_is_in_force_until_its_last_day_unless_it_is_revoked(cast):
     recoveries.issue_code(account=revoked.account, end_keys=True, by=SEED)
     assert list(Key.objects.in_force(kept.expires_on)) == [kept]
     assert list(Key.objects.in_force(kept.expires_on + timedelta(days=1))) == []
+
+
+def test_using_a_key_and_asking_for_an_identifier_concern_no_other(cast):
+    used = access.made_key(cast.secretary, Permission.DUTIES_VIEW)
+    access.key(cast.secretary)
+    keys.find_key(used.secret, on=DAY)
+    assert list(Key.objects.filter(last_used_on=DAY)) == [used.key]
+
+    repeated, _other = access.instruction(cast.secretary), access.instruction(cast.secretary)
+    assert keys.find_idempotency_keys({repeated.pk: repeated.digest}, cast.secretary) == {repeated.pk: True}
+
+
+def test_a_request_is_confirmed_only_by_another_administrator_with_an_open_account(cast):
+    operator = access.actor(cast.system_admin)
+    assert recoveries.list_confirmers(cast.security_admin, operator) == [cast.audit_admin.person_id]
+    Account.objects.filter(pk=cast.audit_admin.pk).update(is_active=False)
+    assert recoveries.list_confirmers(cast.security_admin, operator) == []
+
+
+def test_a_former_administrator_is_treated_like_any_other_user(cast):
+    Grant.objects.filter(person=cast.audit_admin.person).update(ends_on=DAY - timedelta(days=1))
+    accounts = (cast.security_admin, cast.audit_admin, cast.leader)
+    assert [recoveries.needs_confirmation(account, SEED) for account in accounts] == [True, False, False]
+
+
+def test_an_expired_session_is_not_listed(cast):
+    running, expired = (browser_of(cast.secretary).session.session_key for _ in range(2))
+    Session.objects.filter(pk=expired).update(expire_date=timezone.now())
+    assert list(list_sessions(cast.secretary)) == [running]

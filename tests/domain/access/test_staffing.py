@@ -122,11 +122,13 @@ def test_a_slip_is_due_to_an_open_account_that_has_neither_a_password_nor_a_vali
     add_member("valid code", password=CHOSEN_PASSWORD, code_until=NOW)
     add_member("member who never used the code", code_until=EXPIRED)
     add_grant(add_member("recorder who never used the code", code_until=EXPIRED), Role.RECORDER, cast.first)
+    next_secretary = add_post(add_member("member whose role has ended", code_until=EXPIRED), cast.joint)
+    add_grant(next_secretary, Role.RECORDER, cast.first, ends_on=YESTERDAY)
     add_user("outsider who never used the code", code_until=EXPIRED)
     add_grant(add_member("administrator"), Role.AUDIT_ADMIN, cast.district)
     add_membership(add_user("left the district"), cast.first, ends_on=YESTERDAY)
     assert list_waiting(Task.PRINT) == {"new", "recorder who never used the code", "outsider who never used the code"}
-    assert staffing.count_expired_codes(NOW) == 3
+    assert staffing.count_expired_codes(NOW) == 4
 
 
 def test_an_account_is_placed_by_its_own_role_or_else_its_post_or_else_its_membership(cast):

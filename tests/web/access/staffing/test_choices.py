@@ -8,6 +8,7 @@ from django.urls import reverse
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.actions.committees import Seat, propose_committee
+from taizhang.domain.orgs.committees import find_committees_without_roll
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Post
 from taizhang.domain.orgs.models.person import Standing
@@ -58,6 +59,11 @@ def test_a_branch_is_named_as_empty_only_if_it_has_duties_and_no_members(cast):
     orgs.branch(cast.street)  # It has no duties yet.
     Membership.objects.filter(organization=cast.joint).update(ends_on=date(2018, 5, 17))
     assert list_places("empty") == [cast.joint]
+
+
+def test_an_office_without_duties_needs_neither_a_roll_nor_a_second_reviewer(tree):
+    assert list(find_committees_without_roll(DAY)) != []
+    assert list_places("rolls") == list_places("unreviewed") == []
 
 
 def test_the_form_names_the_present_secretary_of_its_own_branch_and_no_other_holder_of_a_post(cast, signed_in):
