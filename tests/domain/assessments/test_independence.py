@@ -26,7 +26,10 @@ from taizhang.domain.assessments.models import (
     Use,
 )
 from taizhang.domain.assessments.rules import find_scorers
+from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.duties.models import Seal
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Post
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.office import (
@@ -43,6 +46,7 @@ from tests.domain.assessments.office import (
 from tests.domain.assessments.office import office as office
 from tests.domain.refusals import refused
 from tests.support.factories import assessments
+from tests.support.factories.duties import FOUNDED, people
 from tests.support.factories.orgs import NOW
 
 pytestmark = pytest.mark.slow
@@ -174,3 +178,19 @@ def test_a_result_was_scored_by_those_who_marked_it_or_confirmed_an_override_of_
     to_total = assessments.objection(assessment, office.branch, node="")
     scorers = find_scorers(to_total, assessment.results.get(organization=office.branch))
     assert scorers == {mark.by_id, override.proposed_by_id, override.confirmed_by_id}
+
+
+def test_only_ones_own_membership_or_post_bars_deciding_about_an_organisation(office):
+    street = office.add_street().organization
+    (member,) = people(office.place, 1)
+    Post.objects.create(person=member, organization=office.other, kind=PostKind.SECRETARY, starts_on=FOUNDED)
+    assessment = office.assess()
+    judge(assessment, street)
+
+    def list_open_to(person_id) -> set:
+        return {result.organization for result in assessment.results.filter(is_outsider(person_id, NOW.date()))}
+
+    assert list_open_to(member.pk) == {street}
+    assert list_open_to(OFFICER.person_id) == {street, office.branch, office.other}
+    for branch in (office.branch, office.other):
+        assert office.mark(organization=branch, period=Period.parse("2018-Q2")).by_id == OFFICER.person_id

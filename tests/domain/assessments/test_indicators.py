@@ -5,12 +5,14 @@ from datetime import date
 import pytest
 
 from taizhang.domain.assessments.indicators import list_subjects
-from taizhang.domain.assessments.models import Result
+from taizhang.domain.assessments.models import Assessment, Result
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Extent
-from tests.domain.assessments.office import add_scheme, at, judge
+from tests.domain.assessments.office import add_scheme, at, judge, meet, owe
 from tests.domain.assessments.office import office as office
+from tests.domain.assessments.office import office_with_rules as office_with_rules
 from tests.domain.assessments.quarter import Q1
+from tests.support.factories.assessments import mark
 from tests.support.factories.duties import stand
 
 pytestmark = pytest.mark.slow
@@ -66,3 +68,15 @@ def test_an_earlier_grade_is_the_current_one_of_the_named_assessment_if_that_is_
     judge(preview, office.branch, grade="fair")
     assert select("earlier", f"earlier:{earlier.pk.hex}:fair") == {of_branch}
     assert select("earlier", f"earlier:{preview.pk.hex}:fair") == set()
+
+
+def test_a_greatest_loss_is_that_of_the_named_assessment(office_with_rules):
+    office = office_with_rules
+    for branch, marked in ((office.branch, 10), (office.other, 100)):
+        mark(branch, numerator=marked)
+        for month in ("2018-M01", "2018-M02", "2018-M03"):
+            meet(owe(branch, month))
+    quarter = office.close()
+    office.store("2018-Q2")
+    Assessment.objects.update(published_at=at(7, 20))
+    assert select("loss", f"loss:{quarter.pk.hex}:visit") == {quarter.results.get(organization=office.branch)}

@@ -5,13 +5,14 @@ from datetime import date
 import pytest
 
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
+from taizhang.domain.assessments.causes import cause as kinds
 from taizhang.domain.assessments.causes.finding import list_causes
 from taizhang.domain.assessments.losses import find_greatest_losses
 from taizhang.domain.assessments.models import Assessment, Deviation, Mark
 from taizhang.domain.assessments.rules import find_standing_result
 from taizhang.domain.assessments.scores import open_result
 from taizhang.kernel.scoring import POINT
-from tests.domain.assessments.office import COLLEAGUE, meet, on, owe
+from tests.domain.assessments.office import COLLEAGUE, decide, judge, meet, on, owe
 from tests.domain.assessments.office import office_with_rules as office_with_rules
 from tests.support.factories import assessments
 
@@ -47,3 +48,19 @@ def test_a_correction_dates_the_causes_of_the_result_that_it_changed_from_its_re
 
     # Only the current result with a low grade has a greatest loss.
     assert {key: loss.part for key, loss in find_greatest_losses(quarter).items()} == {corrected.pk: "visit"}
+
+
+def test_a_lower_grade_is_put_down_to_a_correction_only_from_the_revision_that_two_people_set(
+    office_with_rules, quarter
+):
+    office = office_with_rules
+    place = office.other.placements.get()
+    decide(quarter, office.other, Deviation.CORRECTION, revision=2)
+    decide(quarter, office.other, Deviation.OVERRIDE, revision=3, grade="fairly")
+    facts = quarter.frozen.get().content
+    found_kinds = []
+    for revision in (2, 3):
+        assessments.frozen_facts(quarter, revision=revision, content=facts)
+        lowered = judge(quarter, office.other, 100, revision=revision, grade="fairly")
+        found_kinds += [cause.kind for cause in list_causes(place, open_result(lowered))]
+    assert found_kinds == [kinds.SHARE, kinds.CORRECTION]

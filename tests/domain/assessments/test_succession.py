@@ -130,5 +130,6 @@ def test_a_closed_overlay_holds_back_only_its_own_next_version():
     from_april = {**stars.content, "version": 2, "valid_from": "2018-04-01"}
     with refused("assessments.scheme-closed"):
         publish_scheme(scheme_file=from_content(from_april), by=on("2018-07-02"))
-    for changes in ({"scheme": "flags"}, {"scheme": "main", "overlay": False}):
-        assert publish_scheme(scheme_file=from_content(from_april | changes), by=on("2018-07-02")).version == 2
+    for changes in ({"scheme": "flags"}, {"scheme": "main", "overlay": False}, {"version": 3, "period": "month"}):
+        version = publish_scheme(scheme_file=from_content(from_april | changes), by=on("2018-07-02"))
+        assert version.valid_from == date(2018, 4, 1)

@@ -97,3 +97,11 @@ def test_the_next_report_to_comment_on_is_another_that_is_submitted_and_has_no_c
     meeting.reports.filter(pk=commented.pk).update(comment="抓得实。")
     page = main(browser_of(town.district_officer).get(at("report", opened.pk)))
     assert f'href="{at("report", waiting.pk)}"' in page
+
+
+def test_an_office_that_reports_elsewhere_is_not_offered_to_write_the_report_of_its_branch(town, meetings):
+    own = store_meeting(town.district, town.street).reports.get()
+    of_branch = meetings.of_street.reports.get(organization=town.first)
+    office = browser_of(town.street_officer)
+    offered = [at("writing", report.pk) in main(office.get(at("report", report.pk))) for report in (own, of_branch)]
+    assert offered == [True, False]

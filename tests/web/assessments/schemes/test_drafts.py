@@ -125,6 +125,7 @@ def test_a_draft_that_is_brought_back_keeps_its_version_and_leaves_the_other_dra
 def test_a_new_draft_rests_on_the_version_that_is_named_or_on_the_last_of_its_files_code(quarter, town, officer):
     unrelated = {"period_kind": "month", "content": quarter.content}
     scheme_draft(town.district_officer.person, base=scheme_version(code="another", version=9, **unrelated))
+    scheme_version(code="another", version=quarter.version, **unrelated)
     officer.post("/schemes/drafts/", {"code": quarter.code, "version": quarter.version})
     officer.post("/schemes/drafts/", sent(schemes.find_file("default-quarter").read_text("utf-8")))
     assert quarter.drafts.count() == 2

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.assessments.models import Assessment, Deviation, Purpose, Result, Stage, Use
 from taizhang.domain.assessments.remedies import Effect
 from taizhang.domain.assessments.scores import ResultChange, load_scheme
@@ -18,6 +18,7 @@ from taizhang.web.assessments.scores.views.assessments import describe_assessmen
 from tests.domain.assessments.office import add_scheme, judge, propose, uphold
 from tests.domain.refusals import refused
 from tests.support.factories import assessments
+from tests.support.factories.access import grant
 from tests.support.factories.orgs import NOW
 from tests.support.scenarios.district import browser_of
 from tests.web.assessments.helpers import request_of
@@ -166,3 +167,13 @@ def test_the_proposal_that_is_named_is_the_one_rejected(town, stored):
     ]
     browser_of(town.district_officer).post(f"/scores/deviations/{proposals[1].pk}/rejection/")
     assert set(stored.published.overrides.waiting()) == {proposals[0], proposals[2]}
+
+
+def test_a_proposal_is_out_of_reach_of_somebody_who_decides_only_for_a_lower_office(town, stored):
+    grant(town.street_officer, Role.DISTRICT_OFFICE, town.street)
+    of_street = assessments.assessment(organization=town.street, scheme=stored.published.scheme)
+    own, foreign = (propose(each, town.first, Deviation.CORRECTION) for each in (of_street, stored.published))
+    office = browser_of(town.street_officer)
+    answers = [office.post(f"/scores/deviations/{proposal.pk}/rejection/") for proposal in (own, foreign)]
+    assert [answer.status_code for answer in answers] == [303, 404]
+    assert list(stored.published.overrides.waiting()) == [foreign]
