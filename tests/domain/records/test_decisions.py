@@ -11,7 +11,7 @@ from taizhang.domain.records.actions.decisions import close_decision, reopen_dec
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.support.factories.duties import decision_duty, duty
-from tests.support.factories.records import DAY, branch
+from tests.support.factories.records import DAY, Upload, branch
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -66,3 +66,11 @@ def test_only_an_open_decision_is_closed(place, decided):
     waive_duty(duty=decided, because="物业已更换", by=place.reviewer)
     with pytest.raises(Refused, match="waived"):
         close(place, decided)
+
+
+def test_a_closing_that_is_sent_again_with_another_file_is_refused(place, decided, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    closing = close(place, decided, upload=Upload("a.txt", b"first"))
+    assert close(place, decided, upload=Upload("a.txt", b"first")) == closing
+    with refused("duties.closed-already"):
+        close(place, decided, upload=Upload("a.txt", b"second"))

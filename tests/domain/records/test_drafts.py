@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.records.actions.drafts import discard_draft, find_drafts, save_draft
-from taizhang.domain.records.actions.records import submit_record
+from taizhang.domain.records.actions.records import submit_record, withdraw_record
 from taizhang.domain.records.models import Draft
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
@@ -49,10 +49,15 @@ def test_a_draft_is_gone_once_handed_in_and_does_not_come_back():
     branch = records.branch(2)
     key = uuid7()
     save(branch, key, "学习")
-    submit_record(entry=branch.entry(id=key), by=branch.recorder)
+    record = submit_record(entry=branch.entry(id=key), by=branch.recorder)
     assert not Draft.objects.exists()
     with refused("records.draft-handed-in"):
         save(branch, key, "学习党章", 1)
+
+    # Other drafts are still saved, and so is this one once its record is withdrawn.
+    save(branch, uuid7(), "别的")
+    withdraw_record(activity=record, by=branch.recorder)
+    assert save(branch, key, "学习党章", 2).pk == record.pk
 
 
 def test_a_draft_has_a_size():

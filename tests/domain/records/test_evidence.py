@@ -265,6 +265,12 @@ def test_what_was_not_handed_in_can_be_thrown_away(branch, files, django_capture
         records.discard(twin)
     assert lying(files) == []
 
+    # A file with other content does not keep it on the disk.
+    other = records.evidence(branch, "c.txt", b"other")
+    with django_capture_on_commit_callbacks(execute=True):
+        records.discard(records.evidence(branch, "a.txt", b"abc"))
+    assert lying(files) == [served(other)]
+
 
 def test_a_file_that_has_gone_is_said_to_have_gone(branch):
     kept = records.evidence(branch)

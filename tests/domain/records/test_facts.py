@@ -85,6 +85,7 @@ def test_facts_and_a_gathering_earn_the_points_once_whichever_is_withdrawn(recei
     receipts.change(None)
     assert receipts.state == ("activity", gathering.held_on, POINTS)
 
+    assert receipts.change(None) == 0  # Missing facts reopen nothing that a gathering has met.
     assert receipts.change(PAID_ON) == 0
     receipts.undo(gathering)
     assert receipts.state == ("facts:test", PAID_ON, POINTS)
@@ -179,3 +180,13 @@ def test_facts_meet_no_duty_that_needs_two_gatherings_or_was_due_before_last_yea
     for year, changed in ((2020, 0), (2019, 1)):
         receipts.branch.reviewer = receipts.branch.reviewer.later(records.NEXT_DAY.replace(year=year))
         assert receipts.change(PAID_ON) == changed
+
+
+def test_undoing_a_wrong_date_leaves_a_duty_that_a_gathering_has_met(receipts):
+    by = receipts.branch.reviewer
+    receipts.move_to_july()
+    receipts.approve_gathering()
+    before = read_dues(receipts.branch)
+    follow_future_facts_again(by=by)
+    assert receipts.state[0] == "activity"
+    assert read_dues(receipts.branch) == before

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.duties.judgements import JudgementKind
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.records.actions.records import find_showing_seal
+from taizhang.domain.records.actions.records import find_showing_seal, take_snapshot
 from taizhang.domain.records.doubts import find_doubtful_submissions
 from taizhang.domain.records.false_records import refuse_false_records
 from taizhang.domain.records.indicators.gatherings import select_gatherings
@@ -18,6 +18,7 @@ from taizhang.domain.records.queries import (
     find_pending_awards,
     find_pending_awards_of_person,
     find_unread_duplicates,
+    preview_approvals,
     select_usual_chair,
 )
 from taizhang.domain.records.unnamed import count_unnamed_gatherings
@@ -38,6 +39,7 @@ from tests.domain.records.helpers import (
     titles,
 )
 from tests.domain.refusals import refused
+from tests.support.scenarios.district import actor
 
 pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")
@@ -212,3 +214,21 @@ def test_gatherings_without_names_are_counted_for_a_member_by_kind(town):
     store_record(town.second, "another branch", roll="unknown")
     assert count_unnamed_gatherings(town.member.person_id, 2018, MAY.last) == 2
     assert count_unnamed_gatherings(town.member.person_id, 2018, MAY.last, ["L04"]) == 1
+
+
+def test_the_history_tells_the_absent_from_those_who_came_without_being_expected(town):
+    present, absent, exempt_present, exempt_absent, *_others = list_members(town.first)
+    record = store_record(town.first, "theme day")
+    record.attendances.create(person=present)
+    record.attendances.create(person=absent, presence="absent")
+    record.attendances.create(person=exempt_present, counts=False, why_not="floating")
+    record.attendances.create(person=exempt_absent, counts=False, why_not="floating", presence="leave")
+    snapshot = take_snapshot(record)
+    assert (list(snapshot["absent"]), snapshot["came_uncounted"]) == ([str(absent.pk)], [str(exempt_present.pk)])
+
+
+def test_the_preview_of_an_approval_covers_only_the_selected_records(town):
+    selected = store_record(town.first, "selected", State.SUBMITTED, reviewer=town.street)
+    store_record(town.second, "not selected", State.SUBMITTED, reviewer=town.street)
+    preview = preview_approvals([selected.submission_id], actor(town.street_officer))
+    assert titles(preview.gatherings) == {"selected"}

@@ -6,10 +6,12 @@ import pytest
 
 from taizhang.core.actor import system_actor
 from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.imports import approve_imported, decide_entry_days, withdraw_imported
 from taizhang.domain.records.imports.import_kind import BRANCH_QUESTION, recall_answers
@@ -124,3 +126,18 @@ def test_an_importer_is_offered_the_answers_of_the_own_offices_applied_lists_of_
     answer("command line", None)
     assert recall_answers(town.by) == {f"{BRANCH_QUESTION}own": "HJ1"}
     assert recall_answers(system_actor(town.by.at)) == {f"{BRANCH_QUESTION}command line": "HJ1"}
+
+
+def test_accepting_the_days_meets_again_only_the_duties_that_this_import_had_met(town):
+    run = applied_run()
+    typed_duty, imported_duty = find_duty(town.first, "L02"), find_duty(town.first)
+    record = store_imported(town, "imported", state=State.APPROVED, import_id=run.pk, institutions=["L05", "L02"])
+    for duty in (typed_duty, imported_duty):
+        record.claims.create(duty=duty)
+    typed = store_record(town.first, "typed", institutions=["L02"], held_on=date(2018, 5, 2))
+    typed.claims.create(duty=typed_duty)
+    count_claims(duty_ids=[typed_duty.pk, imported_duty.pk], by=town.above)
+    untouched = Fulfilment.objects.get(duty=typed_duty)
+    decide_entry_days(run=run, accepted=True, by=town.above.later(evening(AUGUST_20)))
+    assert Fulfilment.objects.get(duty=imported_duty).recorded_on == MAY_18
+    assert Fulfilment.objects.get(duty=typed_duty) == untouched

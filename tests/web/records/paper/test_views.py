@@ -13,6 +13,7 @@ from taizhang.domain.burden.models import Effort
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.models import Activity, PaperUpload
+from tests.domain.records.helpers import store_record
 from tests.domain.records.paper.filling import Hand
 
 pytestmark = pytest.mark.slow
@@ -179,3 +180,16 @@ def asked(client, address: str) -> int:
     with CaptureQueriesContext(connection) as queries:
         assert client.get(address).status_code == 200
     return len(queries)
+
+
+def test_the_effort_of_sheets_is_counted_only_for_their_own_records(cast, signed_in):
+    store_record(cast.second, "typed earlier")
+    client = signed_in("secretary")
+    url = send(client, filled(workbook(client))).url
+    assert client.post(f"{url}records/").status_code == 303
+    assert {effort.organization for effort in Effort.objects.all()} == {cast.first}
+
+
+def test_an_office_finds_a_branch_by_a_part_of_its_name(cast, signed_in):
+    page = words(signed_in("street_officer"), "/paper/?q=第二支部")
+    assert "organization=HJ2" in page and "organization=HJ1" not in page
