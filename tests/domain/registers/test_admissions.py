@@ -11,6 +11,7 @@ from taizhang.domain.registers.admissions import find_expired, keep_admitted
 from taizhang.domain.registers.applicants import load_cases
 from taizhang.domain.registers.endings import DUPLICATE
 from taizhang.domain.registers.keepers import is_before_arrival
+from taizhang.domain.registers.members import propose_confirmation_day
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.step_rules import require_day
@@ -104,6 +105,15 @@ def test_only_a_step_of_the_members_former_branch_may_precede_the_placing_in_a_g
     swear_in_april(cast.member.person)  # In April, this member belonged to the first branch.
     with refused("registers.day"):
         swear_in_april(cast.other_secretary.person)
+
+
+def test_full_membership_is_proposed_a_year_after_the_persons_own_admission(cast):
+    joining = store_register(find_supplied(DAY)[CODE])
+    probationer, later_probationer = applicant("刘新"), applicant("周青禾")
+    for member, day in ((probationer, MARCH), (later_probationer, MAY)):
+        store_step(store_entry(joining, cast.first, member.name, person=member), "admitted", day)
+
+    assert propose_confirmation_day(probationer, DAY) == date(2019, 3, 15)
 
 
 def test_details_expire_when_a_person_who_is_no_member_gave_up_every_application_long_ago(cast, applications):

@@ -20,7 +20,7 @@ from tests.domain.registers.helpers import UMBRELLAS, at
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step
 from tests.everywhere.indicators.naive.registers import calculate_measure
 from tests.support.factories.definitions import define
-from tests.support.factories.orgs import DAY, SEED, street
+from tests.support.factories.orgs import DAY, SEED, branch, person, street
 from tests.support.factories.registers import entry, register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -127,6 +127,11 @@ def test_what_the_database_does_not_know_is_calculated_one_by_one():
     with pytest.raises(OnlyOneByOne):
         EntryExpressions(definition, DAY).test(definition.measures["returned"].where)
     assert measure_register("lost-umbrellas", DAY).values["returned"] == 1
+
+    with_members = branch()
+    person(with_members)
+    store_entry(made.register, with_members, "花伞")
+    assert names_of(keep(Entry.objects.all(), definition, definition.measures["returned"].where, DAY)) == {"黑伞"}
 
 
 JANUARY = date(2018, 1, 15)

@@ -11,6 +11,7 @@ from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.indicators.rows import find_titles
 from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.indicators.subjects import build_flow
 from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.periods import Period
 from tests.domain.registers.stored_rows import store_entry, store_register, store_row, store_step
@@ -113,3 +114,10 @@ def test_a_month_counts_the_entries_that_were_open_or_closed_in_it_and_the_rows_
     )
     assert (kept.value, closed.value) == (4, 1)
     assert (paid.value, paid.unknown) == (4, 1)
+
+
+def test_the_numbers_of_a_register_begin_with_its_own_first_version():
+    store_register(define(code="older"))
+    store_register(define(), starts_on=MARCH_15)
+    second = store_register(define(version=2), starts_on=MAY_15)
+    assert build_flow(second.definition).find_start() == MARCH_15

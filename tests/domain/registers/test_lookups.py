@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.among import find_step_days
@@ -13,13 +14,15 @@ from taizhang.domain.registers.explanations import explain_unfit
 from taizhang.domain.registers.itineraries import Whereabouts
 from taizhang.domain.registers.links import find_links, name_links
 from taizhang.domain.registers.members import require_own_member
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.models import Deadline, Entry
 from taizhang.domain.registers.parties import locate_parties
 from taizhang.domain.registers.queries import load_known
+from taizhang.domain.registers.receivers import refuse_closing_deadline
 from taizhang.domain.registers.searching import match_text
 from taizhang.domain.registers.transfers.agreement import Places
 from taizhang.domain.registers.word_forms.details import Details
 from taizhang.domain.registers.word_forms.plan import choose_entries
+from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
 from tests.domain.registers.stored_rows import names_of, store_entry, store_move, store_register, store_row, store_step
@@ -132,3 +135,16 @@ def test_a_missing_number_is_explained_by_an_unreadable_value_of_the_entries_tha
     in_field = explain_unfit(definition, counted, definition.fields["budget"])
     in_log = explain_unfit(definition, counted, definition.logs["payments"].fields["amount"], "payments")
     assert in_field.values["entry"] == in_log.values["entry"] == f"{unreadable.number} 张家"
+
+
+def test_only_the_duty_of_a_deadline_cannot_be_closed_by_hand(cast, pairings):
+    deadline = Deadline.objects.create(entry=store_entry(pairings, cast.first, "张家"), step="paired")
+    refuse_closing_deadline(Duty(source_id=uuid7()))
+    with refused("duties.register"):
+        refuse_closing_deadline(Duty(source_id=deadline.pk))
+
+
+def test_an_entry_of_an_unreadable_version_follows_the_latest_version_of_its_own_register(cast, pairings):
+    unreadable = store_register(define(version=2), text="fields: [")
+    store_register(define(code="other", version=3))
+    assert state(store_entry(unreadable, cast.first, "张家")).definition == pairings.definition

@@ -34,6 +34,8 @@ from taizhang.domain.registers.year_end import find_ending_registers, select_uns
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.imports.offering import workbook
+from tests.domain.registers.stored_rows import store_register
+from tests.support.factories.definitions import define
 from tests.support.factories.orgs import SEED, street
 from tests.support.factories.register_lists import column, own_list
 
@@ -190,6 +192,7 @@ def test_a_new_register_cannot_have_the_name_of_one_that_has_ended(office):
 def test_a_supplied_register_takes_the_year_of_its_adoption():
     by = at(2026, 6, 1)
     supplied = load_definition(REGISTERS / "annual-targets.yaml")
+    store_register(define(version=supplied.version))  # another register, which ends in 2030
     own = parse_definition(supplied.text.replace("牵头单位", "责任单位").encode(), "own")
     assert (date_supplied(supplied, SEED.on), date_supplied(own, by.on)) == (supplied, own)
     register = publish_register(definition=date_supplied(supplied, by.on), by=by)
