@@ -104,3 +104,10 @@ def test_the_totals_of_a_list_count_only_the_listed_appraisals():
     branches = with_shown_scores()
     summary = build_appraisal_listing().summary(Appraisal.objects.filter(pk=branches.sheet.pk))
     assert [bar.number for bar in summary.bars] == [1, 7, 0, 0]
+
+
+def test_grades_are_announced_although_another_branch_has_announced_its_own():
+    branches = with_shown_scores()
+    Appraisal.objects.filter(pk=branches.sheet.pk).update(announced_at=None)
+    sheets.announce_grades(appraisal=branches.sheet, by=SEED)
+    assert dict(Appraisal.objects.values_list("organization__code", "announced_at")) == {"HJ1": SEED.at, "HJ2": MOMENT}

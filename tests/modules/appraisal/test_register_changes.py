@@ -14,6 +14,7 @@ from taizhang.modules.appraisal.models import Appraisal
 from taizhang.modules.appraisal.views.own import describe_stored_score
 from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import local_time, request_of
+from tests.support.factories import orgs
 from tests.support.factories.appraisal import SERVICE, YEAR
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of
@@ -74,5 +75,6 @@ def test_a_former_branch_does_not_see_the_marks_of_the_next():
     scores.withdraw_scores(score_round=branches.score_round(town.second), by=by)
     entry = scores.MarksEntry(SERVICE, YEAR, {town.member.person_id: 9}, "新支部的加分")
     scores.give_marks(organization=town.second, period=YEAR, entry=entry, by=by)
+    orgs.person(town.first, starts_on=date(2018, 5, 20))  # The stay of a later member does not count.
     shown = describe_stored_score(request_of(town.secretary, later), branches.score("王师傅"))
     assert [mark.because for _name, mark in shown["marks"]] == ["防汛值守"]
