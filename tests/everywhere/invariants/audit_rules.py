@@ -21,13 +21,14 @@ class Call:
     pending_notes: list["Note"] | None = None  # of the whole act, while this call's body runs
     changed_models: set[str] = field(default_factory=set)
     notes: list["Note"] = field(default_factory=list)
-    inner_note_ids: set[int] = field(default_factory=set)
+    # The notes are kept as values, because a note of a rolled-back attempt would leave its identity to a new one.
+    inner_notes: dict[int, "Note"] = field(default_factory=dict)
 
     def keep_own_notes(self, notes: list["Note"], caller: "Call | None") -> None:
         """Keep this action's own notes, out of all that were left while it ran."""
-        self.notes = [note for note in notes if id(note) not in self.inner_note_ids]
+        self.notes = [note for note in notes if id(note) not in self.inner_notes]
         if caller:
-            caller.inner_note_ids.update(map(id, notes))
+            caller.inner_notes.update({id(note): note for note in notes})
 
 
 @cache
