@@ -91,6 +91,7 @@ def test_each_case_takes_one_number_however_often_its_form_is_sent():
             cases.case(member, text=text)
     assert cases.case(member).number == "2018-0003"
     assert cases.case(member, at=cases.AT.replace(year=2019)).number == "2019-0001"
+    assert cases.anonymous("TWO2").number == "2018-0004"  # Another code is another form.
 
 
 @DB

@@ -10,6 +10,7 @@ from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, said
+from tests.web.registers.lookup_helpers import publish_wells, store_entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HONOURS = (REGISTERS / "honours.yaml").read_text("utf-8")
@@ -26,11 +27,13 @@ def test_the_member_and_the_secretary_see_honours_and_that_one_was_withdrawn(tow
     withdrawn = honour(town, "道德模范")
     step_taken(withdrawn, "withdrawn")
     entry(held.register, town.first, **held.values | {"honour": "服务标兵", "member": str(town.recorder.person_id)})
+    unshown = store_entry(publish_wells(), town.first, "东井", person=town.member.person)
     member = browser_of(town.member)
     address = f"/people/{town.member.person_id}/"
     for page in (said(member.get("/me/more/")), said(browser_of(town.secretary).get(address))):
         assert "优秀共产党员" in page and "道德模范" in page and page.count("撤销荣誉") == 1
         assert at("entry", held.pk) not in page and "服务标兵" not in page
+        assert unshown.name not in page  # Its register does not ask for a place on the page.
     assert at("entry", held.pk) in said(browser_of(town.district_officer).get(address))
     assert "优秀共产党员" not in said(browser_of(town.secretary).get("/me/more/"))
 

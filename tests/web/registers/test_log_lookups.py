@@ -18,7 +18,8 @@ from taizhang.web.registers.period_table import PeriodTable
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, NOW, SEED
 from tests.support.factories.registers import as_imported, register
-from tests.web.registers.helpers import APRIL, MAY
+from tests.support.scenarios.district import browser_of
+from tests.web.registers.helpers import APRIL, MAY, at, said
 from tests.web.registers.lookup_helpers import (
     WELLS,
     name_all,
@@ -138,3 +139,13 @@ def test_a_returned_row_stands_only_in_the_card_of_its_own_log(town):
     [state] = load_states([well], DAY)
     cards = list_logs(request_of(town.secretary), state, {})
     assert {card.log.code: list_tons(card.returned) for card in cards} == {"water": [], "repairs": [1]}
+
+
+def test_a_returned_correction_fills_only_the_form_of_the_row_that_it_would_replace(town, wells, own):
+    corrected, other = (store_row(own, "repairs", MAY, tons) for tons in (1, 2))
+    returned = store_row(
+        own, "repairs", MAY, 98765, replaces=corrected, confirmed=False, removed_at=NOW, returned_at=NOW
+    )
+    secretary = browser_of(town.secretary)
+    pages = [said(secretary.get(at("row_correction", row.pk), {"returned": returned.pk})) for row in (corrected, other)]
+    assert ["98765" in page for page in pages] == [True, False]
