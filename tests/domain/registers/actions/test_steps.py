@@ -13,7 +13,7 @@ from taizhang.domain.registers.actions.reviewing import get_submission
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
 from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
-from taizhang.domain.registers.models import Entry, StepMeeting, StepTaken
+from taizhang.domain.registers.models import Entry, StepMeeting, StepTaken, Turn
 from tests.domain.refusals import refused
 from tests.domain.registers.actions.helpers import (
     REPAIRS,
@@ -52,6 +52,7 @@ def test_a_removed_entry_takes_only_its_own_open_duty_and_waiting_step_with_it(w
 
     assert set(Duty.objects.unfinished()) == {duty_of(works.door, "visited"), duty_of(works.hedge, "mended")}
     assert Duty.objects.get(waiver__lapsed=True) == duty_of(works.lamp, "mended")
+    assert {turn.entry for turn in Turn.objects.all()} == {works.door, works.hedge}
     assert StepTaken.objects.waiting().get().entry == works.hedge
 
 
