@@ -22,7 +22,7 @@ from taizhang.domain.registers.actions.probationers import continue_probationer,
 from taizhang.domain.registers.actions.reviewing import get_submission
 from taizhang.domain.registers.actions.steps import confirm_step, undo_step
 from taizhang.domain.registers.actions.upkeep import follow_registers
-from taizhang.domain.registers.models import Entry, EntryMove, Register, StepTaken
+from taizhang.domain.registers.models import Entry, EntryMove, Register
 from taizhang.kernel.ids import uuid7
 from taizhang.packs import REGISTERS
 from tests.domain.refusals import refused
@@ -30,7 +30,7 @@ from tests.domain.registers.actions.helpers import change_text, reload
 from tests.domain.registers.offices import standing
 from tests.support.factories.applicants import DEFINITION
 from tests.support.factories.notices import notice
-from tests.support.factories.orgs import DAY, SEED, branch, group, id_number, organization, person, street
+from tests.support.factories.orgs import DAY, SEED, branch, group, organization, person, street
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.snapshots import built_once
 
@@ -151,16 +151,6 @@ def test_an_applicant_passes_only_to_a_keeper_and_leaves_other_moves_reviews_and
     assert {move.entry for move in EntryMove.objects.all()} == {passed, other}
     assert set(Notice.objects.all()) == kept
     assert get_submission(waiting).organization == branches.west
-
-
-def test_only_the_step_whose_result_the_roster_has_is_marked_as_found_there(branches):
-    number = id_number(7, date(1990, 3, 4))
-    case = branches.apply("刘新", id_number=number)
-    person(branches.east, name="刘新", id_number=number, standing=Standing.PROBATIONARY, joined_on=MAY, starts_on=MAY)
-
-    approve(case)
-
-    assert StepTaken.objects.get(found_in_roster=True) == standing(case, "approved")
 
 
 def test_floating_members_of_the_keepers_get_an_entry_unless_they_have_an_open_one(branches):

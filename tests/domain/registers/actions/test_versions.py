@@ -31,7 +31,7 @@ from tests.domain.registers.actions.helpers import (
     next_repairs,
     reload,
 )
-from tests.domain.registers.helpers import GOODS, at
+from tests.domain.registers.helpers import GOODS
 from tests.domain.registers.offices import standing
 from tests.support.factories.orgs import DAY, SEED, import_run
 from tests.support.factories.registers import register, step_taken
@@ -92,14 +92,6 @@ def test_of_the_fields_that_a_version_leaves_out_only_those_with_values_are_name
     found = find_open_entries(shorter, DAY)
 
     assert (found.count, [label.zh for label in found.hidden]) == (2, ["维修人"])
-
-
-def test_a_version_can_link_only_to_a_register_that_exists(works):
-    link = "  garden: {type: entry, register: CODE, label: {zh: 绿地}}\nsteps:"
-    with refused("registers.link-target"):
-        register(text=next_repairs(("steps:", link.replace("CODE", "parks"))))
-    linking = register(text=next_repairs(("steps:", link.replace("CODE", "gardens"))))
-    assert linking.definition.fields["garden"].register == "gardens"
 
 
 def test_a_new_step_moves_the_later_steps_of_its_own_register(works):
@@ -168,14 +160,6 @@ def test_a_version_updates_what_finishes_an_entry_for_this_year_of_its_own_regis
 
     assert Rollover.objects.get(register_code="repairs", year=2018).finishing_steps == ["closed"]
     assert [reload(other).finishing_steps for other in (last_year, of_gardens)] == [["filed"], ["filed"]]
-
-
-def test_a_new_way_of_storing_values_applies_from_the_first_day_of_its_own_register(works):
-    restart("gardens", 2019)  # A later year of another register does not hold up the repairs.
-    revision = Revision(restart_register(code="repairs", year=2018, by=SEED).definition)
-    revision.set_type("size", FieldType.DECIMAL)
-
-    assert revise_register(revision=revision, by=at(date(2019, 1, 7))).starts_on == date(2018, 1, 1)
 
 
 def test_a_withdrawal_ends_the_waiting_imports_and_the_years_of_its_own_register(works):

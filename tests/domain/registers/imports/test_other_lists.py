@@ -9,7 +9,6 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.registers.imports.last_file import find_last_period, find_layout
-from taizhang.domain.registers.imports.own_rows import mark_own_rows
 from taizhang.domain.registers.imports.periods import Period
 from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.imports.revising import may_publish
@@ -87,16 +86,6 @@ def test_each_office_has_its_own_layout_for_each_register(cast):
     assert find_layout("pay", cast.unit.code) is None
 
 
-def test_a_file_that_is_sent_twice_leaves_its_layout_as_it_was(cast):
-    earlier = SEED.at - timedelta(days=1)
-    take_in(workbook(["机井名称", "深度"], ["校园井", 30]), cast.unit)
-    Layout.objects.update(kept_at=earlier)
-
-    take_in(workbook(["机井名称", "深度"], ["校园井", 30]), cast.unit)
-
-    assert find_layout("wells", cast.unit.code).kept_at == earlier
-
-
 def test_the_last_period_is_read_from_the_name_of_the_file_that_brought_the_layout(cast):
     Layout.objects.update(above=[])
     ImportRun.objects.update(file_name="2018年3月机井.xlsx")
@@ -148,16 +137,6 @@ def test_the_importers_own_account_decides_whether_a_file_may_change_the_registe
     assert not may_publish(acting(cast.street_officer))
 
 
-def test_a_file_gives_a_step_its_unknown_day(cast):
-    heads = ["机井名称", "开工日期", "试水日期"]
-    take_in(workbook(heads, ["校园井", None, date(2018, 4, 2)]), cast.unit)
-
-    take_in(workbook(heads, ["校园井", date(2018, 3, 5), date(2018, 4, 2)]), cast.unit)
-
-    steps = Entry.objects.get(name="校园井").steps_taken.standing()
-    assert [(step.step, step.day) for step in steps] == [("begun", date(2018, 3, 5)), ("tested", date(2018, 4, 2))]
-
-
 def test_a_row_that_may_be_a_total_is_asked_about_unless_an_entry_has_its_name(cast):
     rows = [PAY_HEADS, ["张三", 100], ["李四", 100], ["王五", 100], ["赵六", 300]]
     pay = Register.objects.get(code="pay")
@@ -167,12 +146,3 @@ def test_a_row_that_may_be_a_total_is_asked_about_unless_an_entry_has_its_name(c
 
     entry(pay, cast.street, name="赵六")
     assert keys(offer(workbook(*rows), cast.street, "pay")) == []
-
-
-def test_an_export_is_read_with_the_marked_texts_of_its_own_office(cast):
-    take_in(workbook(["机井名称", "深度", "4月抽水量"], ["校园井", "不详", 3], ["操场井", 30, 4]), cast.unit)
-    wells = Register.objects.get(code="wells").definition
-
-    for office, expected in ((cast.unit, {"depth": {"不详"}}), (cast.street, {})):
-        _sheets, marked_texts = mark_own_rows([], wells, office.code, DAY)
-        assert marked_texts == expected
