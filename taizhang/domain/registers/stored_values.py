@@ -34,8 +34,8 @@ class Succession:
     """A version of a register, and the versions whose entries are to follow it.
 
     One that is `correcting` comes from the settings page (see `Move`); it refuses a key that cannot tell entries
-    apart. `fills` has, by field, the stored value for the entries that have none. Entries that are `staying` keep
-    their version.
+    apart. `fills` has, by field, the stored value for the entries that have none, and `own_fills` has the
+    exceptions by entry. Entries that are `staying` keep their version.
     """
 
     definition: RegisterDefinition
@@ -43,6 +43,7 @@ class Succession:
     on: date
     correcting: bool = False
     fills: Values = field(default_factory=dict)
+    own_fills: Mapping[UUID, Values] = field(default_factory=dict)
     staying: Sequence[UUID] = ()
 
     @classmethod
@@ -136,7 +137,7 @@ class _Reader:
 
     def _carry(self, moves: Sequence[Move], values: Values, entry: Entry, names: Mapping[str, str]) -> Carried:
         """Carry the values of an entry, and fill the fields that were empty or are new."""
-        fills = self.succession.fills
+        fills = {**self.succession.fills, **self.succession.own_fills.get(entry.pk, {})}
         values = drop_cells(values, (move.new.code for move in moves if move.old is None and move.new.code in fills))
         carried = carry(moves, values, Place(entry.organization, self.succession.on, self.known), names)
         filled = [move for move in moves if move.new.code in fills and not is_given(carried.values, move.new.code)]

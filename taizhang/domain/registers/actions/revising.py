@@ -85,10 +85,15 @@ def _plan_succession(revision: Revision, on: date) -> Succession:
     definition = date_new_deadlines(revision.build(), revision.earlier, on)
     versions = Register.objects.filter(code=revision.earlier.code).order_by("version")
     following = versions if revision.brings_kept_entries else versions.filter(version=revision.earlier.version)
-    fills = {code: _read_fill(definition.fields[code], text, on) for code, text in revision.fills.items()}
-    succession = Succession(definition, list(following), on, correcting=True, fills=fills)
+    fills = _read_fills(definition, revision.fills, on)
+    own_fills = {entry: _read_fills(definition, texts, on) for entry, texts in revision.own_fills.items()}
+    succession = Succession(definition, list(following), on, correcting=True, fills=fills, own_fills=own_fills)
     _refuse_taken_steps(revision.earlier, succession)
     return succession
+
+
+def _read_fills(definition: RegisterDefinition, texts: dict[str, str], on: date) -> dict[str, Any]:
+    return {code: _read_fill(definition.fields[code], text, on) for code, text in texts.items()}
 
 
 def _read_fill(field: FieldDefinition, text: str, on: date) -> Any:

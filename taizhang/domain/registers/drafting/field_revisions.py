@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from copy import deepcopy
 from itertools import count
 from typing import Any
+from uuid import UUID
 
 from django.utils import translation
 from django.utils.translation import pgettext
@@ -35,6 +36,7 @@ class FieldRevision:
     def __init__(self, earlier: RegisterDefinition) -> None:
         self.earlier = earlier
         self.fills: dict[str, str] = {}  # by field, what the entries get that have nothing in it
+        self.own_fills: dict[UUID, dict[str, str]] = {}  # the entries that get another text than that
         self._original = read_content(earlier)
         self._content = deepcopy(self._original)
         self._keys = [code for code in earlier.keys if code != earlier.period]
@@ -126,6 +128,11 @@ class FieldRevision:
     def fill(self, code: str, text: str) -> None:
         """Give a value to the entries that have nothing in a field."""
         put(self.fills, code, text)
+
+    def fill_entries(self, entries: Iterable[UUID], code: str, text: str) -> None:
+        """Give some entries another value than the one that `fill` gives to all."""
+        for entry in entries:
+            self.own_fills.setdefault(entry, {})[code] = text
 
     def _find_field(self, code: str) -> Written:
         return _find_field(self._content, code)

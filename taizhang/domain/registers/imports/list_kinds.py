@@ -138,24 +138,24 @@ def _dates_rows(definition: RegisterDefinition, code: str) -> bool:
     return names_period(field.label.zh) or (is_first and field.type in (FieldType.DAY, FieldType.MOMENT))
 
 
-def convert_list(reading: EntryReading, revision: Revision) -> tuple[Mapping[Layout, str], list[Finding]]:
-    """Revise a register by the answer; return the period that the entries of each office's last file get."""
+def convert_list(reading: EntryReading, revision: Revision) -> list[Finding]:
+    """Revise a register by the answer about the kind of list; return what the importer is told or asked."""
     definition = revision.earlier
     answer = reading.answers.get(LIST)
     if not may_be_other_kind(definition) or answer not in (ListKind.PERIODS, ListKind.JOURNAL):
-        return {}, []
+        return []
     if answer == ListKind.JOURNAL:
         revision.set_keys([])
-        return {}, [gettext("The register becomes a journal.")]
+        return [gettext("The register becomes a journal.")]
     columns = (field for code, field in definition.typed_fields.items() if code in reading.tables[0].head.columns)
     periods = (field for field in columns if names_period(field.label.zh))
     if own := next((field for field in periods if field.type is not FieldType.DECIMAL), None):
         revision.set_keys([code for code in definition.keys if code != own.code], period=own.code)
-        return {}, [gettext("The register now has one list for each period.")]
+        return [gettext("The register now has one list for each period.")]
     return _add_period(reading, revision)
 
 
-def _add_period(reading: EntryReading, revision: Revision) -> tuple[Mapping[Layout, str], list[Finding]]:
+def _add_period(reading: EntryReading, revision: Revision) -> list[Finding]:
     """Add a field for the period, and fill it as the last files named it, or as the user says."""
     code = revision.earlier.code
     given = read_answer(reading.answers, EARLIER)
@@ -172,9 +172,11 @@ def _add_period(reading: EntryReading, revision: Revision) -> tuple[Mapping[Layo
     if count and not (is_complete(earlier, monthly=monthly) and (any(given) or len(known) == len(named))):
         revision.add_period(UNKNOWN_PERIOD if monthly else "…")
         text = gettext("Which period do the %(count)s entries belong to that the register has already?")
-        return {}, [ask_period(EARLIER, text % {"count": count}, earlier, count, reading.today)]
-    revision.add_period(write_period(earlier if count else now.complete(Period(1900, 1)), monthly=monthly))
-    others = {at: write_period(period, monthly=monthly) for at, period in known.items() if period != own}
+        return [ask_period(EARLIER, text % {"count": count}, earlier, count, reading.today)]
+    field = revision.add_period(write_period(earlier if count else now.complete(Period(1900, 1)), monthly=monthly))
+    others = {layout: period for layout, period in known.items() if period != own}
+    for layout, period in others.items():
+        revision.fill_entries(layout.entries, field, write_period(period, monthly=monthly))
     note = gettext("The register now has one list for each period. Its earlier entries are those of %(period)s.")
-    periods = "、".join(dict.fromkeys(map(str, (earlier, *(known[layout] for layout in others)))))
-    return others, [note % {"period": periods}] if count else []
+    periods = "、".join(dict.fromkeys(map(str, (earlier, *others.values()))))
+    return [note % {"period": periods}] if count else []

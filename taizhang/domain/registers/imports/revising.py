@@ -6,7 +6,6 @@ from dataclasses import replace
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import update_many
 from taizhang.core.import_questions import Answers
 from taizhang.core.row_log import watch
 from taizhang.domain.access import policy
@@ -50,11 +49,11 @@ def revise_by_answers(reading: EntryReading, revision: Revision) -> EntryReading
     """Make the changes that the answers ask for; return the reading with the resulting definition."""
     meanings, notes = _add_columns(reading, revision)
     notes += [*_change_types(reading, revision), *_change_keys(reading, revision), *_add_options(reading, revision)]
-    earlier, findings = convert_list(reading, revision)
+    findings = convert_list(reading, revision)
     if not revision.has_changes:
         return reading
     answers = {**reading.answers, **meanings}
-    revised = replace(reading, definition=revision.build(), answers=answers, revision=revision, earlier=earlier)
+    revised = replace(reading, definition=revision.build(), answers=answers, revision=revision)
     return revised.add([*notes, *findings])
 
 
@@ -136,17 +135,11 @@ def publish_revision(reading: EntryReading, by: Actor) -> None:
     if not may_publish(by):
         raise refuse_revision()
     code = reading.definition.code
-    period = reading.definition.period
     watch(Register.objects.filter(code=code), new=True)
     watch(Entry.objects.of(code))
     watch(Layout.objects.filter(register_code=code))
     for model in (Correction, LogRow):
         watch(model.objects.filter(entry__register_code=code))
-    for layout, text in reading.earlier.items():
-        entries = list(Entry.objects.filter(pk__in=layout.entries))
-        for entry in entries:
-            entry.values[period] = text
-        update_many(Entry, entries, ("values",))
     revise_register(revision=reading.revision, by=by)
 
 

@@ -14,7 +14,6 @@ from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.imports.columns import ORGANIZATION
-from taizhang.domain.registers.models import Layout
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import Table
@@ -60,8 +59,6 @@ class EntryReading:
     # The marked texts of an export, by field.
     misfits: Mapping[str, Collection[str]] = dataclasses.field(default_factory=dict)
     revision: Revision | None = None  # that leads from the published version to the definition
-    # The period that the revision gives the entries of each office's last file.
-    earlier: Mapping[Layout, str] = dataclasses.field(default_factory=dict)
     faults: list[Fault] = dataclasses.field(default_factory=list)
     questions: tuple[Question, ...] = ()
     notes: list[str] = dataclasses.field(default_factory=list)

@@ -101,14 +101,15 @@ def test_the_last_period_is_read_from_the_name_of_the_file_that_brought_the_layo
     assert find_last_period(Layout.objects.get()) == Period(2018, 3)
 
 
-def test_a_conversion_gives_the_entries_the_period_of_the_last_file_of_their_own_register(cast):
+def test_a_conversion_gives_each_entry_the_period_of_the_last_file_of_its_own_register_and_office(cast):
+    take_in(workbook(["2018年2月工资表"], PAY_HEADS, ["李四", 90]), cast.district, "pay")
     take_in(workbook(["2018年3月工资表"], PAY_HEADS, ["张三", 100]), cast.street, "pay")
 
     take_in(workbook(["2018年4月工资表"], PAY_HEADS, ["张三", 110]), cast.street, "pay", list="periods")
 
     period = Register.objects.filter(code="pay").latest("version").definition.period
     periods = Entry.objects.of("pay").order_by("serial").values_list("values__pay", f"values__{period}")
-    assert list(periods) == [("100", "2018-03"), ("110", "2018-04")]
+    assert list(periods) == [("90", "2018-02"), ("100", "2018-03"), ("110", "2018-04")]
     assert not Entry.objects.of("wells").filter(values__has_key=period).exists()
 
 
