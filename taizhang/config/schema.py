@@ -3,10 +3,13 @@
 import hashlib
 from collections.abc import Iterable
 from importlib.metadata import PackageNotFoundError, version
+from pathlib import Path
 from typing import Any
 
 import psycopg
 from django.apps import apps
+from django.conf import settings
+from django.core.cache import cache
 from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
@@ -45,6 +48,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     from taizhang.domain.assessments.actions.assessments import add_missing_seals
     from taizhang.domain.assignments.actions.demands import merge_demands
     from taizhang.domain.records.actions.points import reverse_doubted_points
+    from taizhang.domain.records.evidence.originals import erase_originals
     from taizhang.domain.registers.actions.linking import link_stored_applicants
     from taizhang.domain.registers.actions.naming import rename_entries
     from taizhang.domain.registers.actions.upkeep import follow_all_turns
@@ -58,6 +62,8 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
         load_schema_file()
     with track_migration():
         call_command("migrate", interactive=False, verbosity=verbosity)
+    erase_originals()  # No transaction can bring a file back, so this follows the migrations.
+    _clear_cache()
     add_missing_seals(by=system_actor(timezone.now()))
     reverse_doubted_points(system_actor(now()))
     rename_entries(by=system_actor(now()))
@@ -124,6 +130,12 @@ def create_extensions(target: psycopg.Connection[Any]) -> None:
     target.execute(sql.SQL("CREATE SCHEMA IF NOT EXISTS {}").format(schema))
     for extension in EXTENSIONS:
         target.execute(sql.SQL("CREATE EXTENSION IF NOT EXISTS {} SCHEMA {}").format(sql.Identifier(extension), schema))
+
+
+def _clear_cache() -> None:
+    """Delete the searches and the counts of anonymous pages that earlier versions cached, but create no folder."""
+    if Path(str(settings.CACHES["default"]["LOCATION"])).exists():
+        cache.clear()
 
 
 def _prepare() -> None:

@@ -33,6 +33,7 @@ def arguments(parser: ArgumentParser) -> None:
 
 def run(options: Namespace) -> None:
     """Restore, then verify; exit with 1 if the restored data differs from its records."""
+    from taizhang.config.backups.archive import FILES
     from taizhang.config.backups.errors import explain_failure
     from taizhang.config.backups.restoring import NOT_RESTORED, restore
     from taizhang.config.backups.sources import open_source
@@ -41,10 +42,13 @@ def run(options: Namespace) -> None:
     from taizhang.config.processes import run_taizhang
 
     folder = find_data_folder()
+    had_uploads = (folder / FILES).exists()
     with explain_interruption(NOT_RESTORED), explain_failure(N_("Nothing was restored: {why}")):
         source = open_source(options.backup, options.keys, folder)
         print(format_message(N_("Restoring {file} …"), file=options.backup), flush=True)
         restore(folder, source, replace=options.replace)
     print(format_message(N_("The district is restored in {folder}. Verifying it …"), folder=folder), flush=True)
     with explain_interruption(N_("The district is restored, but not verified."), N_("Then run: taizhang verify")):
+        if had_uploads:  # They stay, so the originals of pictures that an earlier version left among them must go.
+            run_taizhang("migrate", "--quiet")
         run_taizhang("verify")

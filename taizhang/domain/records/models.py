@@ -365,18 +365,19 @@ class StoredFile(BaseModel):
 
     @property
     def contents(self) -> set[str]:
-        """What lies in the store of it: as it was sent, and as it is served."""
+        """The hashes of its files in the store. The original of a picture is not stored, only that of a document."""
+        if self.media_type.startswith("image/"):
+            return {self.served_sha256}
         return {self.sha256, self.served_sha256}
 
 
 class Evidence(StoredFile):
-    """One file: what it is by its content, its SHA-256, and a served copy without the camera's own notes."""
+    """An uploaded file. A picture is stored without its metadata, and `sha256` and `size` describe the upload."""
 
     activity = models.ForeignKey(Activity, models.PROTECT, null=True, related_name="evidence")
     draft_id = models.UUIDField(null=True, db_index=True)  # uploaded before the record was handed in
     organization = models.ForeignKey("orgs.Organization", models.PROTECT, related_name="evidence")
     name = models.CharField(max_length=200)
-    exif = models.JSONField(default=dict)  # stored, never served
     received_at = models.DateTimeField()
     received_by_id = models.UUIDField(null=True)
     received_by_name = models.CharField(max_length=120)

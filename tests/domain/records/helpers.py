@@ -5,6 +5,7 @@ from io import BytesIO
 from pathlib import Path
 
 from PIL import Image
+from PIL.PngImagePlugin import PngInfo
 
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import load_scheme
@@ -124,3 +125,24 @@ def store_seal(office, period: str, on: date) -> Seal:
     return office.seals.create(
         categories="ABCD", first_on=days.first, last_on=days.last, label=period, source_id=uuid7(), at=evening(on)
     )
+
+
+def marked_picture(form: str, marker: str) -> bytes:
+    """A picture with a marker wherever its format has room for one, and after its end."""
+    word = marker.encode()
+    tags = Image.Exif()
+    tags[0x010F] = marker
+    tags.get_ifd(GPS)[2] = (34.0, 43.0, 12.5)
+    tags.get_ifd(GPS)[28] = word
+    texts = PngInfo()
+    texts.add_text("Location", marker)
+    texts.add_itxt("XML:com.adobe.xmp", marker)
+    iptc = b"Photoshop 3.0\x008BIM\x04\x04\x00\x00" + len(word).to_bytes(4) + word
+    options = {
+        "JPEG": {"comment": word, "xmp": word, "extra": b"\xff\xed" + (len(iptc) + 2).to_bytes(2) + iptc},
+        "PNG": {"pnginfo": texts},
+        "WEBP": {"xmp": word},
+    }
+    out = BytesIO()
+    Image.new("RGB", (40, 30), (30, 30, 180)).save(out, form, exif=tags, icc_profile=word, **options[form])
+    return out.getvalue() + picture() + word  # Phones append a preview or a video in this way.

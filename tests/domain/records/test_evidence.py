@@ -6,6 +6,7 @@ import resource
 import signal
 import zipfile
 from datetime import UTC, datetime, timedelta
+from hashlib import sha256
 from io import BytesIO
 from itertools import pairwise
 from pathlib import Path
@@ -15,10 +16,12 @@ import pytest
 from PIL import Image, ImageCms
 
 from taizhang.domain.records.evidence import keep, served, store
+from taizhang.domain.records.evidence.originals import erase_originals
+from taizhang.domain.records.evidence.pictures import has_metadata
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
 from taizhang.kernel.ids import uuid7
-from tests.domain.records.helpers import lying, picture
+from tests.domain.records.helpers import lying, marked_picture, picture
 from tests.domain.refusals import refused
 from tests.support.factories import records
 from tests.support.factories.records import Upload
@@ -197,13 +200,35 @@ def test_a_workbook_with_macros_is_refused_by_its_ending_too(branch):
 
 
 def test_a_picture_is_served_without_the_notes_of_the_camera(branch):
-    kept = records.evidence(branch, "会场.jpg", picture())
-    assert kept.exif["Make"] == "Fictional Phone"
-    assert "GPSLatitude" in kept.exif
-    assert kept.served_sha256 != kept.sha256
-    content = served(kept).read_bytes()
-    assert b"Fictional" not in content
-    assert len(Image.open(BytesIO(content)).getexif()) == 0
+    for form in ("JPEG", "PNG", "WEBP"):
+        original = store.folder().parent / "original"
+        original.write_bytes(marked_picture(form, "Fictional"))
+        kept = records.evidence(branch, "会场", original.read_bytes())
+        assert (has_metadata(original), has_metadata(served(kept))) == (True, False)
+        assert b"Fictional" not in served(kept).read_bytes()
+        assert not store.place(kept.sha256).exists()
+
+
+def test_an_upgrade_erases_the_originals_of_pictures_that_no_page_serves(branch, files):
+    def store_as_before(content: bytes) -> Path:
+        path = store.place(sha256(content).hexdigest())
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
+        return path
+
+    photo = records.evidence(branch, "会场.jpg", picture())
+    # Somebody downloads the photo and uploads it again, so the second original is what the first row serves.
+    assert records.evidence(branch, "又一张.jpg", served(photo).read_bytes()).sha256 == photo.served_sha256
+    records.evidence(branch, "记录.txt", "到会九人".encode("gb18030"))
+    of_another_district = served(records.evidence(branch, "邻县.png", picture("PNG")))
+    Evidence.objects.filter(name="邻县.png").delete()
+    kept = set(lying(files))
+    assert of_another_district in kept
+    for content in (picture(), marked_picture("PNG", "without a row")):
+        assert store_as_before(content) not in kept
+    for _run in range(2):
+        erase_originals()
+        assert set(lying(files)) == kept
 
 
 def test_a_file_and_its_name_are_on_the_disk_before_it_counts_as_kept(branch, files, monkeypatch):

@@ -31,6 +31,7 @@ def open_district(folder: str, home: Path) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         for variable, address in create_empty_database(name).items():
             patch.setenv(variable, address)
+        patch.delenv("DJANGO_SETTINGS_MODULE")  # With the tests' settings, the migration would not find the files.
         restore(home, open_source(STORED_RELEASES / folder, None, home), replace=False)
     with psycopg.connect(databases.server().dsn(OWNER_ROLE, name)) as owner:  # as in every database of the tests
         owner.execute(f"GRANT TRUNCATE ON ALL TABLES IN SCHEMA public TO {SERVING_ROLE}")

@@ -16,6 +16,8 @@ from django.conf import global_settings, settings
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Account
+from taizhang.domain.records.evidence import store
+from taizhang.domain.records.models import Evidence
 from tests.operation.releases import reading
 from tests.operation.releases.districts import DAY, open_district
 from tests.operation.releases.stored import STORED_RELEASES
@@ -101,6 +103,13 @@ def test_figures_scores_lights_points_and_the_audit_trail_are_as_they_were(distr
 
 def test_nothing_of_it_is_taken_for_changed_past_the_program(district):
     assert [str(each) for each in find_discrepancies()] == []
+
+
+def test_no_original_of_a_picture_is_left(district):
+    pictures = Evidence.objects.filter(media_type__startswith="image/")
+    originals = pictures.exclude(sha256__in=Evidence.objects.values("served_sha256"))
+    assert originals.exists()
+    assert [row.name for row in originals if store.place(row.sha256).exists()] == []
 
 
 def test_people_sign_in_with_the_password_they_had(district, settings):

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path, PurePath
-from typing import Any, Protocol
+from typing import Protocol
 from uuid import UUID
 
 from django.apps import apps
@@ -36,13 +36,18 @@ class Upload(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class Arrived:
-    """A received file that may be stored: as sent, as served, and the metadata removed from it."""
+    """A received file that may be stored: as it was sent, and as it will be served."""
 
     name: str
     kind: FileKind
     sent: store.Blob
     shown: store.Blob
-    notes: dict[str, Any]
+
+    def put_in_store(self) -> None:
+        """Store what is served, and the original of a document. That of a picture tells its location and device."""
+        store.put(self.shown)
+        if not self.kind.picture:
+            store.put(self.sent)
 
 
 @contextmanager
@@ -52,8 +57,7 @@ def arrived(upload: Upload) -> Iterator[Arrived]:
     with store.workbench() as bench:
         sent = store.receive(name, upload.chunks(), bench / "sent")
         kind = detect_file_kind(sent.path, name)
-        shown, notes = _clean_file(sent, kind, name, bench)
-        yield Arrived(fix_file_ending(name, kind), kind, sent, shown, notes)
+        yield Arrived(fix_file_ending(name, kind), kind, sent, _clean_file(sent, kind, name, bench))
 
 
 def hash_upload(upload: Upload) -> str:
@@ -62,16 +66,16 @@ def hash_upload(upload: Upload) -> str:
         return file.sent.sha256
 
 
-def _clean_file(sent: store.Blob, kind: FileKind, name: str, bench: Path) -> tuple[store.Blob, dict[str, Any]]:
-    """Return what will be served and the removed metadata; text is served in UTF-8, as declared to browsers."""
+def _clean_file(sent: store.Blob, kind: FileKind, name: str, bench: Path) -> store.Blob:
+    """Return what will be served: a picture without metadata, a text in UTF-8, and any other file as it is."""
     text = decode_text(sent.path.read_bytes()) if kind is TEXT_FILE else None
     if text is not None and text.encode() != sent.path.read_bytes():
         (bench / "shown").write_text(text, "utf-8", newline="")
-        return store.measure(bench / "shown"), {}
+        return store.measure(bench / "shown")
     if not kind.picture:
-        return sent, {}
-    notes = remove_metadata(sent.path, name, kind.picture, bench / "shown")
-    return store.measure(bench / "shown"), notes
+        return sent
+    remove_metadata(sent.path, name, kind.picture, bench / "shown")
+    return store.measure(bench / "shown")
 
 
 def _name(name: str | None) -> str:
@@ -92,7 +96,7 @@ def keep(*, upload: Upload, organization: Organization, draft_id: UUID | None, l
     with arrived(upload) as file:
         found = Evidence.objects.filter(draft_id=draft_id, organization=organization, sha256=file.sent.sha256)
         existing = found.first() if draft_id is not None else None
-        values = {"name": file.name, "media_type": file.kind.media_type, "size": file.sent.size, "exif": file.notes}
+        values = {"name": file.name, "media_type": file.kind.media_type, "size": file.sent.size}
         evidence = existing or Evidence(organization=organization, draft_id=draft_id, **values)
         return _keep(evidence=evidence, file=file, label=label, by=by)
 
@@ -108,8 +112,7 @@ def _keep(*, evidence: Evidence, file: Arrived, label: str, by: Actor) -> Eviden
         evidence.received_by_name = by.name
         evidence.save(force_insert=True)
         note(Note("evidence.keep", evidence, by, label=label, details={"sha256": file.sent.sha256}))
-    store.put(file.shown)
-    store.put(file.sent)
+    file.put_in_store()
     return evidence
 
 
@@ -122,7 +125,8 @@ def _forget(contents: Iterable[str]) -> None:
     files = [model for model in apps.get_models() if issubclass(model, StoredFile)]
     for sha256 in contents:
         has = Q(sha256=sha256) | Q(served_sha256=sha256)
-        if not any(model._default_manager.filter(has).exists() for model in files):
+        rows = (row for model in files for row in model._default_manager.filter(has))
+        if not any(sha256 in row.contents for row in rows):
             store.forget(sha256)
 
 

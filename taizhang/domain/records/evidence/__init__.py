@@ -1,4 +1,4 @@
-"""Files of a gathering: checked by content, stored once by their SHA-256, served without camera metadata."""
+"""Files of a gathering: checked by content, stored once by their SHA-256, pictures without their metadata."""
 
 from taizhang.domain.records.actions.evidence import (
     Arrived,

@@ -1,22 +1,25 @@
-"""Pictures: whole, opened in bounded memory, and served without what the camera noted of time, place and device."""
+"""Pictures: whole, opened in bounded memory, and stored without what the camera noted of time, place and device."""
 
 import warnings
 from io import BytesIO
 from pathlib import Path
 from typing import Any
 
-from PIL import ExifTags, Image, ImageCms, ImageOps, UnidentifiedImageError
+from PIL import Image, ImageCms, ImageOps, UnidentifiedImageError
 
 from taizhang.kernel.errors import N_, Refused
 
 MOST_POINTS = {"JPEG": 50_000_000, "PNG": 50_000_000, "WEBP": 25_000_000}  # A3 with 400 to the inch has 31 million
 MOST_SHOWN = 30_000_000  # more are served at a half or a quarter of their width
-LONGEST_NOTE = 200  # characters kept of one value
 QUALITY = 88
+# All that Pillow reports about the pictures that `remove_metadata` writes.
+PLAIN_INFO = frozenset(
+    {"jfif", "jfif_version", "jfif_unit", "jfif_density", "loop", "background", "timestamp", "duration"}
+)
 
 
-def remove_metadata(path: Path, name: str, picture: str, into: Path) -> dict[str, Any]:
-    """Write a copy of a picture that carries nothing but the picture; answers the notes that were in it."""
+def remove_metadata(path: Path, name: str, picture: str, into: Path) -> None:
+    """Write a copy of a picture that has only its pixels: no tags, comments, previews or appended data."""
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore", Image.DecompressionBombWarning)
@@ -24,7 +27,6 @@ def remove_metadata(path: Path, name: str, picture: str, into: Path) -> dict[str
                 _shrink(image)
                 if image.width * image.height > MOST_POINTS[picture]:
                     raise _too_large(name)
-                notes = _read_exif(image)
                 ImageOps.exif_transpose(image, in_place=True)
                 _write(image, picture, into)
     except Image.DecompressionBombError as error:
@@ -35,7 +37,19 @@ def remove_metadata(path: Path, name: str, picture: str, into: Path) -> dict[str
         if error.errno is not None:  # the disk, not the picture
             raise
         raise damaged_picture_error(name) from error
-    return notes
+
+
+def has_metadata(path: Path) -> bool:
+    """Check whether a file is a picture with anything besides its pixels, such as tags or comments."""
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            with Image.open(path, formats=list(MOST_POINTS)) as image:
+                if image.format == "PNG":
+                    image.load()  # Its tags may follow the pixels.
+                return bool(image.info.keys() - PLAIN_INFO)
+    except (Image.DecompressionBombError, OSError, SyntaxError, ValueError):
+        return False
 
 
 def damaged_picture_error(name: str) -> Refused:
@@ -98,22 +112,3 @@ def _convert_to_srgb(image: Image.Image) -> Image.Image:
     except (ImageCms.PyCMSError, OSError):  # a broken profile: the points are as they are
         return image
     return shown or image
-
-
-def _read_exif(image: Image.Image) -> dict[str, Any]:
-    """Return the EXIF values by name, as plain JSON."""
-    exif = image.getexif()
-    notes = {ExifTags.TAGS.get(tag, str(tag)): _plain(value) for tag, value in exif.items()}
-    for block in (ExifTags.IFD.Exif, ExifTags.IFD.GPSInfo):
-        names = ExifTags.GPSTAGS if block is ExifTags.IFD.GPSInfo else ExifTags.TAGS
-        notes |= {names.get(tag, str(tag)): _plain(value) for tag, value in exif.get_ifd(block).items()}
-    return notes
-
-
-def _plain(value: object) -> object:
-    if isinstance(value, bool | int):
-        return value
-    if isinstance(value, tuple | list):
-        return [_plain(each) for each in value[:20]]
-    text = value.hex() if isinstance(value, bytes) else str(value)
-    return text.replace("\0", "").strip()[:LONGEST_NOTE]

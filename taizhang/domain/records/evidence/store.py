@@ -43,6 +43,11 @@ def place(sha256: str) -> Path:
     return folder() / sha256[:2] / sha256
 
 
+def list_files() -> list[Path]:
+    """List the stored files, and the removed ones that a backup has collected."""
+    return [*folder().glob("??/*"), *_discarded().glob("*")]
+
+
 @contextmanager
 def workbench() -> Iterator[Path]:
     """Provide a folder for one upload and always delete it; refuse if the disk is full or closed."""

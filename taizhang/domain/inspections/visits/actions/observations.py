@@ -25,7 +25,7 @@ from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.records.evidence import Arrived, Upload, arrived, forget, store
+from taizhang.domain.records.evidence import Arrived, Upload, arrived, forget
 from taizhang.kernel.errors import N_, Refused
 
 MAX_REMARK_LENGTH = 1000  # characters
@@ -263,7 +263,7 @@ def _store(*, visit: Visit, entry: PictureEntry, file: Arrived, by: Actor) -> Re
         skew_seconds=measure_clock_skew(entry.sent_at, by),
         received_at=by.at,
     )
-    store.put(file.shown)
+    file.put_in_store()
     note(build_visit_note("visits.take-picture", visit, by, picture=str(entry.id)))
     return Receipt(entry.id, ReceiptStatus.KEPT)
 
