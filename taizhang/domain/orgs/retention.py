@@ -6,6 +6,7 @@ from taizhang.core.actor import Channel, system_actor
 from taizhang.core.retention import find_retention_rule, retention_sweep
 from taizhang.domain.orgs.actions.import_runs import clear_waiting_files
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, MergeUndo
+from taizhang.domain.orgs.models.import_run import ImportState
 
 
 @retention_sweep("import-files")
@@ -19,7 +20,8 @@ def import_files(at: datetime) -> int:
 def import_faults(at: datetime) -> int:
     """Clear the faults in the rows of files, which may hold personal input; the numbers stay."""
     runs = ImportRun.objects.filter(ended_at__lt=find_retention_rule("import-faults").before(at))
-    return runs.exclude(refused=[]).update(refused=[])
+    failures = runs.filter(state=ImportState.FAILED).exclude(because="").update(because="")  # It may quote a row.
+    return failures + runs.exclude(refused=[]).update(refused=[])
 
 
 @retention_sweep("import-undo")

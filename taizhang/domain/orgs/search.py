@@ -97,7 +97,7 @@ def search_people(words: str, *, members: "QuerySet[Any]", limit: int = 20) -> l
 
 
 def is_private_query(words: str) -> bool:
-    """Check whether a query contains a personal number: such queries are never stored."""
+    """Check whether a query contains a personal number, even a mistyped one: it stays out of addresses."""
     return any(_IDENTITY.fullmatch(word) or _MOBILE.fullmatch(word) for word in _split_words(words))
 
 

@@ -53,12 +53,12 @@ from taizhang.domain.orgs.imports.rules import Findings
 from taizhang.domain.orgs.imports.tables_shown import offer_meanings, show_district, show_divisions, show_people
 from taizhang.domain.orgs.imports.writing import COUNTED, ImportKind, TakenBack
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import BLANK_FORM as BLANK_FORM
 from taizhang.domain.orgs.models.import_run import ImportState, ImportUndo
 from taizhang.kernel.errors import N_, Refused
 
 PREVIEW_LIFETIME = timedelta(days=7)  # a file that is neither applied nor cancelled by then is deleted
 PRIVATE_LIFETIME = timedelta(days=1)
-BLANK_FORM = "blank-form"  # the kind of a file that waits to be filled, and is never imported
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
 LONGEST_SUMMARY = 400  # characters of `ImportRun.because`
 log = logging.getLogger(__name__)
@@ -212,7 +212,7 @@ def _build_examiner(run: ImportRun, path: Path, where: ImportScope, by: Actor, f
 def cancel(*, run: ImportRun, by: Actor, because: str = "") -> ImportRun:
     """Give an import up: before it is applied, or while it is applied, which then leaves nothing behind."""
     live = ImportRun.objects.filter(pk=run.pk, state__in=storage.LIVE)
-    ended = {"state": ImportState.CANCELLED, "because": because, "ended_at": by.at}
+    ended = run.build_ending(ImportState.CANCELLED, by.at, because)
     waiting = live.filter(state=ImportState.PREVIEWED).update(**ended)
     if not (waiting or live.update(**ended)):
         raise _ended_error()
@@ -230,7 +230,7 @@ def settle(*, run: ImportRun, by: Actor) -> ImportRun:
     if run.state == ImportState.APPLYING and is_abandoned(run.pk):
         because = gettext("The program stopped during the import. Nothing was imported. Upload the file again.")
         applying = ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING)
-        applying.update(state=ImportState.FAILED, because=because, ended_at=by.at)
+        applying.update(**run.build_ending(ImportState.FAILED, by.at, because))
         run.refresh_from_db()
         if run.state == ImportState.FAILED:
             storage.forget(run)
@@ -250,11 +250,11 @@ def _cancel_earlier(run: ImportRun, corrected: ImportRun | None = None) -> None:
     waiting = ImportRun.objects.filter(state=ImportState.PREVIEWED, offered_by_id=run.offered_by_id).exclude(pk=run.pk)
     because = gettext("The same file was uploaded again.")
     for earlier in waiting.filter(kind=run.kind, sha256=run.sha256):
-        waiting.filter(pk=earlier.pk).update(state=ImportState.CANCELLED, because=because, ended_at=run.offered_at)
+        waiting.filter(pk=earlier.pk).update(**earlier.build_ending(ImportState.CANCELLED, run.offered_at, because))
         storage.forget(earlier)
     if corrected is not None:
         because = gettext("Its corrections were uploaded.")
-        waiting.filter(pk=corrected.pk).update(state=ImportState.CANCELLED, because=because, ended_at=run.offered_at)
+        waiting.filter(pk=corrected.pk).update(**corrected.build_ending(ImportState.CANCELLED, run.offered_at, because))
         storage.forget(corrected)
 
 
@@ -316,7 +316,9 @@ def import_file(
     if result.run.refused or result.run.open_questions:
         run.state = ImportState.PREVIEWED
         run.save()
+        questions = run.questions
         cancel(run=run, by=by)
+        run.questions = questions  # The caller shows them, although they are no longer stored.
     return result
 
 
@@ -426,9 +428,10 @@ def _write_import(
     if findings.is_blocked:
         raise _overtaken_error(findings) if tried is None else TakenBack
     answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
-    columns = {"state": ImportState.APPLIED, "done": run.rows, "ended_at": by.at, "answers": answers, **written.counts}
     because = shorten_omissions(findings.omissions, LONGEST_SUMMARY)  # It outlasts the notes.
-    if not ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING).update(because=because, **columns):
+    ending = run.build_ending(ImportState.APPLIED, by.at, because)
+    applying = ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING)
+    if not applying.update(**ending, **written.counts, done=run.rows, answers=answers):
         raise ImportCancelled
     changes = log.list_changes() if log else written.summary.details
     ImportUndo.objects.create(run=run, changes=changes, notes=examination.notes)

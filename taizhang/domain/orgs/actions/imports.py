@@ -47,8 +47,8 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
         _announce_undone_endings(kept.changes, by)
     import_undone.send(sender=ImportRun, run=run, by=by)
     kept.delete()
-    run.state = ImportState.UNDONE
-    run.save(update_fields=["state"])
+    ImportRun.objects.filter(pk=run.pk).update(**run.build_ending(ImportState.UNDONE, run.ended_at, run.because))
+    run.refresh_from_db()
     numbers = {"added": run.added, "changed": run.changed}
     note(Note(verb="imports.undo", subject=run, by=by, details={"kind": run.kind, "sha256": run.sha256, **numbers}))
     return run

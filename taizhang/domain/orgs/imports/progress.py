@@ -7,6 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db import connection
+from psycopg.types.json import Jsonb
 
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
@@ -52,7 +53,9 @@ class Progress:
 
     def fail(self, because: str, at: Any) -> None:
         """Say why nothing was imported."""
-        self._update("state = %s, because = %s, ended_at = %s", ImportState.FAILED, because[:400], at)
+        columns = self.run.build_ending(ImportState.FAILED, at, because[:400])
+        values = [Jsonb(value) if isinstance(value, dict | list) else value for value in columns.values()]
+        self._update(", ".join(f"{name} = %s" for name in columns), *values)
 
     def close(self) -> None:
         """Let the lock go."""

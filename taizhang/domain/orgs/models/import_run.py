@@ -1,6 +1,7 @@
 """Store a file that was offered for import, its preview and its end."""
 
 import re
+from datetime import datetime
 from typing import Any
 
 from django.db import models
@@ -9,6 +10,8 @@ from django.utils.translation import gettext
 from taizhang.core.models import BaseModel
 
 LONGEST_NAME = 200
+BLANK_FORM = "blank-form"  # the kind of a file that waits to be filled, and is never imported
+DESTINATION = ("register", "new", "organization")  # These answers tell where a file was to go, and so who sees its run.
 BETWEEN_FILES = re.compile(r"\.[A-Za-z]{2,5}、")  # The name of a single file may contain the comma too.
 
 
@@ -66,6 +69,17 @@ class ImportRun(BaseModel):
     def open_questions(self) -> list[dict[str, Any]]:
         """The questions that must be answered first: those without a usual answer."""
         return [question for question in self.questions if not question.get("usual")]
+
+    def build_ending(self, state: ImportState, at: datetime | None, because: str) -> dict[str, Any]:
+        """Return the columns of this run once it has ended, in whichever way.
+
+        Questions and the keys of answers quote the file, so they end with it. The answers stay only where the next
+        file recalls them: after an import that was applied, and for a blank form.
+        """
+        columns: dict[str, Any] = {"state": state, "ended_at": at, "because": because, "questions": []}
+        if state != ImportState.APPLIED and self.kind != BLANK_FORM:
+            columns["answers"] = {key: self.answers[key] for key in DESTINATION if key in self.answers}
+        return columns
 
 
 class ImportUndo(BaseModel):

@@ -2,9 +2,11 @@
 
 import threading
 from datetime import UTC, date, datetime, timedelta
+from importlib import import_module
 from time import monotonic, sleep
 
 import pytest
+from django.apps import apps
 from django.db import connection
 
 from taizhang.core.audit_trail import verify_audit_trail
@@ -20,7 +22,7 @@ from taizhang.domain.orgs.secrets import reveal
 from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, take, workbook
 from tests.domain.refusals import refused
 from tests.support.factories.access import actor
-from tests.support.factories.orgs import DAY, SEED, id_number
+from tests.support.factories.orgs import DAY, SEED, id_number, import_run
 
 pytestmark = [pytest.mark.usefixtures("committed"), pytest.mark.slow]
 FULL = member(
@@ -117,11 +119,13 @@ def test_a_register_that_changed_since_the_preview_refuses_all(committed, files)
     register_person(
         entry=PersonEntry("赵小乙", committed.second, id_number=id_number(1, BORN)), by=SEED, allow_fictional=True
     )
+    ImportRun.objects.update(questions=[{"key": "remark:赵小乙"}], answers={"remark:赵小乙": "take"})
     with refused("imports.overtaken") as refusal:
         apply_import(run=run, where=WholeTree(), by=SEED, fictional=True)
     assert "Row 2, 所在党支部" in refusal.value.sentence()
     run.refresh_from_db()
     assert (run.state, "Row 2" in run.because) == (ImportState.FAILED, True)
+    assert (run.questions, run.answers) == ([], {})
     assert Person.objects.filter(born_on=BORN).count() == 1
     assert list(files.iterdir()) == []
 
@@ -136,6 +140,16 @@ def test_of_two_who_apply_the_same_import_at_once_one_is_refused():
     assert (applied.state, Person.objects.filter(born_on=BORN).count()) == (ImportState.APPLIED, 2)
     with refused("imports.begun"):
         apply_import(run=run, where=WholeTree(), by=SEED, fictional=True)
+
+
+def test_an_upgrade_clears_what_ended_imports_quote_and_leaves_what_the_next_file_recalls():
+    quoted = {"questions": [{"text": "测试乙（失联）"}], "answers": {"remark:测试乙": "take", "register": "pay"}}
+    for state in ImportState:
+        ImportRun.objects.filter(pk=import_run().pk).update(state=state, **quoted)
+    import_module("taizhang.domain.orgs.migrations.0018_questions_of_ended_imports").clear_questions(apps, None)
+    left = {run.state: (len(run.questions), len(run.answers)) for run in ImportRun.objects.all()}
+    ended = {"applied": (0, 2), "cancelled": (0, 1), "failed": (0, 1), "undone": (0, 1)}
+    assert left == {"previewed": (1, 2), "applying": (1, 2), **ended}
 
 
 def test_cancelling_before_applying_deletes_the_file(files):
