@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 from operator import mul
+from urllib.parse import parse_qsl
 
-from taizhang.kernel.characters import normalize_code
+from taizhang.kernel.characters import normalize_code, strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.language import localize
 
@@ -42,6 +44,14 @@ _ID = re.compile(
     r"(?![0-9A-Za-z-])"
 )
 _MOBILE_IN_TEXT = re.compile(r"(?<![0-9A-Za-z.-])1[2-9][0-9]{9}(?![0-9A-Za-z-])")
+# The same numbers as people type them into a search, in groups, and landlines with their area code.
+_TYPED_NUMBER = re.compile(
+    r"(?<![0-9A-Za-z])(?:"
+    r"[1-9][0-9]{5}[ -]?(?:18|19|20)[0-9]{2}[ -]?[01][0-9][0-3][0-9][ -]?[0-9]{3}[0-9Xx]"
+    r"|(?:86)?1[2-9][0-9][ -]?[0-9]{4}[ -]?[0-9]{4}"
+    r"|0[1-9][0-9]{1,2}[ -][2-9][0-9]{6,7}"
+    r")(?![0-9A-Za-z])"
+)
 
 
 @dataclass(frozen=True, order=True)
@@ -388,3 +398,19 @@ def mask_numbers(text: str) -> str:
     """Mask every identity number and mobile number in a text: 110***********002X, 138****5678."""
     text = _ID.sub(lambda match: f"{match[0][:3]}{'*' * 11}{match[0][-4:]}", text)
     return _MOBILE_IN_TEXT.sub(lambda match: mask_phone(match[0]), text)
+
+
+def hide_personal_numbers(text: str) -> str:
+    """Replace each identity or telephone number by an ellipsis, also one in groups of digits or in full width."""
+    hidden, count = _TYPED_NUMBER.subn("…", unicodedata.normalize("NFKC", strip_hidden_characters(text)))
+    return hidden if count else text
+
+
+def has_personal_number(text: str) -> bool:
+    """Check whether a text contains a whole identity or telephone number."""
+    return hide_personal_numbers(text) != text
+
+
+def is_personal_query(query: str) -> bool:
+    """Check whether a query string searches for such a number. The code of an organisation may only look like one."""
+    return any(has_personal_number(value) for name, value in parse_qsl(query) if name != "organization")

@@ -16,6 +16,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.preferences.models import ReadingLanguage, SavedFilter, Tour
 from taizhang.kernel.characters import refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import has_personal_number, is_personal_query
 
 LONGEST_NAME = 60
 LONGEST_QUERY = 2000
@@ -31,6 +32,7 @@ def save_filter(*, id: UUID, account: Account, address: str, name: str, query: s
     It is a personal convenience and leaves no note in the audit trail.
     """
     name = _clean_name(name)
+    _refuse_personal_number(is_personal_query(query))
     if len(query) > LONGEST_QUERY:
         raise Refused(
             N_("These conditions are too long to save: {length} characters, maximum {limit}."),
@@ -111,6 +113,7 @@ def _delete_removed(account: Account, by: Actor) -> None:
 def _clean_name(name: str) -> str:
     name = " ".join(name.split())
     refuse_hidden_characters(name)
+    _refuse_personal_number(has_personal_number(name))
     if not name:
         raise Refused(
             N_("A saved filter needs a name."), N_("Describe in a few words what it shows."), code="preferences.name"
@@ -124,6 +127,15 @@ def _clean_name(name: str) -> str:
             limit=LONGEST_NAME,
         )
     return name
+
+
+def _refuse_personal_number(is_personal: bool) -> None:
+    if is_personal:
+        raise Refused(
+            N_("A filter with an identity or telephone number cannot be saved."),
+            N_("Use the person's name instead."),
+            code="preferences.personal-number",
+        )
 
 
 def _refuse_taken(is_taken: bool, name: str) -> None:

@@ -21,6 +21,7 @@ from taizhang.domain.orgs.fields import FIELD_LABELS, field_label
 from taizhang.kernel.characters import refuse_hidden_characters, strip_hidden_characters, strip_zero_width
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.files import file_name
+from taizhang.kernel.identity import is_personal_query
 from taizhang.web.ui import clock
 
 TYPED = "typed:"  # before what comes back with a refusal
@@ -243,6 +244,12 @@ class StreamedUpload:
             yield chunk
         if size < self.size:
             raise ConnectionResetError(f"{size} of {self.size} bytes came")
+
+
+def strip_personal_query(address: str) -> str:
+    """Return an address that may be stored: without its conditions, if they have an identity or telephone number."""
+    path, _mark, query = address.partition("?")
+    return path if is_personal_query(query) else address
 
 
 def count_recent(name: str, seconds: int, now: float | None = None) -> int:

@@ -18,7 +18,7 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext
 
 from taizhang.core.actions import action_committing, last_entry_number
-from taizhang.web.ui.http import is_htmx, see_other, show_message
+from taizhang.web.ui.http import is_htmx, see_other, show_message, strip_personal_query
 from taizhang.web.ui.kept_forms import CSRF_FIELD, REFERRER_FIELD
 from taizhang.web.ui.page_request import PageRequest
 
@@ -47,7 +47,7 @@ def handle_once(view: View[P]) -> View[P]:
         response = view(request, *args, **values)
         if isinstance(response, HttpResponseRedirect) and _has_succeeded(request, earlier_messages):
             with suppress(OSError):
-                cache.set(key, (form_hash, _read_state(request), response.url), REMEMBERED_FOR)
+                cache.set(key, (form_hash, _read_state(request), strip_personal_query(response.url)), REMEMBERED_FOR)
         return response
 
     return respond

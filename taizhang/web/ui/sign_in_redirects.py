@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 
 from taizhang.kernel.errors import N_
 from taizhang.web.ui.failure_page import Failure, failure_response
-from taizhang.web.ui.http import SAFE, is_htmx, wants_json
+from taizhang.web.ui.http import SAFE, is_htmx, strip_personal_query, wants_json
 from taizhang.web.ui.kept_forms import CREDENTIAL_PATHS, keep_form
 
 FORBIDDEN = 403
@@ -24,7 +24,8 @@ def redirect_to_sign_in(request: HttpRequest) -> HttpResponse:
     """Redirect to the sign-in page, and back to the user's page afterwards."""
     if wants_json(request):
         return JsonResponse({"refused": gettext("Please sign in first."), "code": "access.sign-in"}, status=401)
-    return redirect_to_sign_in_step(request, redirect_to_login(_find_page(request)).url)
+    address = strip_personal_query(_find_page(request))  # It waits in the session while a second factor is asked for.
+    return redirect_to_sign_in_step(request, redirect_to_login(address).url)
 
 
 def redirect_to_sign_in_step(request: HttpRequest, url: str) -> HttpResponse:

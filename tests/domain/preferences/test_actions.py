@@ -1,8 +1,10 @@
 """A saved filter is one's own: kept, replaced, named, removed and had back; sharing leaves a trace."""
 
 from datetime import timedelta
+from importlib import import_module
 
 import pytest
+from django.apps import apps
 
 from taizhang.domain.preferences.actions import (
     remove_filter,
@@ -97,3 +99,16 @@ def test_a_wrong_clock_does_not_delete_a_removed_filter_that_can_still_be_restor
     remove_filter(saved=first, by=by)
     keep(owner, name="本月", by=by.later(by.at + timedelta(days=365)))
     assert SavedFilter.objects.filter(pk=first.pk).exists()
+
+
+def test_a_personal_number_is_refused_and_an_upgrade_takes_out_those_that_were_saved():
+    owner = account()
+    with refused("preferences.personal-number"):
+        keep(owner, query="q=%E7%8E%8B+138-0000-1234")
+    # Codes of organisations, days, identifiers and the last four digits are no such numbers.
+    harmless = keep(owner, "王…", f"organization=13010200101&since=2018-05-31&q=002X+410103010005&id={uuid7()}")
+    for name, query in (("找人", "q=11010119800101002x"), ("王13800001234", "q=wang")):
+        SavedFilter.objects.create(account=owner, address="/duties/", name=name, query=query, saved_at=actor(owner).at)
+    migration = import_module("taizhang.domain.preferences.migrations.0004_filters_without_personal_numbers")
+    migration.clear_numbers(apps, None)
+    assert dict(SavedFilter.objects.values_list("name", "query")) == {"王…": harmless.query, "王… 2": "q=wang"}

@@ -162,8 +162,8 @@
   posts: [office, district_office, leader]
   question: {zh: "如何保存常用的筛选条件？", en: "How do I save a filter that I often use?"}
   answer:
-    zh: 在列表中设置条件后，通过“…”菜单的“{Saved filters}”保存，可设为默认，也可共享。系统仅保存条件，他人打开时只显示其有权查看的数据。
-    en: Choose your conditions on a list, and save them under “{Saved filters}” in its “…” menu. You can have the list open with this filter, and you can share it. Only the conditions are saved, not the data. Other people see only what they have permission to see.
+    zh: 在列表中设置条件后，通过“…”菜单的“{Saved filters}”保存，可设为默认，也可共享。系统仅保存条件，他人打开时只显示其有权查看的数据。含身份证号或电话号码的条件不能保存。
+    en: Choose your conditions on a list, and save them under “{Saved filters}” in its “…” menu. You can have the list open with this filter, and you can share it. Only the conditions are saved, not the data. Other people see only what they have permission to see. A search for an identity or telephone number cannot be saved.
 
 - code: keys
   pages: [/me/keys/, /keys/]
