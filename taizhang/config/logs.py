@@ -6,12 +6,11 @@ from datetime import datetime
 from http import HTTPStatus
 
 from taizhang.kernel.identity import mask_numbers
+from taizhang.web.ui.anonymous_paths import ANONYMOUS_PATHS
 
 SECRET_ADDRESS = re.compile(r"(/(?:feeds|check-in|filters|certificates)/)[^/\s]{8,}")  # knowing it opens the page
 ROW_VALUES = re.compile(r"^(DETAIL|CONTEXT):  .*?(?=\n\n|\Z)", re.MULTILINE | re.DOTALL)  # in errors of PostgreSQL
 REFUSALS = frozenset({HTTPStatus.FORBIDDEN, HTTPStatus.NOT_FOUND, HTTPStatus.TOO_MANY_REQUESTS})
-# Pages at which people stay unknown, so that even the moment of a mistake must not be kept.
-ANONYMOUS_PATHS = ("/cases/new/", "/cases/receipt/", "/panel/", "/vote/", "/survey/")
 
 
 class LineFormatter(logging.Formatter):

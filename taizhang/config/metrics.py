@@ -10,9 +10,9 @@ from django.core.exceptions import MiddlewareNotUsed
 from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import constant_time_compare
 
-from taizhang.config.logs import ANONYMOUS_PATHS
 from taizhang.config.metrics_folder import FOLDER_VARIABLE
 from taizhang.config.waiting import seconds_waited
+from taizhang.web.ui.anonymous_paths import ANONYMOUS_PATHS
 
 PATH = "/metrics"
 OTHER = "other"

@@ -92,6 +92,7 @@ MEDIA_ROOT = HOME / "files"
 CACHES = {
     # Counters of calls and of wrong codes, which all processes must share.
     "default": {"BACKEND": "taizhang.config.counter_cache.CounterCache", "LOCATION": HOME / "cache"},
+    "anonymous": {"BACKEND": "taizhang.config.memory_counters.MemoryCounters"},
     # Slow counts (taizhang/core/cache.py), grants and SQL, each with the state it was read in, so that none grows old.
     **{
         name: {

@@ -1,6 +1,7 @@
 """Do at the start what each web worker would otherwise do while its first visitors wait."""
 
 from django.conf import settings
+from django.core.cache import caches
 from django.template.loader import get_template
 from django.urls import reverse
 from django.utils import translation
@@ -35,3 +36,4 @@ def warm_up() -> None:
     load_extensions()
     load_topics()
     tracked_tables()
+    caches["anonymous"].clear()  # The workers share its memory only if it exists before they are forked.

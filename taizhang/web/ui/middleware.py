@@ -2,15 +2,19 @@
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import get_user, logout
+from django.contrib.auth.models import AnonymousUser
 from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest, HttpResponse
 from django.urls import Resolver404, resolve
 from django.utils.translation import gettext, ngettext
 
+from taizhang.web.ui.anonymous_paths import ANONYMOUS_PATHS
 from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import signed_in_account
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
@@ -38,16 +42,32 @@ def sign_out_idle(get_response: Callable[[HttpRequest], HttpResponse]) -> Callab
             return get_response(request)
         now = int(time.time())
         timer = _find_timer(request)
-        if reason := _explain_end(request.session, now, is_wall=timer == WALL):
+        reason = _explain_end(request.session, now, is_wall=timer == WALL)
+        if request.path_info.startswith(ANONYMOUS_PATHS):
+            # Writing or ending the session now would tell who voted or complained. The next page ends it if it is over.
+            if reason:
+                request.user = AnonymousUser()
+            response = get_response(request)
+            request.session.modified = False
+            return response
+        if reason:
             logout(request)
             if request.path.startswith(MACHINES):
                 return get_response(request)
             messages.info(request, reason)
             return redirect_to_sign_in(request)
-        _note_request(request.session, now, timer)
+        if not _comes_from_anonymous_page(request):
+            _note_request(request.session, now, timer)
         return get_response(request)
 
     return answer
+
+
+def _comes_from_anonymous_page(request: HttpRequest) -> bool:
+    """Check for the click that leaves an anonymous page, which follows a vote or a complaint within seconds."""
+    with suppress(ValueError):
+        return urlsplit(request.headers.get("Referer", "")).path.startswith(ANONYMOUS_PATHS)
+    return False
 
 
 def _note_request(session: SessionBase, now: int, timer: str) -> None:

@@ -1,16 +1,14 @@
 """Limit how often one address may file a case, guess a code or answer a survey within an hour."""
 
-import secrets
 from collections.abc import Iterator
 from contextlib import contextmanager
-from hashlib import sha256
+from typing import Any
 
 from allauth.account.adapter import get_adapter
-from django.core.cache import cache
+from django.core.cache import caches
 from django.http import HttpRequest
 
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.ui.http import count_recent
 
 ONE_HOUR = 3600  # seconds
 # A whole office, or a whole hall, may come from one address.
@@ -33,9 +31,9 @@ SENTENCES = {
 
 def limit_rate(request: HttpRequest, what: str, *, scope: str = "") -> None:
     """Refuse when an address has done something too often within the hour; each `scope` is counted by itself."""
-    salt = cache.get_or_set("cases:salt", lambda: secrets.token_hex(16), ONE_HOUR)
+    counters: Any = caches["anonymous"]  # See config/memory_counters.py.
     address = get_adapter().get_client_ip(request)
-    if count_recent(f"cases-{what}-{sha256(f'{salt}{scope}{address}'.encode()).hexdigest()}", ONE_HOUR) > LIMITS[what]:
+    if counters.count(f"{what} {scope} {address}", ONE_HOUR) > LIMITS[what]:
         raise Refused(*SENTENCES.get(what, CASES), code="cases.flood", most=LIMITS[what])
 
 

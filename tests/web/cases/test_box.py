@@ -1,15 +1,13 @@
 """The box is on every page, also before signing in; whoever gives no name is known to nobody."""
 
 import re
-from contextlib import nullcontext
 from datetime import timedelta
-from hashlib import sha256
 from uuid import uuid4
 
 import pytest
 from django.contrib.sessions.models import Session
-from django.core.cache import cache
 from django.test import Client
+from django.utils import timezone
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.cases.actions.cases import answer_case
@@ -32,8 +30,7 @@ def typed(**more) -> dict:
 
 
 def held() -> list[dict]:
-    """What all sessions hold, without their sign of life, which any page leaves."""
-    return [{k: v for k, v in row.get_decoded().items() if k != "seen"} for row in Session.objects.order_by("pk")]
+    return list(Session.objects.order_by("pk").values())
 
 
 def code_of(response) -> str:
@@ -90,22 +87,16 @@ def test_without_a_name_nothing_leads_to_the_person_even_when_signed_in(signed_i
     assert "2018-0001" not in browser.get("/me/cases/").content.decode()
 
 
-def test_the_address_is_kept_nowhere_not_even_among_what_is_counted(cast, settings, tmp_path, monkeypatch):
-    backend = "django.core.cache.backends.locmem.LocMemCache"  # the only one whose names can be read again
-    monkeypatch.setattr(f"{backend}.lock", nullcontext, raising=False)
-    settings.CACHES = {**settings.CACHES, "default": {"BACKEND": backend, "LOCATION": str(tmp_path)}}
-
-    def counted() -> set[str]:
-        Client().post("/cases/new/", typed(), REMOTE_ADDR=ADDRESS)
-        return {name for name in cache._cache if "cases-filing" in name}
-
-    first = counted()
-    assert len(first) == 1
-    held = b"".join(name.encode() + value for name, value in cache._cache.items())
-    for trace in (ADDRESS, sha256(ADDRESS.encode()).hexdigest()):
-        assert trace.encode() not in held
-    cache.delete("cases:salt")  # as it goes after an hour: then nothing leads from an address to what was counted
-    assert len(counted() - first) == 1
+def test_after_the_session_has_ended_a_case_is_filed_only_if_it_was_meant_to_be_anonymous(signed_in, settings):
+    browser = signed_in("member")
+    browser.get("/me/cases/")
+    sessions = held()
+    settings.IDLE_SECONDS = -1
+    assert browser.post("/cases/new/", typed(name="named")).url.startswith("/accounts/login/")
+    assert not Case.objects.exists()
+    assert code_of(browser.post("/cases/new/", typed(name="unnamed")))
+    assert held() == sessions
+    assert browser.get("/me/cases/").url.startswith("/accounts/login/")
 
 
 def test_the_code_shows_where_it_stands_and_what_was_answered(cast):
@@ -149,14 +140,14 @@ def test_what_a_program_or_a_slip_sends_is_refused_and_nothing_is_filed(cast):
         assert not Case.objects.exists()
 
 
-def test_a_flood_from_one_place_is_refused_and_others_still_pass(cast):
+def test_a_flood_from_one_place_is_refused_and_others_still_pass(cast, time_machine):
     for _n in range(20):
         assert Client().post("/cases/new/", typed(), REMOTE_ADDR=ADDRESS).status_code == 200
     refused = Client().post("/cases/new/", typed(), REMOTE_ADDR=ADDRESS)
     assert refused.status_code == 422
     assert "一小时" in refused.content.decode()
     assert Client().post("/cases/new/", typed(), REMOTE_ADDR="203.0.113.78").status_code == 200
-    cache.delete("cases:salt")  # an hour later nothing leads back to the address
+    time_machine.move_to(timezone.now() + timedelta(hours=1))
     assert Client().post("/cases/new/", typed(), REMOTE_ADDR=ADDRESS).status_code == 200
 
 

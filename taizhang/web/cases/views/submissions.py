@@ -22,7 +22,7 @@ from taizhang.domain.cases.queries import (
 )
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
-from taizhang.web.cases.forms import OFFERED_KINDS, CaseForm, WordsForm, clean_form
+from taizhang.web.cases.forms import NAMED, OFFERED_KINDS, CaseForm, WordsForm, clean_form
 from taizhang.web.cases.labels import build_filer_detail, describe_page, describe_subject, find_badge
 from taizhang.web.cases.views.office import build_state_label
 from taizhang.web.ui import clock
@@ -33,6 +33,7 @@ from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, signed_in_account
 from taizhang.web.ui.rate_limit import limit_guesses, limit_rate
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, read_decision, render_form
+from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
 
 
 @page(public=True, methods=("GET", "POST"))
@@ -44,6 +45,8 @@ def new_case(request: PageRequest) -> HttpResponse:
         if (kind := request.GET.get("kind")) in OFFERED_KINDS:
             form.initial["kind"] = kind
         return _render_case_form(request, form)
+    if not signed_in and request.POST.get("name") == NAMED:  # The session has ended while the user was typing.
+        return redirect_to_sign_in(request)
     form = CaseForm(request.POST, signed_in=signed_in)
     if form.is_valid():
         with catch_refusal(form):
