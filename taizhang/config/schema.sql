@@ -63,6 +63,7 @@
 -- Migration: cases.0004_alter_case_kind 82fb3c9b0912
 -- Migration: cases.0005_second_looks 6f38eb304b0e
 -- Migration: cases.0006_quarter_looks_and_objections d35363c899ac
+-- Migration: cases.0007_filers_of_cleared_cases 4324cb6fdc7c
 -- Migration: committees.0001_initial 91278bfca3b6
 -- Migration: committees.0002_numbers_of_held_meetings fcb8d7ac1bbf
 -- Migration: contenttypes.0001_initial 35ed8489a147
@@ -158,6 +159,7 @@
 -- Migration: orgs.0015_native_place 6465b5240129
 -- Migration: orgs.0016_applicants 38e04e2564b9
 -- Migration: orgs.0017_exempt_shares 73488d978030
+-- Migration: orgs.0018_questions_of_ended_imports 302088ed7198
 -- Migration: points.0001_initial ebff2c39e6f2
 -- Migration: points.0002_carried_entries ee81b3d5f8a6
 -- Migration: points.0003_entries_by_year_and_missed_duty ec4102759c8d
@@ -168,6 +170,7 @@
 -- Migration: preferences.0001_squashed_0002_tours_and_languages b2110af07d79
 -- Migration: preferences.0002_tours_and_languages b113dc809f50
 -- Migration: preferences.0003_filters_of_merged_pages ec7725c33918
+-- Migration: preferences.0004_filters_without_personal_numbers a970722798be
 -- Migration: procrastinate.0001_initial be81516c79d0
 -- Migration: procrastinate.0002_drop_started_at_column 2ead163c1ce2
 -- Migration: procrastinate.0003_drop_started_at_column 740f2d8ff02c
@@ -227,6 +230,7 @@
 -- Migration: records.0015_exempt_shares 2e2211e206a0
 -- Migration: records.0016_imported_records 5993f557d0b9
 -- Migration: records.0017_corrections eb64fbef5b8d
+-- Migration: records.0018_no_camera_tags 34973b7df30e
 -- Migration: registers.0001_initial 25e9872407fe
 -- Migration: registers.0001_squashed_0007_reasons_of_rows 14a10364a698
 -- Migration: registers.0002_presence_and_files 752477a9c8b7
@@ -3393,7 +3397,6 @@ CREATE TABLE records_evidence (
     size bigint NOT NULL,
     sha256 character varying(64) NOT NULL,
     served_sha256 character varying(64) NOT NULL,
-    exif jsonb NOT NULL,
     received_at timestamp with time zone NOT NULL,
     received_by_id uuid,
     received_by_name character varying(120) NOT NULL,

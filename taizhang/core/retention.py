@@ -26,7 +26,8 @@ RETENTION_RULES = (
     RetentionRule("register", _("The register: personal information, membership, posts, exemptions"), None, _ARCHIVE,
                    _("Transferred with the person's file; the system does not delete it"), own=True),
     RetentionRule("applicants", _("Applicants who withdrew, were refused or left before admission"), 2 * 366, SHORTEST,
-                   _("Name, details, notes and files are deleted; steps and their days are kept for statistics")),
+                   _("Name, details, notes and files are deleted; steps and their days are kept for statistics. "
+                     "The audit trail keeps the name, but no page shows it")),
     RetentionRule("records", _("Gatherings, with attendance lists, decisions, votes and evidence"), None, _ARCHIVE,
                    _("Transferred to the archive; the system does not delete evidence"), own=True),
     RetentionRule("visits", _("Visits: who went, what was seen, what the result was"), None, _ARCHIVE,
@@ -76,8 +77,9 @@ RETENTION_RULES = (
                      "cannot be cut off"),
                    _("Never deleted; it contains no network addresses or device information"), own=True),
     RetentionRule("sign-in", _("Time of the last sign-in"), MINIMUM_AUDIT_DAYS, SHORTEST,
-                   _("Cleared; network addresses are not stored anywhere"), own=True),
-    RetentionRule("sessions", _("Sessions and number of failed sign-ins"), 1, SHORTEST, _DELETED, own=True),
+                   _("Cleared; no network address is stored with it"), own=True),
+    RetentionRule("sessions", _("Sessions, and counts of sign-ins by a hash of the network address"), 1, SHORTEST,
+                   _DELETED, own=True),
     RetentionRule("links", _("Links to other ways to sign in, after their last use"), MINIMUM_AUDIT_DAYS, SHORTEST,
                    _("Deleted; the nightly job also deletes them after an account is closed"), own=True),
     RetentionRule("keys", _("Expired program keys"), MINIMUM_AUDIT_DAYS, SHORTEST, _DELETED, own=True),
@@ -111,10 +113,12 @@ RETENTION_RULES = (
                    _("Cleared after the answer; the register has the correct information"), own=True),
     RetentionRule("cases-unnamed", _("Content of anonymous cases, after they are closed"), MINIMUM_AUDIT_DAYS, SHORTEST,
                    _WORDS),
-    RetentionRule("cases-named", _("Content of named cases, after they are closed"), 3 * 366, SHORTEST, _WORDS,
-                   own=True),
+    RetentionRule("cases-named", _("Content of named cases, after they are closed"), 3 * 366, SHORTEST,
+                   _("Content and name are deleted; number, type and days are kept for statistics. "
+                     "The audit trail keeps the name, but no page shows it"), own=True),
     RetentionRule("readings", _("Peer reviewers and their comments"), MINIMUM_AUDIT_DAYS, SHORTEST,
-                   _("Name and comment are cleared; the three answers are kept for statistics"), own=True),
+                   _("Name and comment are cleared; the three answers are kept for statistics. "
+                     "The audit trail keeps the name, but no page shows it"), own=True),
 )  # fmt: skip
 
 

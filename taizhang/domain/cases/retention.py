@@ -2,11 +2,13 @@
 
 from datetime import datetime
 
+from django.db.models import F, Q
 from django.utils import timezone
 
 from taizhang.core.retention import find_retention_rule, retention_sweep
 from taizhang.domain.cases.kinds import CaseMove
 from taizhang.domain.cases.models import ENDING_MOVES, Case, CaseQuerySet, CaseStep, Reading
+from taizhang.domain.notices.models import Notice
 
 FILERS = (CaseMove.FILED, CaseMove.REOPENED, CaseMove.ASKED)
 
@@ -34,6 +36,7 @@ def clear_corrections(at: datetime) -> int:
 def clear_readings(at: datetime) -> int:
     """Clear who read a sample and the remark."""
     expired = Reading.objects.filter(assigned_at__lt=find_retention_rule("readings").before(at), person__isnull=False)
+    Notice.objects.filter(about_id__in=expired.values("draw"), person__in=expired.values("person")).delete()
     return expired.update(person=None, remark="", because="")
 
 
@@ -46,6 +49,6 @@ def _clear(due: CaseQuerySet, at: datetime) -> int:
     keys = [case.pk for case in due.only("pk")]
     steps = CaseStep.objects.filter(case__in=keys)
     steps.update(words="")
-    steps.filter(move__in=FILERS).update(by_person_id=None, by_name="")
+    steps.filter(Q(move__in=FILERS) | Q(by_person_id=F("case__person"))).update(by_person_id=None, by_name="")
     cleared = {"subject": "", "text": "", "place": "", "organization_words": "", "value": "", "receipt": None}
     return Case.objects.filter(pk__in=keys).update(**cleared, person=None, cleared_on=timezone.localtime(at).date())

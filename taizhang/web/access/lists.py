@@ -20,6 +20,7 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.registers.models import Entry
 from taizhang.web.access.labels import REACH_LABELS, role_choices
 from taizhang.web.access.verbs import CHANNELS, saying, verb_choices
+from taizhang.web.history.cleared import match_cleared_actors
 from taizhang.web.history.sealed import match_withheld
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.filters import Filter, condition, match_number
@@ -126,6 +127,10 @@ def _until(rows: QuerySet[Any], day: date) -> QuerySet[Any]:
     return rows.filter(at__lt=_find_start_of_day(min(day, LATEST) + timedelta(days=1)))
 
 
+def _filter_by_actor(rows: QuerySet[Any], query: str) -> QuerySet[Any]:
+    return rows.filter(~match_cleared_actors(), actor_name__icontains=query)
+
+
 def _filter_by_subject(rows: QuerySet[Any], query: str) -> QuerySet[Any]:
     """Filter by the subject's label or identifier; an entry of a sealed register is found by its number only."""
     found = Q(subject_label__icontains=query) & ~match_withheld()
@@ -140,7 +145,7 @@ def _filter_by_subject(rows: QuerySet[Any], query: str) -> QuerySet[Any]:
 class AuditFilter(Filter):
     """Entries by actor, verb, subject and days."""
 
-    actor: str = condition(_("Who"), "actor_name__icontains", default="", type="search")
+    actor: str = condition(_("Who"), _filter_by_actor, default="", type="search")
     verb: str = condition(_("What"), "verb", default="", options=verb_choices)
     subject: str = condition(_("On what"), _filter_by_subject, default="", type="search")
     since: date | None = condition(

@@ -18,6 +18,7 @@ from taizhang.domain.registers.actions.expiry import CLEAR
 from taizhang.domain.registers.models import Deadline, Entry, StepTaken
 from taizhang.domain.registers.sealing import BEFORE_STEP, NUMBERED_LABEL, find_sealed_versions, is_sealed, name_openly
 from taizhang.domain.reviews.models import Submission
+from taizhang.web.history.cleared import withhold_cleared_names
 from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.ui.pages import PageRequest
 
@@ -39,6 +40,7 @@ OPEN_DETAILS = frozenset(
 def seal(request: PageRequest, entries: Sequence[AuditEntry]) -> None:
     """Take names and typed words out of loaded audit entries that tell of what the reader may not open."""
     _withhold_expired(entries)
+    withhold_cleared_names(entries)
     keys = _find_concerned(entries)
     if not keys or not find_sealed_versions():
         return
