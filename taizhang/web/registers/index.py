@@ -20,7 +20,7 @@ from taizhang.web.registers.endings import load_year_ends
 from taizhang.web.registers.homes import find_home, find_home_url
 from taizhang.web.registers.lookups import PUBLISH, REVEAL, find_readable_entries
 from taizhang.web.registers.numbers import NAME_OF_A_PERSON
-from taizhang.web.ui.desk import desks
+from taizhang.web.ui.desk import View, desks
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 
@@ -72,12 +72,15 @@ def counts_people(definition: RegisterDefinition | None) -> bool:
 def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLine]]:
     """Return the registers that the reader's organisations keep or have entries in, and the others.
 
-    One that has ended stays among the first until an office has chosen what becomes of it.
+    One that has ended stays among the first until an office has chosen what becomes of it. The users of a branch
+    cannot act in the others, and get only those that have entries for them.
     """
     registers = [register for register in Register.objects.begun(request.on) if not _is_gone(register)]
     standings = cached_for_user(request, ("registers",), lambda: _find_standings(request, registers))
     closed = () if policy.may(request.account, REVEAL, on=request.today) else find_sealed_versions()
-    kinds = {desk.place.kind for desk in desks(request)}
+    own_desks = desks(request)
+    kinds = {desk.place.kind for desk in own_desks}
+    is_office = any(desk.view is not View.OWN for desk in own_desks)
     endings = load_year_ends(request, registers).endings
     titles = Counter(register.title_zh for register in registers)
     may_publish = policy.may(request.account, PUBLISH, on=request.today)
@@ -92,7 +95,10 @@ def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLin
         is_kept = register.readable is not None and not kinds.isdisjoint(register.definition.kept_by)
         is_open = not line.closed and register.withdrawn_at is None and (request.on <= register.ends_on or is_unsettled)
         is_own = is_kept or standing.count or (is_unsettled and may_publish)
-        (own if is_open and is_own else others).append(line)
+        if is_open and is_own:
+            own.append(line)
+        elif is_office or standing.count:
+            others.append(line)
     return sorted(own, key=lambda line: line.standing.rank), sorted(others, key=lambda line: -line.standing.count)
 
 

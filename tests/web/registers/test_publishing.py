@@ -23,6 +23,10 @@ def test_a_register_is_withdrawn_on_its_page_with_a_reason(town, officer):
     made = entry(register(text=GOODS), town.street, name="沙袋")
     readers = (officer, browser_of(town.street_officer))
     assert ["/goods/withdrawal/" in reader.get("/registers/goods/").text for reader in readers] == [True, False]
+    # A branch cannot act in a register of streets, and has no entries in it.
+    secretary = browser_of(town.secretary)
+    assert ["/registers/goods/" in reader.get("/registers/").text for reader in (officer, secretary)] == [True, False]
+    assert secretary.get("/registers/goods/").status_code == 200
     for code in ("lost-umbrellas", "goods"):
         officer.post(f"/registers/{code}/withdrawal/", {"because": "发错了"})
     assert Register.objects.get().code == "goods"
