@@ -1,4 +1,4 @@
-"""The lines that this module adds to a branch's home and to a gathering's page."""
+"""The lines that this module adds to a branch's home and to the pages of gatherings and duties."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -14,13 +14,14 @@ from django.utils.translation import gettext
 
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.talks import list_talk_codes
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, keeps
 from taizhang.modules.appraisal.models import Appraisal, DiscardedSheet, MemberScore, ScoreRound
 from taizhang.modules.appraisal.queries import find_talk_status, find_ungraded_gatherings
 from taizhang.modules.appraisal.rules import is_appraisal
-from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
@@ -51,7 +52,7 @@ class OpenRound:
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield what waits for those who keep a branch's records: grades, scores and talks."""
+    """Yield what waits for those who keep a branch's records: grades and scores."""
     if desk.view is not View.OWN or not desk.may(KEEP):
         return
     branch = desk.place.organization_id
@@ -59,9 +60,15 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     yield Lookup(prepare(find_ungraded_gatherings, branch, day).limit(1), Key, _describe_ungraded)
     rounds = prepare(_select_open_rounds, branch, request.account.person_id)
     yield Lookup(rounds, OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
-    if codes := tuple(list_talk_codes(day)):
-        waiting = prepare(find_talk_status, day).filter(organization=branch, has_talked=False)
-        yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code, codes))
+
+
+def add_to_duty(request: PageRequest, duty: Duty) -> Iterator[Addition]:
+    """Tell those who keep a branch's records, beside its duty of talks, with whom nobody has talked this year."""
+    day = request.on
+    is_running = duty.due_on.year == day.year and duty.institution in list_talk_codes(day)
+    if is_running and policy.may(request.account, KEEP, duty.organization_id, on=request.today):
+        waiting = prepare(find_talk_status, day).filter(organization=duty.organization_id, has_talked=False)
+        yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), duty.organization.code))
 
 
 def _select_open_rounds(branch_id: UUID, person_id: UUID) -> QuerySet[Any, Any]:
@@ -129,9 +136,9 @@ def _describe_rounds(rounds: list[OpenRound], code: str, day: date) -> Iterator[
             yield ToDo(gettext("The members' scores can be closed"), "", url, "score")
 
 
-def _describe_talks(waiting: int, code: str, institutions: tuple[str, ...]) -> Iterator[ToDo]:
+def _describe_talks(waiting: int, code: str) -> Iterator[ToDo]:
     if waiting:
         url = f"{reverse('people')}?{urlencode({'view': 'branch', 'concern': 'no_talk', 'organization': code})}"
         label = gettext("Members with no talk recorded this year: {count}").format(count=waiting)
         note = gettext("It counts as done once talks are recorded, even if not with everybody.")
-        yield ToDo(label, note, url, "heart", section=Section.REMARK, meets=institutions)
+        yield ToDo(label, note, url, "heart")

@@ -1,16 +1,17 @@
-"""Add the appraisal to the homes, a gathering's page, the roster, a person's own page and the search box."""
+"""Add the appraisal to the homes, the pages of gatherings and duties, the roster, a member's page and the search."""
 
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.modules.appraisal import additions, asking, columns, own
 from taizhang.modules.appraisal.views.own import render_score
-from taizhang.web.additions import FACTS, gathering_page, home_page
+from taizhang.web.additions import FACTS, duty_page, gathering_page, home_page
 from taizhang.web.me.cards import register_lines, register_sheets
 from taizhang.web.orgs.people.columns import ModuleColumn, register_column
 from taizhang.web.points.member_scores import Scorer, register_scorer
 
 home_page.register("appraisal", additions.add_to_home, order=50, reads=FACTS)
 gathering_page.register("appraisal", additions.add_to_gathering, order=50)
+duty_page.register("appraisal", additions.add_to_duty, order=50)
 register_lines("appraisal", own.list_lines, order=50)
 register_sheets("appraisal", own.list_sheets)
 register_scorer(Scorer(own.describe_score, render_score))

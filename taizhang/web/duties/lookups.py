@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import list_current_duties
+from taizhang.domain.duties.seals import in_locked_year
 from taizhang.domain.duties.timeliness import with_timeliness
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
@@ -45,6 +46,7 @@ def find_duty(request: PageRequest, key: UUID, permission: Permission | None = N
 
 def _select_duty(request: PageRequest, key: UUID, permission: Permission | None) -> QuerySet[Duty]:
     rows = with_timeliness(Duty.objects.known(request.on), request.on)
+    rows = rows.annotate(is_locked=in_locked_year(request.on))
     return within_or_past(request, rows, permission).filter(pk=key)
 
 

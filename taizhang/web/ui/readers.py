@@ -12,8 +12,9 @@ from taizhang.core.cache import Sources, find_cached
 from taizhang.core.statements.arguments import NotPreparable, Parameters, Restorable, find_shape
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.roles import Permission, Reach
 from taizhang.domain.indicators.extents import Viewer
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.web.ui.page_request import PageRequest
 from taizhang.web.ui.pages import identify_reader
 
@@ -50,6 +51,22 @@ def find_own_subtree(account: Account, today: date) -> Sources:
     """Return the source of a cached count of what a reader sees: the subtree of their one post, else all facts."""
     paths = {grant.part.path for grant in policy.held(account, today)}
     return tuple(paths) if len(paths) == 1 else ()
+
+
+def is_branch_reader(request: PageRequest, organization_id: UUID, kind: str) -> bool:
+    """Check whether the user reads a page of an organisation as one who does its work, and does not supervise it.
+
+    The home page gives such a user the only verdict, so other pages leave out rates, provisional grades and the dates
+    of the rules. A committee's secretary whose post reaches no further is treated like that of a branch.
+    """
+    grants = policy.held(request.account, request.today)
+    own = [grant.part for grant in grants if grant.organization_id == organization_id]
+    if not own:
+        return False
+    reaching = [grant.part.path for grant in grants if grant.part.reach is not Reach.OWN]
+    if kind in BRANCHES:
+        reaching = [path for path in reaching if path != own[0].path]
+    return not any(own[0].path.startswith(path) for path in reaching)
 
 
 def find_cached_for_user(request: PageRequest, key: tuple[object, ...], sources: Sources) -> Any:

@@ -4,8 +4,11 @@ import re
 from datetime import UTC, date, datetime
 
 import pytest
+from django.db.models import Q
 from django.urls import reverse
 
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.records.talks import list_talk_codes
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.scoring import POINT
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, ScoreRound, TalkNote
@@ -60,9 +63,12 @@ def test_from_the_record_to_the_members_own_grade(town):
 def test_a_talk_is_recorded_from_the_list_of_those_who_have_had_none(town):
     secretary = browser_of(town.secretary)
     waiting = at("talks") + "?organization=HJ1&state=waiting"
-    from_home = "/people/?view=branch&concern=no_talk&organization=HJ1"
-    assert from_home.replace("&", "&amp;") in read(secretary, "/")
-    assert "王师傅" in read(secretary, from_home)
+    from_duty = "/people/?view=branch&concern=no_talk&organization=HJ1"
+    duties = Duty.objects.filter(organization=town.first)
+    is_talk = Q(institution__in=list_talk_codes(date(2018, 5, 31)))
+    pages = [read(secretary, f"/duties/{duties.filter(kind).first().pk}/") for kind in (is_talk, ~is_talk)]
+    assert [from_duty.replace("&", "&amp;") in page for page in pages] == [True, False]
+    assert "王师傅" in read(secretary, from_duty)
     assert "王师傅" in read(secretary, waiting)
     people = {"speaker": town.secretary.person_id, "person": town.member.person_id}
     talk = {"id": uuid7(), "held_on": "2018-05-30", "text": "家里有困难", **people}

@@ -5,11 +5,13 @@ from datetime import UTC, date, datetime
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from lxml import html
 
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.support.factories.duties import decision_duty
-from tests.support.scenarios.district import actor, gathering
+from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.web.duties.helpers import issue
 
 pytestmark = pytest.mark.slow
 
@@ -27,19 +29,34 @@ def read(client, address: str) -> str:
 
 def test_a_duty_says_what_when_and_on_which_basis(signed_in, theme):
     page = read(signed_in("secretary"), f"/duties/{theme.pk}/")
-    for words in (
-        "主题党日",
-        "中国共产党支部工作条例（试行）",
-        "第16条",
-        "2018年5月16日",
-        "2018年5月28日",
-    ):
+    for words in ("主题党日", "中国共产党支部工作条例（试行）", "第16条"):
         assert words in page
+    assert "宽限至" not in page
+    assert "宽限至" in read(signed_in("street_officer"), f"/duties/{theme.pk}/")
     assert f"/records/new/?organization=HJ1&amp;duty={theme.pk}" in page
     assert "免办该任务" not in page
 
     # A duty of another branch is not there.
     assert signed_in("other_secretary").get(f"/duties/{theme.pk}/").status_code == 404
+
+
+def test_a_duty_names_only_the_days_that_matter_next(cast, settings):
+    """April's committee meeting has grace until 5 May and is to be recorded by 4 June; its books close in March."""
+    duty = issue(cast, "2018-M04")
+    expected = {
+        date(2018, 3, 31): ("未开始", "4月1日至4月30日期间完成。", 0),
+        date(2018, 4, 30): ("待办", "4月30日前开展，6月4日前登记。", 1),
+        date(2018, 5, 5): ("待办", "5月5日前开展，6月4日前登记。", 1),
+        date(2018, 6, 4): ("已逾期", "已开展的，6月4日前登记；未开展的，请尽快补办。", 1),
+        date(2018, 6, 5): ("已逾期", "2019年3月31日前仍可补办、补录。", 1),
+        date(2019, 4, 1): ("已逾期", "已于3月31日截止，此前已开展的仍可补录。", 0),
+    }
+    secretary = browser_of(cast.secretary)
+    for today, step in expected.items():
+        settings.TODAY = today
+        main = html.fromstring(read(secretary, f"/duties/{duty.pk}/")).find(".//main")
+        state, sentence = (main.find_class(name)[0].text_content().strip() for name in ("tz-badge", "tz-duty-next"))
+        assert (state, sentence, len(main.find_class("tz-button-primary"))) == step
 
 
 def test_a_duty_that_is_met_names_the_record(signed_in, cast, theme):

@@ -31,17 +31,19 @@ from taizhang.web.additions import assignment_page, duty_page, organization_page
 from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import describe_duty, find_institution
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
+from taizhang.web.duties.next_step import describe_next_step
 from taizhang.web.duties.views.explanations import build_explanation_panel
 from taizhang.web.duties.waiving import describe_ending, describe_waiving
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
+from taizhang.web.ui.readers import is_branch_reader
 
 VIEW = Permission.DUTIES_VIEW
 
 
 @page(VIEW)
 def duty(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show one duty with its dates, its basis, what is meant to fulfil it and its state."""
+    """Show what a duty asks for, how it stands, and the next day that matters."""
     return render_duty(request, find_duty(request, key))
 
 
@@ -52,11 +54,14 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
     detail = describe_duty(found, rules, request.on)
     may_record = _is_permitted(request, Permission.RECORDS_WRITE, found)
     deadline = find_deadline(found)
+    rule = find_institution(found.institution, rules)
     context = {
         "duty": found,
         "told": detail,
         "rules": rules,
-        "rule": find_institution(found.institution, rules),
+        "rule": rule,
+        "next_step": describe_next_step(detail, rule, request.on),
+        "is_own": is_branch_reader(request, found.organization_id, found.org_kind),  # type: ignore[attr-defined]  # placed
         **_describe_claims(request, found),
         **_describe_fulfilment(found, standing.fulfilment),
         "waiver": standing.waiver,

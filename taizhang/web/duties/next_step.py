@@ -1,0 +1,87 @@
+"""Say on the page of a duty how it stands, and which day matters next."""
+
+from datetime import date
+from typing import NamedTuple
+
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+
+from taizhang.domain.duties.outcomes import Outcome
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.web.duties.labels import STATE_LABELS, DutyDetail
+from taizhang.web.ui.formats import format_day
+
+TO_COMPLETE = pgettext_lazy("duty", "to be completed")  # what a branch reads in place of "in doubt"
+
+
+class NextStep(NamedTuple):
+    """The state of a duty in a word, and one sentence with the next day, if any day matters."""
+
+    state: str
+    sentence: str
+    is_asked: bool  # whether it is on its organisation's to-do list, or will be
+
+
+def describe_next_step(detail: DutyDetail, rule: InstitutionRule | None, on: date) -> NextStep:
+    """Describe a duty from `find_duty` on a day."""
+    state = _name_state(detail)
+    if detail.finished:
+        is_with_office = detail.state in ("submitted", "explained", "noted")
+        return NextStep(state, detail.when if is_with_office else "", is_asked=False)
+    duty = detail.duty
+    if duty.closes_on < on:
+        sentence = gettext("Its time ended on {day}. Only what was done by then can still be recorded.")
+        return NextStep(state, sentence.format(day=_write(duty.closes_on)), is_asked=False)
+    if duty.is_locked:  # type: ignore[attr-defined]  # annotated
+        sentence = gettext("{year} is locked. A record no longer changes its results.")
+        return NextStep(state, sentence.format(year=duty.due_on.year), is_asked=False)
+    return NextStep(state, _describe_open(detail, rule, on), is_asked=True)
+
+
+def _name_state(detail: DutyDetail) -> str:
+    if detail.state == "done" or (detail.outcome is Outcome.FALSE and not detail.finished):
+        return detail.when
+    if not detail.finished and detail.outcome in (Outcome.DOUBTED, Outcome.WAITING):
+        return str(TO_COMPLETE)
+    return str(STATE_LABELS["open" if detail.state == "soon" else detail.state])
+
+
+def _describe_open(detail: DutyDetail, rule: InstitutionRule | None, on: date) -> str:
+    """Say what is to be done by when. The note of a returned record has the day for its correction."""
+    duty = detail.duty
+    if detail.outcome is Outcome.WAITING:
+        return detail.news
+    if detail.mends or detail.outcome is Outcome.DOUBTED:
+        return ""
+    if detail.outcome is Outcome.FALSE:
+        return gettext("Make up for it, and then record it.")
+    if duty.standard_id is None or detail.awaited:
+        if detail.state == "overdue":
+            return gettext("It was to be done by {day}.").format(day=_write(duty.due_on))
+        return gettext("Do it by {day}.").format(day=_write(_find_next_day(detail, on)))
+    if detail.state == "ahead":
+        sentence = gettext("Do it between {first} and {last}.")
+        return sentence.format(first=_write(duty.starts_on), last=_write(duty.due_on))
+    if detail.state == "overdue":
+        return _describe_overdue(detail, on)
+    if rule is not None and rule.asks == "roll":
+        sentence = pgettext("gathering", "Hold it by {day}, and record it by {deadline}.")
+    else:
+        sentence = gettext("Do it by {day}, and record it by {deadline}.")
+    return sentence.format(day=_write(_find_next_day(detail, on)), deadline=_write(detail.recording_deadline))
+
+
+def _describe_overdue(detail: DutyDetail, on: date) -> str:
+    if on <= detail.recording_deadline:
+        sentence = gettext("If it was done, record it by {day}. If not, make up for it soon.")
+        return sentence.format(day=_write(detail.recording_deadline))
+    return gettext("You can still make up for it and record it until {day}.").format(day=_write(detail.duty.closes_on))
+
+
+def _find_next_day(detail: DutyDetail, on: date) -> date:
+    """Return the due day, and once that has passed the last day of grace."""
+    duty = detail.duty
+    return duty.due_on if on <= duty.due_on else duty.last_day
+
+
+def _write(day: date) -> str:
+    return format_day(day, "short")
