@@ -64,6 +64,8 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     listing = Listing(_("Duties"), table, "duties/ledger/duties.html", former_address="/ledger/")
     if request.GET.get("format") not in FILE_FORMATS:
         listing = _add_counts(request, replace(listing, cached=is_long), chosen, path)
+    if head.is_own:
+        listing = replace(listing, chips=())  # Their numbers would differ from the one on the home page.
     context = {"head": head, "asked": chosen, "days": days, "rules": rules, "locked_on": locked_on}
     context |= {"describe": partial(describe_duty, has_note=False), "record_of": find_record_id}
     context["last_day"] = chosen.find_last_day(days, request.on)

@@ -20,6 +20,7 @@ from taizhang.web.duties.lists import ALL, DECISION, DUTIES
 from taizhang.web.orgs.context import has_permission_over, may_act_on
 from taizhang.web.records.lists import RECORDS
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, tree_day
+from taizhang.web.ui.readers import is_branch_reader
 from taizhang.web.ui.templating import query_of
 
 VIEW = Permission.RECORDS_VIEW
@@ -49,6 +50,11 @@ class Head:
         """Whether the user can choose among several organisations."""
         parts = {grant.part for grant in policy.held(self.request.account, self.request.today)}
         return len(parts) > 1 or any(part.reach is not Reach.OWN for part in parts)
+
+    @property
+    def is_own(self) -> bool:
+        """Whether a branch reads its own ledger, which then states no rate and counts no open duties."""
+        return self.place is not None and is_branch_reader(self.request, self.place.organization_id, self.place.kind)
 
     def list_tabs(self, view: str, period: Period | None, institution: str) -> list[dict[str, object]]:
         """List the three views, each for the same period and requirement."""

@@ -12,6 +12,7 @@ import pytest
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import move_organization
+from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.duties.ledger.grid import grid
 from taizhang.web.duties.ledger.grid.cells import describe_cell
@@ -100,12 +101,21 @@ def test_an_address_that_names_no_table_is_refused(signed_in):
         assert office.get(f"/ledger/?{query}").status_code in (400, 422), query
 
 
-def test_the_ledger_of_a_branch_is_the_grid_of_its_home_page(office, cast):
+def test_a_branch_gets_its_year_its_points_and_no_second_verdict(office, cast):
     secretary = browser_of(cast.secretary)
     page = secretary.get("/ledger/?month=5").text
-    squares = re.compile(r'tz-square-([\w-]+)" style="--months: (\d+)"[^>]*>([^<]*)')
-    assert squares.findall(page) == squares.findall(secretary.get("/").text)
-    assert {("owed", "1", "缺"), ("done", "1", "16"), ("later", "3", "12月31日前")} <= set(squares.findall(page))
+    squares = re.findall(r'tz-square-([\w-]+)" style="--months: (\d+)"[^>]*>([^<]*)', page)
+    assert {("owed", "1", "逾"), ("done", "1", "✓"), ("later", "3", "12月31日前")} <= set(squares)
+    assert {len(text) for _mark, months, text in squares if months == "1"} == {0, 1}
+    points = organization_balance(cast.first.pk, 2018).total
+    assert f'href="/points/?organization=HJ1">2018年积分{points}分<' in page
+    assert 'href="/scores/?organization=HJ1"' in page
+
+    # Only its office gets the rate and the numbers of duties in each state.
+    for query, part in (("", 'class="tz-sum"'), ("&view=duties&period=2018", "state=overdue")):
+        pages = [client.get(f"/ledger/?organization=HJ1{query}").text for client in (office, secretary)]
+        assert [part in text for text in pages] == [True, False]
+
     assert "tz-grid-table" not in page
     address = unescape(re.search(r'href="(\?[^"]*format=xlsx[^"]*)"', page)[1])
     rows = openpyxl.load_workbook(BytesIO(secretary.get(f"/ledger/{address}").getvalue())).active.values

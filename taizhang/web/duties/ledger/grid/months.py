@@ -1,7 +1,7 @@
 """The year of one organisation: a row for each requirement, with a cell as long as the period of each duty."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import cache, partial
@@ -11,6 +11,7 @@ from uuid import UUID
 from django.db.models import QuerySet
 from django.utils.http import urlencode
 from django.utils.translation import gettext, pgettext_lazy
+from django_stubs_ext import StrOrPromise
 
 from taizhang.core.statements import Statement, prepare_all
 from taizhang.domain.duties.models import Duty, DutyQuerySet
@@ -20,28 +21,33 @@ from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import short_names
+from taizhang.web.duties.labels import STATE_LABELS, short_names
 from taizhang.web.duties.ledger.grid.grid import name_month
-from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, EMPTY, MARKS, MEANINGS, MET, SIGNS, Mark, list_key
+from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, EMPTY, MARKS, MEANINGS, MET, Mark
 from taizhang.web.duties.ledger.states import select_of_fulfilment
+from taizhang.web.duties.next_step import TO_COMPLETE
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 DECEMBER = 12
 SHORTEST_MONTH = timedelta(days=27)  # from its first day to its last
 QUARTER = 3  # months; a shorter cell has no room for a whole date
-SQUARE_SIGNS = {  # A month's square has room for two Chinese characters, but not for an English word.
-    **SIGNS,
-    Mark.MADE_UP: pgettext_lazy("sign in a square", "M"),
-    Mark.ENTERED_LATE: pgettext_lazy("sign in a square", "L"),
-    Mark.EXCUSED: pgettext_lazy("sign in a square", "X"),
-    Mark.DOUBTED: pgettext_lazy("sign in a square", "?"),
-    Mark.FALSE: pgettext_lazy("sign in a square", "F"),
-    Mark.WAIVER_PENDING: pgettext_lazy("sign in a square", "P"),
-    Mark.WAITING: pgettext_lazy("sign in a square", "…"),
-    Mark.OWED: pgettext_lazy("sign in a square", "!"),
-    Mark.EXPLAINED: pgettext_lazy("sign in a square", "E"),
-    Mark.WAIVED: pgettext_lazy("sign in a square", "W"),
+LATE = pgettext_lazy("sign in a square", "L"), pgettext_lazy("meaning of a sign", "done, but late")
+DONE = "✓", pgettext_lazy("meaning of a sign", "done")
+# The sign of each mark and its meaning. On a phone a month has room for one character.
+SQUARE_SIGNS: Mapping[Mark, tuple[StrOrPromise, StrOrPromise]] = {
+    Mark.DONE: DONE,
+    Mark.EXCUSED: DONE,
+    Mark.MADE_UP: LATE,
+    Mark.ENTERED_LATE: LATE,
+    Mark.WAITING: (pgettext_lazy("sign in a square", "…"), MEANINGS[Mark.WAITING]),
+    Mark.OPEN: (pgettext_lazy("sign in a square", "○"), STATE_LABELS["open"]),
+    Mark.OWED: (pgettext_lazy("sign in a square", "!"), STATE_LABELS["overdue"]),
+    Mark.DOUBTED: (pgettext_lazy("sign in a square", "?"), TO_COMPLETE),
+    Mark.FALSE: (pgettext_lazy("sign in a square", "F"), MEANINGS[Mark.FALSE]),
+    Mark.EXPLAINED: (pgettext_lazy("sign in a square", "E"), MEANINGS[Mark.EXPLAINED]),
+    Mark.WAIVER_PENDING: (pgettext_lazy("sign in a square", "P"), MEANINGS[Mark.WAIVER_PENDING]),
+    Mark.WAIVED: (pgettext_lazy("sign in a square", "W"), MEANINGS[Mark.WAIVED]),
 }
 
 
@@ -163,9 +169,13 @@ def _list_lines(
 
 
 def _build_key(lines: Sequence[YearLine]) -> list[tuple[Mark, str, str]]:
-    done = Mark.DONE, str(SIGNS[Mark.DONE]), gettext("Met on time; a number is the day")
-    marks = list_key({cell.mark for line in lines for cell in line.cells})
-    return [done if mark is Mark.DONE else (mark, str(SQUARE_SIGNS[mark]), meaning) for mark, meaning in marks]
+    """List each sign that occurs once, although several marks may share it."""
+    shown = {cell.mark for line in lines for cell in line.cells}
+    key: dict[str, tuple[Mark, str, str]] = {}
+    for mark, (sign, meaning) in SQUARE_SIGNS.items():
+        if mark in shown:
+            key.setdefault(str(sign), (mark, str(sign), str(meaning)))
+    return list(key.values())
 
 
 def _link(query: str, cell: Cell) -> Square:
@@ -174,18 +184,16 @@ def _link(query: str, cell: Cell) -> Square:
 
 
 def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
-    """Show the day of what was met on time, and else the sign, with the day where there is room."""
+    """Show the sign, and the day where there is room."""
     months = last - first + 1
     detail = format_day(day, "short") if day else ""
     if day and mark not in MET:
         detail = gettext("by {day}").format(day=detail)
     words = f"{'–'.join(map(name_month, sorted({first, last})))} {MEANINGS[mark]} {detail}".strip()
-    sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark])
-    if months < QUARTER and mark is Mark.DONE and day and first == day.month == last:
-        return Square(mark, months, str(day.day), "", words)
+    sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark][0])
     if months < QUARTER or not day:
         return Square(mark, months, sign, "", words)
-    if mark is Mark.DONE or not sign:
+    if not sign:
         return Square(mark, months, detail, "", words)
     return Square(mark, months, sign, f" {detail}", words)
 

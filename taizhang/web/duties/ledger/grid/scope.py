@@ -117,7 +117,7 @@ class GridScope:
 
     @property
     def is_branch(self) -> bool:
-        """Whether it is of a single branch, whose page shows the year as its home page does."""
+        """Whether it is of a single branch, whose page has a row of months for each requirement."""
         return self.place is not None and self.place.kind in BRANCHES and self.branches <= 1
 
     @property

@@ -14,6 +14,7 @@ from taizhang.web.duties.ledger.grid.months import build_year_of
 from taizhang.web.duties.ledger.grid.scope import BY_REQUIREMENT, MONTHS, GridFilter
 from taizhang.web.duties.ledger.grid.summary import summarize
 from taizhang.web.duties.ledger.head import GRID, Head
+from taizhang.web.duties.ledger.results import list_results
 from taizhang.web.duties.lists import ALL
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
@@ -43,6 +44,7 @@ def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
     context = {"head": head, "grid": grid, "signs": SIGNS, "locked_on": locked_on, "asked_period": asked_period}
     sources = find_own_subtree(request.account, request.today)
     context |= cached_for_user(request, ("grid", grid.filter), partial(_lay_out, grid), sources)
+    context["results"] = list_results(request, head.place, grid.year) if head.place and head.is_own else []
     context["months"] = {month: name_month(month) for month in MONTHS}
     context["file_url"] = partial(grid.filter.query_string, view=GRID, **_name_rows(grid))
     return render_page(request, "duties/ledger/grid.html", context)
