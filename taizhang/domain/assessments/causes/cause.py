@@ -31,6 +31,14 @@ VETO = "veto"
 CORRECTION = "correction"
 SHARE = "share"
 FEW_POINTS = "few_points"  # under a scheme in which points only grow
+# A branch is told who acts next on each unmet duty of a live score. These codes are states of the ledger's list too.
+OPEN = "open"
+SUBMITTED = "submitted"
+EXPLAINED = "explained"
+OVERDUE = "overdue"
+NOTED = "noted"
+STATES = (OPEN, SUBMITTED, EXPLAINED, OVERDUE, NOTED)
+UNDECIDED = (OPEN, SUBMITTED, EXPLAINED, Outcome.WAIVER_PENDING)  # These have lost nothing yet.
 # How each kind or code is told of one organisation, and then without numbers, of several.
 WORDS: dict[str, tuple[str, ...]] = {
     Outcome.UNRECORDED: (N_("{count} without a record"), N_("unrecorded duties")),
@@ -40,6 +48,11 @@ WORDS: dict[str, tuple[str, ...]] = {
     Outcome.WAIVER_PENDING: (N_("{count} with an unconfirmed waiver"), N_("unconfirmed waivers")),
     Outcome.ENTERED_LATE: (N_("{count} entered after the deadline"), N_("entries after the deadline")),
     Outcome.MADE_UP: (N_("{count} held after the grace period"), N_("gatherings after the grace period")),
+    OPEN: (N_("duties still to do"),),
+    SUBMITTED: (N_("records that the office is to review"),),
+    EXPLAINED: (N_("explanations that the office is to answer"),),
+    OVERDUE: (N_("duties that are overdue"),),
+    NOTED: (N_("duties that were not done"),),
     UNMET: (N_("{count} not counted as met"), N_("duties that do not count as met")),
     LATE: (N_("{count} held or recorded too late"), N_("duties held or recorded too late")),
     ABSENCES: (N_("an attendance of {rate}"), N_("absences from gatherings")),

@@ -7,7 +7,8 @@ from fractions import Fraction
 
 from django.db.models import Case, Value, When
 
-from taizhang.domain.assessments.causes.cause import LATE, UNMET, CostlyDuty
+from taizhang.domain.assessments.causes.cause import EXPLAINED, LATE, NOTED, OPEN, OVERDUE, SUBMITTED, UNMET, CostlyDuty
+from taizhang.domain.duties.explanations import explained, handed_in, past_last_day, unanswered
 from taizhang.domain.duties.measures import find_counted_duties
 from taizhang.domain.duties.models import due_or_met
 from taizhang.domain.duties.outcomes import MET_OUTCOMES, Outcome, earns_credit, earns_full_credit, select_outcome
@@ -23,17 +24,23 @@ Candidates = Sequence[tuple[str, CostlyDuty]]  # with their outcomes
 DutyIndex = Mapping[tuple[str, str, Period], Candidates]  # by the label of an organisation, a measure and a month
 
 
-def load_costly_duties(path: str, period: Period, on: date) -> DutyIndex:
-    """Load the duties at or below a path that did not earn full credit on a day; one query."""
+def load_costly_duties(path: str, period: Period, on: date, by_state: bool = False) -> DutyIndex:
+    """Load the duties at or below a path that did not earn full credit on a day; one query.
+
+    With `by_state`, one that is unrecorded or awaits review has one of the `STATES` in place of its outcome.
+    """
     duties = find_counted_duties(path, period, on=on).filter(due_or_met(on))
     credit = Case(When(earns_full_credit(on), then=Value(2)), When(earns_credit(on), then=Value(1)), default=Value(0))
     rows = duties.annotate(credit=credit).filter(credit__lt=2)
     index = defaultdict[tuple[str, str, Period], list[tuple[str, CostlyDuty]]](list)
     names = ("standard__name_zh", "standard__name_en")
-    columns = rows.values_list("pk", "institution", "due_on", "org_path", "credit", select_outcome(on), *names)
-    for key, institution, due_on, place, has_credit, outcome, zh, en in columns:
+    states = _select_state(on) if by_state else Value("")
+    columns = rows.values_list("pk", "institution", "due_on", "org_path", "credit", select_outcome(on), states, *names)
+    for key, institution, due_on, place, has_credit, outcome, state, zh, en in columns:
         duty = CostlyDuty(key, institution, Period.containing(due_on, Kind.MONTH), Label(zh, en))
         kind = UNMET if outcome in MET_OUTCOMES and not has_credit else outcome
+        if by_state and outcome in (Outcome.UNRECORDED, Outcome.WAITING):
+            kind = state
         readers = [(place, OWN_DUTIES), (place, f"duty:{institution}")]
         for reader, measure in (*readers, *((above, DUTIES_BELOW) for above in trees.above(place))):
             index[trees.label(reader), measure, duty.month].append((kind, duty))
@@ -58,6 +65,16 @@ def divide_by_duty(
             weighted += [(kind, duty, weight) for kind, duty in named if weight]
     total = sum(weight for _kind, _duty, weight in weighted)
     return [(kind, duty, Fraction(weight, total)) for kind, duty, weight in weighted]
+
+
+def _select_state(on: date) -> Case:
+    return Case(
+        When(handed_in(on), then=Value(SUBMITTED)),
+        When(unanswered(on), then=Value(EXPLAINED)),
+        When(explained(on), then=Value(NOTED)),
+        When(past_last_day(on), then=Value(OVERDUE)),
+        default=Value(OPEN),
+    )
 
 
 def _count_missing(facts: Facts, measure: str, month: Period) -> int:

@@ -31,16 +31,21 @@ from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES, REVIEWING, 
 RATES = {"attendance": kinds.ABSENCES, REVIEWING: kinds.SLOW_REVIEWS, "mark": kinds.LOW_RATE}
 
 
-def list_causes(place: Placement, score: OrganizationScore) -> list[Cause]:
-    """List the causes of one score: what limits its grade, and then the costliest first."""
-    key = ("causes", place.path, score.version.pk, score.period, score.on, score.result and score.result.pk)
-    return cached_as(key, lambda: CauseFinder(place.path, [place.organization_id]).find(place.path, score))
+def list_causes(place: Placement, score: OrganizationScore, *, by_state: bool = False) -> list[Cause]:
+    """List the causes of one score: what limits its grade, and then the costliest first.
+
+    With `by_state`, the unmet duties of a live score are divided by who acts next, as the home page divides them.
+    """
+    key = ("causes", place.path, score.version.pk, score.period, score.on, score.result and score.result.pk, by_state)
+    finder = CauseFinder(place.path, [place.organization_id], by_state=by_state)
+    return cached_as(key, partial(finder.find, place.path, score))
 
 
 class CauseFinder:
     """Finds the causes of some organisations at or below a path, with the same few queries for one as for all."""
 
-    def __init__(self, path: str, keys: Collection[UUID]) -> None:
+    def __init__(self, path: str, keys: Collection[UUID], *, by_state: bool = False) -> None:
+        self._by_state = by_state
         self._load_duties = cache(partial(load_costly_duties, path))
         self._load_published = cache(partial(_load_published, keys))
         self._load_days = cache(partial(_load_known_days, keys))
@@ -81,7 +86,8 @@ class CauseFinder:
             measure = leaf.node.measures[0] if isinstance(leaf.node, Leaf) else ""
             shares = []
             if measure.startswith(("duty:", DUTIES_BELOW)):
-                shares = divide_by_duty(leaf, measure, score.facts, self._load_duties(score.period, on), label)
+                index = self._load_duties(score.period, on, self._by_state and score.live)
+                shares = divide_by_duty(leaf, measure, score.facts, index, label)
             whose = DUTIES_BELOW if measure.startswith(DUTIES_BELOW) else OWN_DUTIES
             for kind, duty, share in shares:
                 duties[Cause(kind, score.period, on, measure=whose)].append((duty, lost * share))

@@ -9,7 +9,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.assessments.causes.cause import CORRECTION, Cause
+from taizhang.domain.assessments.causes.cause import CORRECTION, STATES, UNDECIDED, Cause
 from taizhang.domain.assessments.causes.finding import list_causes
 from taizhang.domain.assessments.scores import OrganizationScore
 from taizhang.domain.duties.outcomes import OUTCOME_LABELS
@@ -34,21 +34,29 @@ class CauseLine(NamedTuple):
     url: str
     note: str
     lost: str
+    is_undecided: bool = False  # Its points are not lost yet.
 
 
-def describe_causes(place: Placement, score: OrganizationScore, today: date, *, has_links: bool) -> list[CauseLine]:
-    """Describe the causes of a score in their order, with amounts that are rounded so that they add up."""
-    causes = list_causes(place, score)
+def describe_causes(
+    place: Placement, score: OrganizationScore, today: date, *, has_links: bool, is_interim: bool = False
+) -> list[CauseLine]:
+    """Describe the causes of a score in their order, with amounts that are rounded so that they add up.
+
+    An interim score is a live one that its branch reads. What is still in time or waits for an office is no loss there.
+    """
+    causes = list_causes(place, score, by_state=is_interim)
     amounts = [rounded(cause.lost) for cause in causes]
-    return [
-        CauseLine(
-            capfirst(cause.text),
-            _link(cause, place.organization.code, score, today) if has_links else "",
-            _describe_duties(cause, score) if cause.duties else "",
-            labels.format_difference(-lost) if lost else "",
-        )
-        for cause, lost in zip(causes, round_to_total(amounts, sum(amounts)), strict=True)
-    ]
+    lines = []
+    for cause, lost in zip(causes, round_to_total(amounts, sum(amounts)), strict=True):
+        is_undecided = is_interim and cause.kind in UNDECIDED and cause.on == score.on
+        if is_undecided:
+            amount = gettext("{points} undecided").format(points=labels.mark(lost))
+        else:
+            amount = labels.format_difference(-lost)
+        url = _link(cause, place.organization.code, score, today) if has_links else ""
+        note = _describe_duties(cause, score) if cause.duties else ""
+        lines.append(CauseLine(capfirst(cause.text), url, note, amount if lost else "", is_undecided))
+    return lines
 
 
 def _describe_duties(cause: Cause, score: OrganizationScore) -> str:
@@ -76,6 +84,7 @@ def _link(cause: Cause, code: str, score: OrganizationScore, today: date) -> str
         "organization": code,
         "period": str(cause.period),
         "outcome": cause.kind if cause.kind in OUTCOME_LABELS else "",
+        "state": cause.kind if cause.kind in STATES else "",
         "institution": "" if is_below or "" in institutions else EITHER.join(sorted(institutions)),
         "below" if is_below else "own": "1",
         "counted": DAY,

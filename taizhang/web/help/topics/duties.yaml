@@ -4,19 +4,19 @@
   posts: [secretary, recorder, leader]
   question: {zh: "任务如何产生？依据是什么？", en: "Where do duties come from, and why do I have to do them?"}
   answer:
-    zh: 任务根据制度清单和党组织的类别、是否设有支委会和党小组等情况自动生成。打开任务可查看条款、期限和依据。
-    en: "They are calculated automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see its clause, dates and basis. No one adds them at short notice."
+    zh: 任务根据制度清单和党组织的类别、是否设有支委会和党小组等情况自动生成。打开任务可查看应办事项、最近的期限和依据。
+    en: "They are calculated automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see what is to be done, by when, and on which basis. No one adds them at short notice."
   steps:
-    - {zh: "到期后设有宽限期，宽限期内完成的不算逾期，记为“补开”。", en: "After the due date there is a grace period. A duty completed within it is not overdue, and is shown as made up for."}
-    - {zh: "逾期且无法补办的，点击“{Give an explanation}”填写原因，多个月份可一并说明；由上级决定免办、记为未开展或要求补办。", en: "If it is too late to make up for a duty, press “{Give an explanation}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}
+    - {zh: "到期后一般还有几天宽限，任务页面随之显示新的期限；在此期间完成的不算逾期，记为“补开”。", en: "Most duties have a few days of grace after their due day, and their page then shows the last of these. A duty completed by then is not overdue, and is shown as made up for."}
+    - {zh: "已逾期的，可在任务页面点击“{If it cannot be made up for, give an explanation}”填写原因，多个月份可一并说明；由上级决定免办、记为未开展或要求补办。", en: "On the page of an overdue duty, press “{If it cannot be made up for, give an explanation}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}
 
 - code: not-applicable
   pages: [/duties/not-applicable/, /ledger/not-applicable/]
   posts: [secretary]
   question: {zh: "未设支委会的支部是否会被扣分？", en: "Our branch has no committee. Will we lose points?"}
   answer:
-    zh: "不扣分。不适用的制度不计入应完成总数，详见首页的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先更正名册。"
-    en: "No. Requirements that do not apply are not counted in the total. See “{Requirements that do not apply, and why}” on the home page. If the register is wrong, correct it first."
+    zh: "不扣分。不适用的制度不计入应完成总数，详见[/ledger/]下方的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先更正名册。"
+    en: "No. Requirements that do not apply are not counted in the total. See “{Requirements that do not apply, and why}” at the foot of [/ledger/]. If the register is wrong, correct it first."
 
 - code: light
   pages: []
@@ -60,6 +60,7 @@
     zh: "[/ledger/]按党组织和月份列出完成情况，点击格子可查看任务和记录；可切换时段和制度。"
     en: "[/ledger/] shows how far each organisation is in each month, for the period and the requirement that you choose. A cell opens its duties and their records."
   steps:
+    - {zh: "支部的台账每项制度一行，每格一个字，含义见表下说明；上方可查看积分和考核得分。", en: "A branch's ledger has a row for each requirement, with one sign in each cell and a key below. Its points and its score are above."}
     - {zh: "“{Duties}”和“{Records}”可按时间、制度和状态筛选，并可导出、打印；分享网址时，筛选条件一并保留。", en: "“{Duties}” and “{Records}” can be filtered, exported and printed. A shared address keeps the filters."}
     - {zh: "工作手册在页面上方下载；“{More}”中有纸质记录表和各类统计。", en: "Work books are at the top. “{More}” leads to the paper sheets and the statistics."}
     - {zh: "查看历史情况时，先在党组织的页面选择“{As of}”日期并点击“{Show}”，再点击该页的“{Ledger}”。", en: "For a past day, set “{As of}” on the organisation's page, and press “{Show}” and “{Ledger}”."}
@@ -96,7 +97,7 @@
     zh: "在[/scores/]选择考核期，页面显示当前环节及应办事项；点击下级名称可查看其得分和失分原因。在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
     en: "Choose the period in [/scores/], which shows its present step. A name in the list opens that organisation's score with its causes. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
   steps:
-    - {zh: "“{What would change the grade}”列出完成后可提升等次的事项及其分值。", en: "“{What would change the grade}” lists what you can still do to reach a higher grade, and how many points each item would bring."}
+    - {zh: "汇总前不向支部显示等次，待办和待审核的任务列为“{Not counted yet}”。上级可在“{What would change the grade}”中查看可提升等次的事项。", en: "A branch sees no grade before the period is closed, and what is still to do or awaits review is “{Not counted yet}”. Its office also sees “{What would change the grade}”."}
     - {zh: "公示期内可点击“{Object}”，写明异议事项和理由，由未参与相关评分的人员书面答复。", en: "During the preview, press “{Object}” and say which part is wrong and why. Someone who gave none of these marks will answer in writing."}
     - {zh: "再次公示时计入成立的异议和按时报送的记录，并列出变动；公布后可查看结果运用情况。", en: "A second preview takes in upheld objections and records that were submitted in time, and lists the changes. After publication, you can see what the results are used for."}
     - {zh: "不按得分排名。依据文件开启排名的，也仅在同类党组织达到规定数量时显示位次。", en: "Organisations are not listed by score or ranked. Ranking can be switched on only if there is a documented basis. Even then, a rank is shown only within the same category, and only if it has enough organisations."}

@@ -7,7 +7,7 @@ from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.models import SchemeVersion
 from tests.support.factories.assessments import mark
 from tests.support.factories.schemes import content
-from tests.support.scenarios.district import MOMENT, browser_of
+from tests.support.scenarios.district import MOMENT
 from tests.web.assessments.schemes.drafting import at, here, read
 
 pytestmark = pytest.mark.django_db
@@ -24,9 +24,9 @@ def test_a_total_of_110_is_typed_tried_out_published_and_shown(town, officer):
         mark(town.first, period="2018", measure=measure, numerator=numerator, denominator=denominator, at=MOMENT)
     assert "106.76" in read(officer, here(draft, "what-if/"))  # 33 ÷ 34 × 110
     assert officer.post(here(draft, "publication/"), {"valid_from": "2018-01-01"}).status_code == 303
-    page = read(browser_of(town.secretary), "/scores/?kind=year")
+    page = read(officer, "/scores/?kind=year&organization=HJ1")
     assert "<b>106.76</b>" in page
-    detail = read(browser_of(town.secretary), reverse("scores:tree", args=["HJ1", "2018"]))
+    detail = read(officer, reverse("scores:tree", args=["HJ1", "2018"]))
     assert all(text in detail for text in ("得分106.76，达到", "分数线（105分）", "计6.47分", "计100.29分"))
     assert "÷" not in detail
 

@@ -106,7 +106,7 @@ def test_a_correction_is_a_cause_and_leaves_those_of_other_results_as_they_were(
 
 def test_a_running_year_opens_the_duties_behind_each_cause_and_says_what_would_be_lost(cast, published):
     owed = len(list_duties(cast.first))
-    browser = browser_of(cast.secretary)
+    browser = browser_of(cast.street_officer)
     page = browser.get("/scores/HJ1/2018/").text
     causes = find_causes(page)
     assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核确认"]

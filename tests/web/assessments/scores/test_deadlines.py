@@ -120,15 +120,15 @@ def test_a_score_names_the_duties_that_await_review_until_they_are_approved(sche
     activity = record(schemed, 1)
     secretary = browser_of(schemed.secretary)
     note = ">1项到期任务已登记、待审核"
-    assert ">待审核1项" in secretary.get("/scores/").text
+    assert ">待上级审核的记录" in secretary.get("/scores/").text
     assert note in browser_of(schemed.street_officer).get("/scores/?view=below").text
-    assert ">待审核1项" not in browser_of(schemed.other_secretary).get("/scores/").text
+    assert ">待上级审核的记录" not in browser_of(schemed.other_secretary).get("/scores/").text
     close(schemed)
     closed = secretary.get("/scores/HJ1/2018-M04/").text
     assert note in closed
     assert "institution=L05&amp;counted=day&amp;on=2018-05-02" in closed  # The rows open as they were known then.
     approve(schemed, activity, 3)
-    assert ">待审核1项" not in secretary.get("/scores/").text
+    assert ">待上级审核的记录" not in secretary.get("/scores/").text
 
 
 def test_every_kind_but_the_branches_is_judged_as_a_committee():

@@ -19,18 +19,18 @@ TODAY = date(2018, 5, 31)
 
 
 @pytest.fixture
-def secretary(schemed):
-    return browser_of(schemed.secretary)
+def office(schemed):
+    return browser_of(schemed.street_officer)
 
 
-def test_the_ways_of_a_quarter_count_the_coming_month_once_whether_it_is_issued_or_not(secretary):
-    page = read(secretary, "/scores/ways/?organization=HJ1")
+def test_the_ways_of_a_quarter_count_the_coming_month_once_whether_it_is_issued_or_not(office):
+    page = read(office, "/scores/ways/?organization=HJ1")
     best, worst = re.findall(r"期末得分为([\d.]+)分", page)
     start, reached = re.search(r"在([\d.]+)分的基础上，.*?得([\d.]+)分", page).groups()
     assert float(worst) == float(start) < float(reached) <= float(best)
 
     issue_duties(period=Period.parse("2018-M06"), on=TODAY, by=duties.actor())
-    assert re.findall(r"期末得分为([\d.]+)分", read(secretary, "/scores/ways/?organization=HJ1")) == [best, worst]
+    assert re.findall(r"期末得分为([\d.]+)分", read(office, "/scores/ways/?organization=HJ1")) == [best, worst]
 
 
 def test_an_office_without_a_mark_reads_that_nothing_lifts_it(schemed):
@@ -43,13 +43,12 @@ def test_a_committee_is_lifted_by_the_duties_of_its_branches(schemed):
     assert "下级党组织完成剩余任务后" in page
 
 
-def test_a_visit_that_was_marked_is_no_longer_open_and_is_named_as_given(secretary, schemed):
+def test_a_visit_that_was_marked_is_no_longer_open_and_is_named_as_given(office, schemed):
     address = "/scores/ways/?organization=HJ1&kind=quarter"
-    assert "由督查人员评定" in read(secretary, address)
+    assert "由督查人员评定" in read(office, address)
     given = {"organization": "HJ1", "measure": "mark:visit", "period": "2018-Q2", "numerator": "92"}
-    street = browser_of(schemed.street_officer)
-    street.post("/scores/marks/new/", {**given, "denominator": "100", "because": "现场查看"})
-    after = read(secretary, address)
+    office.post("/scores/marks/new/", {**given, "denominator": "100", "because": "现场查看"})
+    after = read(office, address)
     assert "由督查人员评定" not in after
     assert "已评定且不再变动的项目：实地督查 92.00。" in after
 

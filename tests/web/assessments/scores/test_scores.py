@@ -1,6 +1,7 @@
 """Scores: a sentence, a tree down to the rows, what lacks; each sees its own and what is below, nobody is ranked."""
 
 from datetime import date
+from urllib.parse import parse_qs
 
 import pytest
 from lxml import html
@@ -10,7 +11,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import joined
 from tests.support.factories.orgs import SEED
-from tests.support.scenarios.district import browser_of
+from tests.support.scenarios.district import browser_of, gathering
 from tests.web.assessments.scores.helpers import read
 
 pytestmark = pytest.mark.slow
@@ -21,13 +22,30 @@ def secretary(schemed):
     return browser_of(schemed.secretary)
 
 
-def test_a_branch_sees_its_own_live_score_and_no_other(secretary):
-    page = read(secretary, "/scores/")
-    assert "暂计" in page and "主要失分项" in page
-    assert "/scores/HJ1/2018-Q2/" in page
+def test_a_branch_sees_its_own_live_score_without_a_grade_and_no_other(secretary, schemed):
+    gathering(schemed, "L05")
+    office = browser_of(schemed.street_officer)
+    page = read(office, "/scores/?organization=HJ1")
+    assert "暂计" in page and "逐月得分" in page and "2018年1月" in page
     assert 'hx-get="/scores/ways/?organization=HJ1"' in page
+    mark, grade = (part.text_content().strip() for part in html.fromstring(page).find_class("tz-score-result")[0][:2])
+    assert grade == "差"
+    for address in ("/scores/", "/scores/HJ1/2018-Q2/", "/scores/ways/"):
+        main = html.fromstring(secretary.get(address, follow=True).text).find(".//main")
+        assert mark in main.text_content() and grade not in main.text_content()
+        assert not main.xpath(".//*[@hx-get]")
+
+    # What is still in time or awaits review is no loss, and each line opens its duties.
+    def read_states(part) -> set[str]:
+        return {parse_qs(link.get("href"))["state"][0] for link in part.find_class("tz-item-title")}
+
+    (undecided,) = main.find_class("tz-score-undecided")
+    assert read_states(undecided) == {"open", "submitted"}
+    assert "\u2212" not in undecided.text_content()
+    assert read_states(main.xpath(".//*[@aria-label='主要失分项']")[0]) == {"overdue"}
+    page = read(secretary, "/scores/")
+    assert "/scores/HJ1/2018-Q2/" in page
     assert "period=2018-H1" not in page  # No scheme judges half-years.
-    assert "逐月得分" in page and "2018年1月" in page
 
     assert secretary.get("/scores/HJ2/2018-Q2/").status_code == 404
     assert secretary.get("/scores/?organization=HJ2").status_code == 404
@@ -81,10 +99,10 @@ def compared(schemed):
 
 
 def test_a_live_score_fetches_how_its_group_lies_in_which_nobody_is_named(compared):
-    secretary = browser_of(compared.secretary)
-    part = read(secretary, "/scores/").split("与上期及同类比较")[1].split('hx-get="')[1].split('"')[0]
+    office = browser_of(compared.street_officer)
+    part = read(office, "/scores/?organization=HJ1").split("与上期及同类比较")[1].split('hx-get="')[1].split('"')[0]
     assert part.startswith("/scores/group/?organization=HJ1&amp;period=2018-Q2")
-    told = read(secretary, part.replace("&amp;", "&"))
+    told = read(office, part.replace("&amp;", "&"))
     assert "同类党组织5个" in told
     assert "汇金二支部" not in told
 
@@ -94,8 +112,8 @@ def test_a_small_group_is_not_told_for_there_each_would_be_known(secretary):
     assert "暂不比较" in told and "中位数" not in told
 
 
-def test_a_live_score_opens_its_rows_and_stands_beside_the_period_before(secretary):
-    page = read(secretary, "/scores/HJ1/2018-M05/")
+def test_a_live_score_opens_its_rows_and_stands_beside_the_period_before(schemed):
+    page = read(browser_of(schemed.street_officer), "/scores/HJ1/2018-M05/")
     assert "2018年4月：" in page.split("与上期及同类比较")[1]
     for view in ("duties", "records"):
         assert f"/ledger/?view={view}&amp;organization=HJ1&amp;period=2018-M05&amp;institution=L05" in page

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -30,12 +30,14 @@ from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OPEN_FINDINGS, REVIEWIN
 from taizhang.kernel.scoring.telling import way
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.lookups import VIEW
-from taizhang.web.assessments.scores.navigation import running_period
+from taizhang.web.assessments.scores.navigation import page_url, running_period
 from taizhang.web.assessments.scores.tree import evidence_links
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.readers import is_branch_reader
+from taizhang.web.ui.templating import keep_day
 
 ATTENDANCE = "attendance"
 KEY_TASKS = "mark:key_tasks"
@@ -209,10 +211,17 @@ class ImprovementPlan:
 
 @page(VIEW)
 def score_improvements(request: PageRequest) -> HttpResponse:
-    """Show what would change the grade of an organisation: a page, or part of one."""
+    """Show what would change the grade of an organisation: a page, or part of one.
+
+    A branch has no grade before the period is closed, and is led to its score instead.
+    """
     place = find_chosen_organization(request, VIEW)
     period = running_period(request.on, request.GET.get("kind", ""))
-    version = find_scheme_version(period, request.GET.get("scheme", ""))
+    scheme = request.GET.get("scheme", "")
+    if is_branch_reader(request, place.organization_id, place.kind):
+        url = page_url(organization=place.organization.code, period=period, scheme=scheme)
+        return HttpResponseRedirect(url + keep_day(request, "&"))
+    version = find_scheme_version(period, scheme)
     score = calculate_live_score(version, place, period, request.on) if version else None
     context: dict[str, Any] = {"place": place, "period": period, "words": labels, "ways": None, "stake": None}
     if score and score.score:

@@ -62,6 +62,7 @@ from taizhang.web.ui.pages import (
     page,
     render_page,
 )
+from taizhang.web.ui.readers import is_branch_reader
 from taizhang.web.ui.templating import change_query, keep_day
 
 LATEST_RESULTS = 6
@@ -86,7 +87,11 @@ def score_detail(request: PageRequest, code: str, period: str) -> HttpResponse:
 
 
 def score_context(request: PageRequest, place: Placement, found: OrganizationScore, score: Score) -> dict[str, Any]:
-    """Build the context of an existing score."""
+    """Build the context of an existing score.
+
+    A branch gets no grade, comparison or forecast before the period is closed. They would count as missed what is
+    still in time or awaits review, and so contradict its home page.
+    """
     result = found.result
     if found.live:
         score = include_expected_duties(score, place.organization_id, found.on)
@@ -94,35 +99,49 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
     has_links = has_permission_over(request, VIEW, place)
     teller = RowBuilder(place.organization.code, find_clauses(found.version), known_on, has_links)
     units = result.units if result else score.units
-    calculated = found.graded
-    grade = result.grade if result else calculated.grade if calculated else ""
+    is_interim = found.live and is_branch_reader(request, place.organization_id, place.kind)
+    context = {
+        "is_interim": is_interim,
+        "causes": describe_causes(place, found, request.today, has_links=has_links, is_interim=is_interim),
+        "has_bonus": any(leaf.effect is Effect.BONUS and leaf.units for leaf in list_leaves(score)),
+        "row": teller.row(score),
+        "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
+        "units": units,
+        "scheme_title": scheme_title(found.version),
+    }
+    if is_interim:
+        return context
     is_open = has_links and (result is None or result.assessment.stage not in (Stage.PUBLISHED, Stage.LOCKED))
     is_among_causes = found.live and place.kind in BRANCHES
     day = found.on if found.live else request.on
     return {
+        **context,
         "unreviewed": describe_unreviewed(place, found.period, found.scheme, day)
         if is_open and not is_among_causes
         else None,
-        "causes": describe_causes(place, found, request.today, has_links=has_links),
-        "has_bonus": any(leaf.effect is Effect.BONUS and leaf.units for leaf in list_leaves(score)),
         "ways": _link_ways(request, place, found) if has_links and found.live else "",
-        "row": teller.row(score),
-        "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
-        "units": units,
         "overridden": result is not None and units != score.units,
+        "compared": compare_score(place, found, score),
+        "ranked": result is not None and may_rank(request),
+        **_grade_context(found, units),
+        **_result_context(request, place, found),
+    }
+
+
+def _grade_context(found: OrganizationScore, units: int | None) -> dict[str, Any]:
+    """Build the context of a grade: its name, its reason, and the distance to the next."""
+    calculated = found.graded
+    grade = found.result.grade if found.result else calculated.grade if calculated else ""
+    return {
         "grade": labels.grade_name(found.scheme, grade),
         "because": graded(found.scheme, units, calculated, active_language(), as_prose=True)
         if calculated and units is not None
         else "",
         "is_lowered": bool(calculated and (not grade or calculated.index != calculated.natural)),
         "bands": grade_lines(found.scheme, grade),
-        "compared": compare_score(place, found, score),
         "beyond": labels.next_band(found.scheme.bands, units)
         if calculated and grade and calculated.index == calculated.natural
         else None,
-        "scheme_title": scheme_title(found.version),
-        "ranked": result is not None and may_rank(request),
-        **_result_context(request, place, found),
     }
 
 
@@ -182,7 +201,7 @@ def describe_own_score(choice: Choice) -> dict[str, Any] | None:
     shown["results"] = _latest_results(request, place)
     shown["found"] = found
     shown["url"] = score_url(place.organization.code, found.period, found.version)
-    if request.on in found.period.span:
+    if request.on in found.period.span and not shown["is_interim"]:
         shown["chart"] = trend_chart(monthly_marks(place, found, request.on), pgettext("score", "Mark"))
     return shown
 
