@@ -32,6 +32,7 @@
 -- Migration: assignments.0001_initial a95df2db432c
 -- Migration: assignments.0002_key_items_and_resolutions f8d96c26ab37
 -- Migration: assignments.0003_repeated_demands b164cb67ff2b
+-- Migration: assignments.0004_written_answers 943ad5ea22e6
 -- Migration: audit.0001_initial 79cb0e5b10a1
 -- Migration: audit.0001_squashed_0003_digests_of_rows d06d97e06c35
 -- Migration: audit.0002_auditsubject 3cd23aefe0f3
@@ -1179,6 +1180,7 @@ CREATE TABLE assignments_assignment (
     withdrawn_because character varying(400) NOT NULL,
     attachment_id uuid,
     organization_id uuid NOT NULL,
+    wants_words boolean DEFAULT false NOT NULL,
     CONSTRAINT assignments_assignment_seconds_each_check CHECK ((seconds_each >= 0)),
     CONSTRAINT only_a_requirement_watches_rows CHECK (((((origin)::text = 'requirement'::text) AND (NOT ((watch)::text = ''::text))) OR ((NOT ((origin)::text = 'requirement'::text)) AND ((watch)::text = ''::text))))
 );

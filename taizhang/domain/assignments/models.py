@@ -51,6 +51,7 @@ class Assignment(BaseModel):
     owner = models.CharField(max_length=60, blank=True)  # who sees to it, as the minutes name them
     attachment = models.ForeignKey(Evidence, models.PROTECT, null=True, related_name="assignments")
     wants_file = models.BooleanField(default=False)
+    wants_words = models.BooleanField(default=False, db_default=False)  # The page then asks for a written answer.
     watch = models.CharField(max_length=20, blank=True)  # of a demand: the code of its kind of rows
     seconds_each = models.PositiveIntegerField(default=0)  # what the burden meter counts for each organisation
     given_on = models.DateField()

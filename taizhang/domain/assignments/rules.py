@@ -18,6 +18,7 @@ from taizhang.kernel.ids import uuid7
 
 LONGEST_TIME = timedelta(days=366)
 ATTACHMENT_SECONDS = 120  # to open and read it
+WORDS_SECONDS = 60  # to write a short answer
 FILE_SECONDS = 600  # to prepare a file and send it
 FORM_DEMANDS = ("table", "often")  # of `prose.DEMANDS`: a circular is only warned of them, since it collects nothing
 TABLE_ENDINGS = (".xlsx", ".xls", ".et", ".csv")
@@ -33,6 +34,7 @@ class AssignmentEntry:
     due_on: Annotated[date, Day(N_("Deadline"))]
     wants_file: Annotated[bool, Flag(N_("A file must be sent in"))] = False
     basis: Annotated[str, Line(N_("Supporting document"), 200)] = ""
+    wants_words: Annotated[bool, Flag(N_("A written answer is wanted"))] = False
     id: UUID = field(default_factory=uuid7)
 
 
@@ -95,7 +97,8 @@ def require_below(office: Organization, organization_ids: Collection[UUID], on: 
     return places
 
 
-def estimate_seconds(text: str, *, has_attachment: bool, wants_file: bool) -> int:
+def estimate_seconds(text: str, *, has_attachment: bool, wants_words: bool, wants_file: bool) -> int:
     """Estimate what reading and answering an assignment takes one organisation."""
     reading = prose.reading_minutes(text) * 60 + (ATTACHMENT_SECONDS if has_attachment else 0)
-    return reading + (FILE_SECONDS if wants_file else 0)
+    answering = (WORDS_SECONDS if wants_words else 0) + (FILE_SECONDS if wants_file else 0)
+    return reading + answering

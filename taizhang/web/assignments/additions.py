@@ -11,7 +11,7 @@ from uuid import UUID
 from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery, TextField
 from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
@@ -132,6 +132,7 @@ class OwedAssignment:
     owner: str
     attachment_id: UUID | None
     wants_file: bool
+    wants_words: bool
     returned_because: str
     open_rows: int
     repeated: int | None  # by so many further documents
@@ -209,7 +210,7 @@ def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Add
 
 def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
     duties = Duty.objects.filter(organization=organization_id, recipient__isnull=False, closes_on__gte=today)
-    names = ("text", "origin", "owner", "attachment_id", "wants_file")
+    names = ("text", "origin", "owner", "attachment_id", "wants_file", "wants_words")
     return (
         duties.filter(~accounted_for(today), fulfilment=None, waiver=None)
         .order_by()
@@ -236,14 +237,16 @@ def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
 
 
 def _describe_owed(duties: list[OwedAssignment]) -> Iterator[ToDo]:
-    """Offer to answer in the list only where the line says everything."""
+    """Offer to close an assignment in the list only if it wants no answer and the line says everything."""
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
         line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
-        if duty.origin is Origin.DEMAND or duty.attachment_id or duty.returned_because or what != duty.text:
-            yield replace(line, action=gettext("View details"))
-        elif duty.wants_file:
+        if duty.wants_file:
             yield replace(line, action=gettext("Send the file"))
+        elif duty.wants_words:
+            yield replace(line, action=pgettext("assignment", "Reply"))
+        elif duty.origin is Origin.DEMAND or duty.attachment_id or duty.returned_because or what != duty.text:
+            yield replace(line, action=gettext("View details"))
         else:
             address = reverse("assignments:answer", args=[duty.pk])
             yield replace(line, action=gettext("Mark as done"), action_url=address, post={})

@@ -8,6 +8,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.domain.assignments.models import Assignment
 from taizhang.domain.assignments.rules import AssignmentEntry
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Kind
@@ -25,6 +26,10 @@ GROUPS |= {
     Kind.COMMUNITY: pgettext_lazy("group of recipients", "Communities"),
     Kind.BRANCH: pgettext_lazy("group of recipients", "Branches"),
 }
+WORDS = "words"
+FILE = "file"
+NOTHING = "nothing"
+ANSWERS = {WORDS: _("A written answer"), FILE: _("Send in a file"), NOTHING: _("No answer needed")}
 
 
 class AssignmentForm(EntryForm):
@@ -34,6 +39,9 @@ class AssignmentForm(EntryForm):
     id = forms.UUIDField(widget=forms.HiddenInput)
     organizations = forms.MultipleChoiceField(label=_("Who is to do it"))
     upload = forms.FileField(label=_("Attachment"), required=False)
+    answer = forms.ChoiceField(
+        label=_("How to answer"), choices=ANSWERS, initial=WORDS, required=False, widget=forms.RadioSelect
+    )
 
     def __init__(self, *args: Any, office: Organization, places: Sequence[Placement], **options: Any) -> None:
         super().__init__(*args, **options)
@@ -46,6 +54,15 @@ class AssignmentForm(EntryForm):
         """The organisations that are ticked."""
         codes = set(self["organizations"].value() or ())
         return [place for code, place in self.places.items() if code in codes]
+
+    @property
+    def wanted(self) -> dict[str, bool]:
+        """What the organisations must send, by the names of the entry's fields.
+
+        A request without the choice `answer` can still ask for a file with the checkbox `wants_file`.
+        """
+        answer = self["answer"].value()
+        return {"wants_words": answer == WORDS, "wants_file": answer == FILE or bool(self["wants_file"].value())}
 
     def list_choices(self) -> list[tuple[str, Placement, str, str]]:
         """List code, place, groups and the name of the one above for each organisation; those directly below first."""
@@ -69,9 +86,15 @@ class AssignmentForm(EntryForm):
     def entry(self) -> AssignmentEntry:
         """The assignment for the action."""
         keys = [place.organization_id for place in self.chosen]
-        return AssignmentEntry(
-            id=self.cleaned_data["id"], office=self.office, organization_ids=keys, **self.entry_values
-        )
+        values = self.entry_values | self.wanted
+        return AssignmentEntry(id=self.cleaned_data["id"], office=self.office, organization_ids=keys, **values)
+
+
+def name_answer(assignment: Assignment) -> str:
+    """Return the choice of `AssignmentForm.answer` that asks for what an assignment asked for."""
+    if assignment.wants_file:
+        return FILE
+    return WORDS if assignment.wants_words else NOTHING
 
 
 class ExtensionForm(forms.Form):

@@ -25,10 +25,12 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import assignment_page, read_lines
 from taizhang.web.assignments import lists, lookups
-from taizhang.web.assignments.forms import AdditionForm, AssignmentForm, ExtensionForm
+from taizhang.web.assignments.forms import AdditionForm, AssignmentForm, ExtensionForm, name_answer
 from taizhang.web.assignments.lookups import ANSWER, GIVE, VIEW
+from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.reminders import list_calls, write_assignment_reminder
 from taizhang.web.duties.views.closings import close_duty, reopen_duty
+from taizhang.web.duties.views.duties import render_duty
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.lookups import find_organization_in_reach
@@ -138,10 +140,19 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(ANSWER, methods=("POST",))
 def answer(request: PageRequest, key: UUID) -> HttpResponse:
-    """Answer for an organisation, from the page of its duty or from a list."""
+    """Answer for an organisation. The page of its duty is shown again if the answer in its form is refused."""
     duty = lookups.find_duty_to_answer(request, key)
-    close_duty(request, duty, undo=reverse("assignments:answer_withdrawal", args=[key]))
-    return redirect_back(request, reverse("duties:duty", args=[key]))
+    form = ClosingForm(duty, request)
+    undo = reverse("assignments:answer_withdrawal", args=[key])
+    address = reverse("duties:duty", args=[key])
+    if not form.is_from_page:
+        close_duty(request, duty, undo=undo)
+        return redirect_back(request, address)
+    if form.is_valid():
+        with catch_refusal(form):
+            close_duty(request, duty, undo=undo)
+            return see_other(address)
+    return render_duty(request, duty, form)
 
 
 @page(ANSWER, methods=("POST",))
@@ -181,7 +192,7 @@ def _copy_earlier(request: PageRequest) -> dict[str, Any]:
     for key in read_identifiers(request.GET.getlist("like")):
         earlier = lookups.find_own_assignment(request, key)
         codes = list(earlier.recipients.values_list("duty__organization__code", flat=True))
-        return {"text": earlier.text, "wants_file": earlier.wants_file, "organizations": codes}
+        return {"text": earlier.text, "answer": name_answer(earlier), "organizations": codes}
     return {}
 
 
@@ -189,8 +200,7 @@ def _estimate_cost(request: PageRequest, form: AssignmentForm, *, checks: bool =
     """Estimate from what has been entered so far. The script sends the name of the attachment, not the file."""
     name = request.POST.get("upload_name", "")
     has_attachment = bool(name or request.FILES)
-    wants_file = bool(form["wants_file"].value())
-    seconds = estimate_seconds(form["text"].value() or "", has_attachment=has_attachment, wants_file=wants_file)
+    seconds = estimate_seconds(form["text"].value() or "", has_attachment=has_attachment, **form.wanted)
     over = list_over_cap(form.chosen, seconds, request.today) if form.chosen else []
     over_ids = {cap.organization_id for cap in over}
     codes = [place.organization.code for place in form.chosen if place.organization_id in over_ids]

@@ -15,7 +15,7 @@ from taizhang.web.ui.pages import PageRequest
 
 
 class ClosingForm(forms.Form):
-    """When a duty was carried out, and what was done. An assignment needs neither, but may need a file."""
+    """When a duty was carried out, and what was done. An assignment needs only what its giver asked for."""
 
     done_on = DayField(label=_("Completed on"))
     words = forms.CharField(label=_("Action taken"), max_length=MAX_CLOSING_LENGTH)
@@ -25,8 +25,11 @@ class ClosingForm(forms.Form):
         is_sent = request.method == "POST"
         super().__init__(request.POST if is_sent else None, request.FILES or None, initial={"done_on": request.today})
         self.returned: Closing | None = None
+        # A button in a list and a program send no such mark, and may answer without words.
+        self.is_from_page = not is_sent or "from_page" in request.POST
         if recipient := getattr(duty, "recipient", None):
-            self.fields["done_on"].required = self.fields["words"].required = False
+            self.fields["done_on"].required = False
+            self.fields["words"].required = recipient.assignment.wants_words and self.is_from_page
             self.fields["upload"].required = recipient.assignment.wants_file
             self.returned = duty.closings.order_by("id").last() if recipient.returned_because else None
         if self.returned:

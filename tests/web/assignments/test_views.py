@@ -68,6 +68,34 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     assert office.get(f"{address}?format=xlsx").status_code == 200
 
 
+def test_an_assignment_asks_for_a_written_answer_unless_its_giver_wants_none(town):
+    office = browser_of(town.street_officer)
+    branch = browser_of(town.secretary)
+    form = office.get("/assignments/new/").text
+    assert re.findall(r'name="answer"[^>]*value="(\w+)"[^>]* checked', form) == ["words"]
+    for text, choice in {"报人数": {"answer": "words"}, "请知悉": {"answer": "nothing"}, "旧请求": {}}.items():
+        office.post("/assignments/new/", {**SENT, "id": uuid7(), "text": text, **choice})
+    asking = Assignment.objects.get(wants_words=True)
+    assert (asking.text, asking.seconds_each, Assignment.objects.count()) == ("报人数", 120, 3)
+    duty = duty_of(asking, town.first)
+    address = f"/duties/{duty.pk}/answer/"
+    one_click = re.findall(r'action="(/duties/[^/]+/answer/)"', branch.get("/inbox/").text)
+    assert len(one_click) == 2 and address not in one_click
+
+    empty = branch.post(address, {"from_page": "1", "words": " "})
+    assert empty.status_code == 422 and 'id="id_words-wrong"' in empty.text
+    too_early = branch.post(address, {"from_page": "1", "words": "共3人", "done_on": "2018-01-01"})
+    assert too_early.status_code == 422 and "共3人</textarea>" in too_early.text
+    assert not Duty.objects.met().filter(source_id=asking.pk).exists()
+    assert branch.post(address, {"from_page": "1", "words": "共3人"}).url == f"/duties/{duty.pk}/"
+    assert "共3人" in office.get(f"/assignments/{asking.pk}/").text
+
+    office.post(f"/duties/{duty.pk}/answer/return/", {"because": "请写明姓名"})
+    assert "共3人</textarea>" in branch.get(f"/duties/{duty.pk}/").text
+    browser_of(town.other_secretary).post(f"/duties/{duty_of(asking, town.second).pk}/answer/")
+    assert Duty.objects.met().get(source_id=asking.pk).organization == town.second
+
+
 def test_an_office_answers_with_one_click_but_cannot_change_what_it_owes(town):
     given = assignment(town.district, town.street, town.unit)
     office = browser_of(town.street_officer)
@@ -96,7 +124,8 @@ def test_the_office_extends_adds_releases_copies_and_withdraws(town):
     office.post(f"/duties/{duty_of(given, town.first).pk}/release/", {"because": "整体外出"})
     page = office.get(address).text
     assert "1个单位中，1个尚未办结" in page and "整体外出" in page
-    assert office.get(f"/assignments/new/?like={given.pk}").text.count('" checked> ') == 2
+    copy = office.get(f"/assignments/new/?like={given.pk}").text
+    assert re.findall(r'value="([^"]+)"[^>]* checked> ', copy) == ["nothing", town.first.code, town.second.code]
     assert "撤回：活动取消" in office.post(address + "withdrawal/", {"because": "活动取消"}, follow=True).text
     assert [given.text in office.get(f"/assignments/?state={state}").text for state in ("open", "withdrawn")] == [
         False,

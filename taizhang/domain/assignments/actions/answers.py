@@ -25,7 +25,10 @@ from taizhang.kernel.errors import N_, Refused
 def answer_assignment(
     *, duty: Duty, done_on: date | None = None, words: str = "", upload: Upload | None = None, by: Actor
 ) -> Closing:
-    """Say that an organisation has done its assignment; only a wanted file is needed. Twice is harmless."""
+    """Say that an organisation has done its assignment. Twice is harmless.
+
+    Only a wanted file is required here. The page insists on wanted words, but a program may answer without any.
+    """
     assignment = _lock_assignment(duty)
     if assignment.wants_file and not upload:
         raise Refused(N_("This assignment asks for a file."), N_("Choose a file."), code="assignments.file")

@@ -54,7 +54,10 @@ def give_assignment(*, entry: AssignmentEntry, upload: Upload | None = None, by:
         text=entry.text.strip(),
         basis=entry.basis.strip(),
         wants_file=entry.wants_file,
-        seconds_each=estimate_seconds(entry.text, has_attachment=bool(upload), wants_file=entry.wants_file),
+        wants_words=entry.wants_words,
+        seconds_each=estimate_seconds(
+            entry.text, has_attachment=bool(upload), wants_words=entry.wants_words, wants_file=entry.wants_file
+        ),
         due_on=entry.due_on,
     )
     cap_wanted.send(sender=Assignment, assignment=assignment, places=places, by=by)

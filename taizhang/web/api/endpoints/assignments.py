@@ -53,6 +53,7 @@ class AssignmentLine(Schema):
     owed: int
     done: int
     page: str
+    wants_words: bool = Field(description="Whether the page asks for a written answer; the API never requires one")
 
 
 class AssignmentRecipient(Schema):
@@ -193,7 +194,7 @@ def _find_keys(request: PageRequest, codes: list[str]) -> list[UUID]:
 def _list_assignments(request: PageRequest, rows: Iterable[Any]) -> list[AssignmentLine]:
     listed = list(rows)
     lists.describe_assignments(listed)
-    names = ("origin", "text", "given_on", "due_on", "wants_file", "state", "owed", "done")
+    names = ("origin", "text", "given_on", "due_on", "wants_file", "wants_words", "state", "owed", "done")
     return [
         AssignmentLine(
             id=row.pk,

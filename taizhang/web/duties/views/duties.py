@@ -35,6 +35,7 @@ from taizhang.web.duties.next_step import describe_next_step
 from taizhang.web.duties.views.explanations import build_explanation_panel
 from taizhang.web.duties.waiving import describe_ending, describe_waiving
 from taizhang.web.registers.lookups import find_readable_entries
+from taizhang.web.ui.http import UNPROCESSABLE
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
 from taizhang.web.ui.readers import is_branch_reader
 
@@ -47,7 +48,7 @@ def duty(request: PageRequest, key: UUID) -> HttpResponse:
     return render_duty(request, find_duty(request, key))
 
 
-def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
+def render_duty(request: PageRequest, found: Duty, form: ClosingForm | None = None) -> HttpResponse:
     """Render the page of a duty from `find_duty`; that of an assignment shows only what its organisation needs."""
     rules = find_rules_of(found, find_pack(found.first_on if found.standard_id else found.due_on))
     standing = find_standing_rows(found, request.on)
@@ -74,12 +75,12 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
         "added": read_lines(duty_page.collect(request, found)),
-        "form": ClosingForm(found, request),
+        "form": form or ClosingForm(found, request),
         "is_in_scope": policy.may(request.account, VIEW, found.organization_id, on=request.today),
     }
     if hasattr(found, "recipient"):
         context |= _describe_assignment(request, found, standing.fulfilment)
-        return render_page(request, "duties/assignment.html", context)
+        return render_page(request, "duties/assignment.html", context, status=UNPROCESSABLE if form else 200)
     return render_page(request, "duties/duty.html", context)
 
 

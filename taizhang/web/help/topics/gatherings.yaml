@@ -14,11 +14,11 @@
   posts: [secretary, recorder, office, district_office, leader]
   question: {zh: "如何交办事项，怎样知道谁还没有办？", en: "How do I give an assignment, and see who has not done it?"}
   answer:
-    zh: 交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。承办单位点击一次即可办结，需要交材料的上传一个文件；通报要求在所列事项办完后自动办结。交办计入基层负担，不能用来收表格，也不影响考核得分。
-    en: "[/assignments/] lists assignments, the requirements of bulletins, key items and the decisions of meetings. Each is on its organisation's to-do list, and is closed with one click or with a file. A requirement ends by itself when its matters are dealt with. An assignment counts on the burden meter, cannot collect a table, and changes no score."
+    zh: 交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。承办单位按交办要求回复文字或提交文件，无需回复的点击一次即可办结；通报要求在所列事项办完后自动办结。交办计入基层负担，不能用来收表格，也不影响考核得分。
+    en: "[/assignments/] lists assignments, the requirements of bulletins, key items and the decisions of meetings. Each is on its organisation's to-do list, and is closed with a written answer, a file or one click, as its giver chose. A requirement ends by itself when its matters are dealt with. An assignment counts on the burden meter, cannot collect a table, and changes no score."
   steps:
-    - {zh: "党建办在[/assignments/]点击“{Create an assignment}”，写明事项和期限，勾选承办单位。", en: "In [/assignments/], an office presses “{Create an assignment}”, writes what and by when, and ticks the organisations."}
-    - {zh: "承办单位在待办中点击“{Mark as done}”或“{Send the file}”。", en: "Each organisation presses “{Mark as done}” or “{Send the file}” on its to-do list."}
+    - {zh: "党建办在[/assignments/]点击“{Create an assignment}”，写明事项、期限和回复方式，勾选承办单位。", en: "In [/assignments/], an office presses “{Create an assignment}”, writes what and by when, chooses how to answer, and ticks the organisations."}
+    - {zh: "承办单位在待办中打开该事项，点击“{Send the reply}”或“{Send the file}”；无需回复的点击“{Mark as done}”。", en: "Each organisation opens it from its to-do list and presses “{Send the reply}” or “{Send the file}”, or else “{Mark as done}”."}
     - {zh: "党建办打开该事项，未办结的单位排在最前，可点击“{Copy the reminder}”发到工作群。", en: "The office opens the assignment. Those that are missing come first, and “{Copy the reminder}” gives a message for the chat group."}
 - code: committees
   pages: [/committees/, /committees/new/, /committees/decisions/]
