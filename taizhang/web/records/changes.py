@@ -94,7 +94,7 @@ class RecordChangeFormatter:
 
     def _absent(self, away: Mapping[str, list[str]]) -> str:
         return self._joined(
-            f"{self.name(key)}（{labels.presence(how)}{gettext(', ') + reason if reason else ''}）"
+            f"{self.name(key)}（{labels.describe_presence(how)}{gettext(', ') + reason if reason else ''}）"
             for key, (how, reason) in away.items()
         )
 

@@ -174,7 +174,7 @@ def _list_attendance(
         if key in moved and key not in side[ROLL_LINES]:
             return NOTHING  # The person is not on this roll.
         presence, reason = side["absent"].get(key, (Presence.PRESENT, ""))
-        return labels.presence(presence) + (f"（{reason}）" if reason and is_named else "")
+        return labels.describe_presence(presence) + (f"（{reason}）" if reason and is_named else "")
 
     for key in dict.fromkeys((*before, *after)):
         if before.get(key) != after.get(key):

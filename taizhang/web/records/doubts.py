@@ -1,12 +1,14 @@
 """Say what is doubtful about a record, what its reviewer answered, and what follows for its duties."""
 
+from collections.abc import Collection
 from typing import NamedTuple
 
 from django.utils.translation import gettext
 
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.records.doubts import (
-    GAPS,
+    NO_AMOUNT,
+    NO_CONTENT,
     UnshownKinds,
     describe_answer,
     describe_doubts,
@@ -29,7 +31,7 @@ class DoubtDetail(NamedTuple):
     answer: str = ""  # of an approved record
     consequences: tuple[Refused, ...] = ()  # of one that is not approved yet
     strangers: str = ""  # the kinds that cannot be combined; after approval, those that were left out
-    has_gaps: bool = False  # of an approved record that lacks its content or amount
+    lacking_part: str = ""  # the code of the part in which its content or amount is missing
     unshown: UnshownKinds = UnshownKinds()  # of one that is not approved yet
 
     @property
@@ -43,12 +45,20 @@ def build_doubt_detail(activity: Activity, pack: PackRules | None) -> DoubtDetai
     if activity.doubts:
         declined = gettext(", ").join(institution_names(pack, activity.declined_institutions))
         sentence = describe_doubts(list_approved_doubts(activity))
-        return DoubtDetail(sentence, describe_answer(activity), (), declined, not GAPS.isdisjoint(activity.doubts))
+        return DoubtDetail(sentence, describe_answer(activity), (), declined, _find_lacking_part(activity.doubts))
     if pack is None or activity.submission.state not in (State.SUBMITTED, State.RETURNED):
         return None
     doubts = find_stored_doubts([activity], lambda _day: pack)[activity.pk]
     if not doubts:
         return None
-    unshown = find_stored_unshown_kinds(activity, [doubt.code for doubt in doubts], pack)
+    codes = [doubt.code for doubt in doubts]
+    unshown = find_stored_unshown_kinds(activity, codes, pack)
     strangers = gettext(", ").join(institution_names(pack, unshown.strangers))
-    return DoubtDetail(describe_doubts(doubts), "", tuple(list_consequences(unshown, pack)), strangers, unshown=unshown)
+    consequences = tuple(list_consequences(unshown, pack))
+    return DoubtDetail(describe_doubts(doubts), "", consequences, strangers, _find_lacking_part(codes), unshown)
+
+
+def _find_lacking_part(codes: Collection[str]) -> str:
+    if NO_CONTENT in codes:
+        return "topics"
+    return "dues" if NO_AMOUNT in codes else ""

@@ -50,7 +50,7 @@ class Seat(Value):
         if not texts:
             return gettext("present")
         code, reason = json.loads(texts[0])
-        return " · ".join(filter(None, (gettext("away"), dict(labels.reasons(code)).get(code), reason)))
+        return " · ".join(filter(None, (dict(labels.reasons(code)).get(code, gettext("not present")), reason)))
 
 
 def merge_draft(sheet: FormPage, draft: FormData | None) -> Edit:
@@ -65,13 +65,15 @@ def merge_draft(sheet: FormPage, draft: FormData | None) -> Edit:
 def merge_record(sheet: FormPage, activity: Activity, sent: QueryDict | None) -> Edit:
     """Merge what was sent, or kept in a draft, with the record that is revised; else show the record.
 
-    An open request for its correction takes the record's place.
+    An open request for its correction takes the record's place. The page of one part changes only that part.
     """
     stored = (form_from_entry(sheet.requested) if sheet.requested else form_from_record(activity)).data
     stored.setlist("drop", [str(key) for key in sheet.list_omitted_files()])
     if sheet.requested and sheet.headcount and not sheet.requested.headcount:
         stored["update_roll"] = "on"
     stored["because"] = sheet.correction.because if sheet.correction else ""
+    if sheet.part and sent is not None:
+        sent = sheet.part.apply(sent, stored)
     return _merge(sheet, stored, sent, activity, BASELINE)
 
 

@@ -17,7 +17,6 @@ from django.utils.translation import gettext, override
 from taizhang.core.cache import cached
 from taizhang.core.language import active_language, in_words
 from taizhang.core.statements import prepare, prepare_all
-from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.duties.models import Duty, met
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -35,6 +34,7 @@ from taizhang.domain.records.actions.drafts import (
 )
 from taizhang.domain.records.attendance import (
     ROSTER_TABLES,
+    TALK,
     RecordRequirements,
     Roll,
     Rosters,
@@ -45,7 +45,7 @@ from taizhang.domain.records.attendance import (
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.corrections import Correction
 from taizhang.domain.records.differences import load
-from taizhang.domain.records.entry import REASON_FOR_ABSENCE, Headcount, RecordEntry, Shares, find_shares
+from taizhang.domain.records.entry import REASON_FOR_ABSENCE, Headcount, RecordEntry, Shares, check_quorums, find_shares
 from taizhang.domain.records.models import STANDING_STATES, Activity, Draft, Evidence
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, select_usual_chair
@@ -57,10 +57,12 @@ from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_submitted_roll, name_lists
 from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records.forms import FormData, parse_identifiers
+from taizhang.web.records.parts import PARTS, Part
 from taizhang.web.records.returns import describe_return
 from taizhang.web.ui.pages import PageRequest
 
-LECTURE = "topic"  # 课题、主讲人: the evidence of what is a lecture
+# The parts that the form asks for if a requirement demands this evidence. "topic" is 课题、主讲人.
+PARTS_OF_EVIDENCE = {"topic": ("lecturer", "times"), "votes": ("ballots",), "decisions": ("decisions",)}
 HEADCOUNT_KEY = "counted-"
 FORM = "records/form.html"
 
@@ -74,7 +76,6 @@ class Card:
     duty: Duty | None  # the first one owed and not done, if any
     done: Duty | None  # that of these days, when it is done or handed in
     chosen: bool
-    suggested: bool  # may be combined with the chosen ones, and is owed soon
     first: bool  # recorded all the time, or due soon: in sight from the beginning
     often: str  # how often organisations of this kind owe it
 
@@ -84,14 +85,11 @@ class Card:
         return self.rule.code
 
     @property
-    def lecture(self) -> bool:
-        """Whether it includes a lecture."""
-        return any(evidence.code == LECTURE for evidence in self.rule.evidence)
-
-    @property
-    def together(self) -> str:
-        """The institutions that may be one gathering with it, for the page's script."""
-        return " ".join(sorted(self.rule.combines_with))
+    def needs(self) -> list[str]:
+        """The codes of the parts that the form asks for only because of this institution."""
+        required = (evidence.code for evidence in self.rule.evidence if evidence.required)
+        parts = [part for code in required for part in PARTS_OF_EVIDENCE.get(code, ())]
+        return [*parts, "guests"] if self.rule.asks == TALK else parts
 
 
 def build_cards(
@@ -153,7 +151,6 @@ def _suggest_title(pack: PackFile | None, codes: Iterable[str]) -> str:
 def _card(
     rule: InstitutionRule, standing: _Standing, chosen: Sequence[str], request: PageRequest, facts: Mapping[str, object]
 ) -> Card:
-    fits = bool(chosen) and rule.code not in chosen and all(code in rule.combines_with for code in chosen)
     duty = standing.to_do.get(rule.code)
     done = standing.done.get(rule.code)
     return Card(
@@ -162,7 +159,6 @@ def _card(
         duty,
         done,
         chosen=rule.code in chosen,
-        suggested=fits and duty is not None,
         first=rule.code in standing.everyday or (duty is not None and duty.warn_on <= request.today),
         often=rule.rhythm_by(facts).often(active_language()),
     )
@@ -198,9 +194,9 @@ class FormChoices:
         return build_cards(self.pack, self.place, self.duties, self.typed.institutions, self.request)
 
     @property
-    def has_lecture(self) -> bool:
-        """Whether what is chosen includes a lecture."""
-        return any(card.chosen and card.lecture for card in self.cards)
+    def activity_day(self) -> date:
+        """The fixed activity day of this month if it has come and its gathering is still owed; else today."""
+        return _day(self.pack, self.owed, self.request.today)
 
     @property
     def suggested_title(self) -> str:
@@ -214,6 +210,7 @@ class StoredParts(FormChoices):
 
     revises: Activity | None = None  # as `find_record_to_revise` loads it
     fresh: bool = False  # nothing was ever sent of it
+    part: Part | None = None  # the only part of the stored record that the page shows and changes
 
     @cached_property
     def files(self) -> list[Evidence]:
@@ -258,7 +255,7 @@ class StoredParts(FormChoices):
         """List the files that an earlier revision or request has left out; they return only by the user's choice."""
         if self.requested:
             return [file.pk for file in self.files if file.pk not in self.requested.evidence_ids]
-        is_settled = self.corrects or getattr(self.revises, "has_corrections", False)
+        is_settled = self.part is not None or self.corrects or getattr(self.revises, "has_corrections", False)
         return [file.pk for file in self.files if file.activity_id is None] if is_settled else []
 
 
@@ -342,6 +339,13 @@ class FormPage(StoredParts):
         lists = "".join(f"-{code}" for code in self.asked.named)
         return f"{HEADCOUNT_KEY if self.keeps_headcount else ''}{self.seats.key}{'' if self.asked.roll else '-'}{lists}"
 
+    @property
+    def least_present(self) -> int:
+        """How many of those expected must have come for the gathering to raise no doubt."""
+        expected = sum(line.counts for line in self.roll)
+        verdicts = check_quorums(self.pack, self.known, 0, expected) if self.pack else []
+        return max((verdict.needed for verdict in verdicts), default=1)
+
     @cached_property
     def seats(self) -> AttendanceRows:
         """The roll with what was tapped."""
@@ -359,16 +363,20 @@ class FormPage(StoredParts):
     def draft_url(self) -> str:
         """Where the draft is saved; a record that waits or is approved keeps none, it is changed as a whole."""
         stands = self.revises is not None and self.revises.submission.state in STANDING_STATES
-        return "" if stands else f"/records/drafts/{self.id}/"
+        return "" if stands or self.part else f"/records/drafts/{self.id}/"
 
     def name_of(self, code: str) -> str:
         """Return the short name of an institution."""
         return institution_names(self.pack, [code])[0]
 
     @property
-    def points_each(self) -> int:
-        """What each person present would earn; nothing under a scheme for members that does not add these points."""
-        return self.preview.points_each if self.preview and counts_activity_points(self.day) else 0
+    def counted_duties(self) -> list[Duty]:
+        """The duties that it would count for, without those of the kinds that it does not show."""
+        if self.preview is None or self.pack is None:
+            return []
+        names = [name for consequence in self.preview.consequences for name in consequence.values["kinds"]]
+        unshown = {rule.code for rule in self.pack.institutions if rule.short in names}
+        return [duty for duty in self.preview.fulfils if duty.institution not in unshown]
 
     @property
     def hours(self) -> Decimal | None:
@@ -389,7 +397,7 @@ class FormPage(StoredParts):
     def context(self, **more: Any) -> dict[str, Any]:
         """Return the context of the form's templates."""
         context = {"sheet": self, "typed": self.typed, "place": self.place, "words": labels, "on": self.request.today}
-        return {**context, **describe_return(self.revises, self.request.today), **more}
+        return {**context, "parts": PARTS, **describe_return(self.revises, self.request.today), **more}
 
 
 def _select_files(key: UUID, organization_id: UUID) -> QuerySet[Evidence]:
@@ -414,8 +422,6 @@ def suggest_values(place: Placement, wanted: Duty | None, day: date) -> dict[str
     (last,) = prepare(_select_defaults, place.organization_id, day).fetch_dicts()
     values: dict[str, list[Any]] = {
         "held_on": [day.isoformat()],
-        "starts_at": [f"{last['starts_at']:%H:%M}" if last.get("starts_at") else ""],
-        "ends_at": [f"{last['ends_at']:%H:%M}" if last.get("ends_at") else ""],
         "place": [last.get("place") or place.organization.meeting_place],
         "chair": [last["chair"] or ""],
         **_suggest_absences(place.organization_id, day, last["leaves"]),
@@ -442,13 +448,14 @@ def _day(pack: PackFile | None, duties: Sequence[Duty], on: date) -> date:
 
 
 def _select_defaults(organization_id: UUID, day: date) -> QuerySet[Any, Any]:
-    """Select the hours and place of the last gathering, if any, and the `chair` and the `leaves` of a day."""
+    """Select the place of the last gathering, if any, and the `chair` and the `leaves` of a day."""
     last = Activity.objects.filter(organization_id=organization_id).order_by("-held_on", "-id")
-    columns = {name: Subquery(last.values(name)[:1]) for name in ("starts_at", "ends_at", "place")}
+    place = Subquery(last.values("place")[:1])
     members = Membership.objects.on(day).filter(organization=organization_id).values("person")
     leaves = Leave.objects.filter(day=day, person__in=members).values(row=JSONObject(person="person", reason="reason"))
     chair = select_usual_chair(organization_id, day)
-    return Organization.objects.values(**columns, chair=chair, leaves=ArraySubquery(leaves)).filter(pk=organization_id)
+    organization = Organization.objects.filter(pk=organization_id)
+    return organization.values(place=place, chair=chair, leaves=ArraySubquery(leaves))
 
 
 def blank_form(sheet: FormPage, duty: Duty | None, institution: str = "", held_on: date | None = None) -> FormData:

@@ -173,6 +173,12 @@ def parse_identifiers(texts: Sequence[Any]) -> Iterator[UUID]:
             continue
 
 
+def find_error_field(problem: Refused) -> str:
+    """Return the input that shows a refusal; empty if it is about the whole form."""
+    key = str(problem.values.get("key"))
+    return key if key in FactsForm().fields else ERROR_FIELDS.get(problem.code, "")
+
+
 def build_row_forms(form: type[RowForm], data: QueryDict) -> list[Any]:
     """Return the rows that were filled, and one empty row after them."""
     pattern = re.compile(rf"{form.kind}-(\d{{1,3}})-")
@@ -251,9 +257,7 @@ class FormData:
     def blame(self, problems: Iterable[Refused]) -> None:
         """Attach each refusal to the input it is about."""
         for problem in problems:
-            key = str(problem.values.get("key"))
-            name = key if key in self.form.fields else ERROR_FIELDS.get(problem.code, "")
-            self.wrong.setdefault(name, []).append(problem.sentence(gettext))
+            self.wrong.setdefault(find_error_field(problem), []).append(problem.sentence(gettext))
 
     def entry(self, key: UUID, organization_id: UUID, title: str = "", files: Iterable[UUID] = ()) -> RecordEntry:
         """Build the entry for the actions; what cannot be parsed counts as empty. Needs a valid day."""

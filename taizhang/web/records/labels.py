@@ -44,7 +44,6 @@ from taizhang.web.duties.labels import describe_missed
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import format_day, format_moment, format_period
 
-WITHOUT_REASON = (Presence.LEAVE.value, Presence.AWAY.value)
 STATES: dict[str, tuple[StrPromise, str]] = {
     State.SUBMITTED: (_("Waiting for review"), "waiting"),
     State.RETURNED: (_("Sent back"), "warn"),
@@ -84,6 +83,11 @@ def presence(code: str) -> str:
     return gettext(PRESENCE_LABELS.get(code, code))
 
 
+def describe_presence(code: str) -> str:
+    """Return the label of a presence as the form and the page of a record word it. Exports use `presence`."""
+    return gettext("no leave") if code == Presence.ABSENT else presence(code)
+
+
 def list_entry_facts(activity: Activity) -> Iterator[dict[str, str]]:
     """Yield when and by whom a record was entered; for an imported one also its source, and which day counts."""
     by = {"name": activity.recorded_by_name}
@@ -101,7 +105,7 @@ def list_entry_facts(activity: Activity) -> Iterator[dict[str, str]]:
 
 def describe_roll_line(code: str, counts: bool, votes: bool) -> str:
     """Describe a line of a roll by its presence, and by whether the person counts and votes."""
-    words = [presence(code), "" if counts else gettext("not counted"), "" if votes else gettext("no vote")]
+    words = [describe_presence(code), "" if counts else gettext("not counted"), "" if votes else gettext("no vote")]
     return gettext(", ").join(filter(None, words))
 
 
@@ -117,12 +121,15 @@ def describe_headcount(attended: int | None, expected: int | None) -> str:
 def reasons(chosen: str = "") -> list[tuple[str, str]]:
     """List the codes for people who were absent, each with its label.
 
-    Other leave, and absences without a reason, come from paper, a list, the API or a member; they are listed only if
-    chosen.
+    Other leave, and an absence of unknown kind, come from paper, a list or the API; they are listed only if chosen.
     """
-    leave = {**ABSENCE_REASONS, **{code: PRESENCE_LABELS[code] for code in WITHOUT_REASON}}
-    unlisted = {OTHER_CODE, *WITHOUT_REASON} - {chosen}
-    listed = [(code, gettext(word)) for code, word in leave.items() if code not in unlisted]
+    words = {
+        Presence.LEAVE.value: PRESENCE_LABELS[Presence.LEAVE],
+        **ABSENCE_REASONS,
+        Presence.AWAY.value: PRESENCE_LABELS[Presence.AWAY],
+    }
+    unlisted = {OTHER_CODE, Presence.AWAY.value} - {chosen}
+    listed = [(code, gettext(word)) for code, word in words.items() if code not in unlisted]
     return [*listed, (ABSENT_CODE, gettext("no leave"))]
 
 
@@ -260,6 +267,13 @@ def describe_passed_deadline(duties: Iterable[Duty], recorded_on: date, pack: Pa
     )
     names = gettext(", ").join(duty_name(duty, pack) for duty in late)
     return words.format(duties=names, day=format_day(max(map(find_recording_deadline, late))))
+
+
+def is_entered_too_late(duty: Duty, activity: Activity) -> bool:
+    """Check whether a duty of a record is met, or would be met, only after its recording deadline."""
+    fulfilment = getattr(duty, "fulfilment", None)
+    recorded_on = fulfilment.recorded_on if fulfilment else activity.first_entered_on
+    return duty.standard_id is not None and find_recording_deadline(duty) < recorded_on
 
 
 def lacks_times(activity: Activity) -> bool:

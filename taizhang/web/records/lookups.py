@@ -82,6 +82,15 @@ def _select_readable(request: PageRequest, key: UUID) -> QuerySet[Activity]:
     return within_or_past(request, with_second_looks(rows), Permission.RECORDS_VIEW).filter(pk=key)
 
 
+def find_draft_file(request: PageRequest, key: UUID, file_key: UUID) -> Evidence | None:
+    """Find a file that the user has uploaded with a record form, and that is not part of a record yet."""
+    file = Evidence.objects.filter(pk=file_key, draft_id=key, activity=None).first()
+    if file is None or file.received_by_id != request.account.person_id:
+        return None
+    may_record = policy.may(request.account, Permission.RECORDS_WRITE, file.organization_id, on=request.today)
+    return file if may_record else None
+
+
 def _has_corrections() -> Exists:
     return Exists(Correction.objects.filter(activity=OuterRef("pk")))
 

@@ -15,6 +15,7 @@ from taizhang.kernel.ballots import Marks
 from taizhang.kernel.periods import Period
 from tests.domain.orgs.imports.offering import BORN, member, workbook
 from tests.journeys.browser.chromium_102 import open_chromium_102
+from tests.journeys.browser.record_screens import go_on
 from tests.support.factories import ballots
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor
@@ -71,15 +72,16 @@ def test_a_gathering_is_recorded_with_an_unexcused_absence(district, live, old_p
     one = district.member.person.name
     other = district.recorder.person.name
     unexcused, ill = (page.locator(".tz-seat", has_text=name) for name in (one, other))
+    page.get_by_label("议题", exact=True).fill("学习党章")
+    go_on(page, "roll")
     unexcused.get_by_text(one).click()
-    page.get_by_role("button", name="提交审核").click()
-    expect(page.get_by_role("alert")).to_contain_text(f"尚未选择未到会的原因：{one}")
-
-    unexcused.get_by_text("缺席").click()
+    unexcused.get_by_text(one).click()
     page.set_viewport_size(PHONE)
     ill.get_by_text(other).click()
+    page.get_by_role("button", name="填写请假原因").click()
     ill.get_by_text("病假").click()
-    expect(page.locator("#preview")).to_contain_text("应到9人，实到7人")
+    go_on(page, "answers")
+    expect(page.locator("[data-answers]")).to_contain_text("应到9人，实到7人")
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator(".tz-states")).to_contain_text("待审核")
     away = Activity.objects.get().attendances.filter(counts=True).exclude(presence="present")

@@ -97,9 +97,12 @@ def record(hand: Hand) -> None:
     page.goto(f"{hand.site}/records/new/")
     hand.clicks += 1
     hand.click(page.locator(".tz-kind[data-code=L05]"))
-    page.get_by_label("日期").fill("2026-05-13")
-    page.get_by_label("议题").fill("学习党章")
-    expect(page.locator("#preview")).to_contain_text("应到23人，实到23人")
+    hand.button("下一步")
+    page.get_by_label("活动日期").fill("2026-05-13")
+    page.get_by_label("议题", exact=True).fill("学习党章")
+    hand.button("下一步")
+    expect(page.locator("#roll")).to_contain_text("应到23人，实到23人")
+    hand.button("下一步")
     hand.button("提交审核")
     expect(page.locator(".tz-states")).to_contain_text("待审核")
 

@@ -1,5 +1,6 @@
-"""The record form follows what is typed, sends few drafts and previews and smaller photos, and loses nothing."""
+"""The record form has three screens, sends few drafts and previews and smaller photos, and loses nothing."""
 
+from hashlib import sha256
 from io import BytesIO
 
 import pytest
@@ -7,7 +8,8 @@ from PIL import ExifTags, Image
 from playwright.sync_api import expect
 
 from taizhang.domain.records.evidence import store
-from taizhang.domain.records.models import Draft, Evidence
+from taizhang.domain.records.models import Activity, Draft, Evidence
+from tests.journeys.browser.record_screens import expect_screen, go_on, go_to_answers
 from tests.support.factories.elections import add_members
 from tests.support.plugins.ready_pages import wait_until_ready
 from tests.support.scenarios.district import enter
@@ -43,20 +45,60 @@ def saved_topics():
     return Draft.objects.get().body["topics"][0]
 
 
-def test_a_draft_is_sent_every_half_minute_and_on_leaving_and_a_preview_only_if_it_can_change(form):
-    previews = []
-    form.on("request", lambda request: previews.append(request) if "/preview/" in request.url else None)
-    for name, text in (("title", "五月主题党日"), ("place", "会议室"), ("topics", "第一")):
-        form.fill(f"[name={name}]", text)
-        form.locator(f"[name={name}]").blur()
-        form.clock.run_for(400)
-    form.clock.run_for(800)
-    expect_draft(form, "saved")
-    expect(form.locator("#preview")).not_to_contain_text("议题")
-    form.clock.run_for(100)  # htmx finishes inserting the preview in a timer.
-    assert ["topics=%E7%AC%AC" in request.post_data for request in previews] == [True]
+def measure_height(page):
+    return page.evaluate("document.documentElement.scrollHeight")
 
-    form.get_by_label("议题").fill("第二")
+
+def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submits(district, live, phone):
+    previews = []
+    phone.on("request", lambda request: previews.append(request) if "/preview/" in request.url else None)
+    enter(phone, live, district.secretary)
+    phone.goto(f"{live}/records/new/?institution=L05")
+    submit = phone.get_by_role("button", name="提交审核")
+    phone.get_by_role("button", name="活动日").click()
+    phone.get_by_label("议题", exact=True).fill("学习党章")
+    expect(submit).to_be_hidden()
+    heights = [measure_height(phone)]
+    phone.get_by_label("活动日期").press("Enter")
+    expect_screen(phone, "roll")
+    on_leave = district.member.person.name
+    absent = district.recorder.person.name
+    for name in (on_leave, absent, absent):
+        phone.locator("#roll").get_by_text(name).click()
+    heights.append(measure_height(phone))
+    go_on(phone, "answers")
+    assert max(*heights, measure_height(phone)) <= phone.viewport_size["height"]
+    assert len(previews) == 1
+
+    phone.go_back()
+    expect_screen(phone, "roll")
+    phone.reload()
+    go_on(phone, "answers")
+    for text in ("2018年5月16日", "学习党章", f"请假：{on_leave}", f"缺席：{absent}"):
+        expect(phone.locator("[data-answers]")).to_contain_text(text)
+    phone.get_by_role("link", name="修改地点").click()
+    phone.keyboard.type("二楼")
+    phone.keyboard.press("Enter")
+    expect(phone.locator("[data-answer=place]")).to_contain_text("二楼")
+    phone.context.set_offline(True)
+    phone.wait_for_function("() => !navigator.onLine")
+    submit.click()
+    expect(phone.get_by_role("alert")).to_be_visible()
+    expect_screen(phone, "answers")
+    assert not Activity.objects.exists()
+    phone.context.set_offline(False)
+    submit.click()
+    expect(phone.locator("#roll")).to_contain_text(f"缺席：{absent}")
+    record = Activity.objects.get()
+    assert (record.held_on.day, record.starts_at, record.present) == (16, None, 7)
+
+
+def test_a_draft_is_sent_every_half_minute_and_on_leaving(form):
+    form.fill("[name=topics]", "第一")
+    form.clock.run_for(1300)
+    expect_draft(form, "saved")
+
+    form.get_by_label("议题", exact=True).fill("第二")
     form.clock.run_for(28_000)
     expect_draft(form, "waiting")
     assert saved_topics() == "第一"
@@ -64,50 +106,63 @@ def test_a_draft_is_sent_every_half_minute_and_on_leaving_and_a_preview_only_if_
     expect_draft(form, "saved")
     assert saved_topics() == "第二"
 
-    form.get_by_label("议题").fill("切换到微信")
+    form.get_by_label("议题", exact=True).fill("切换到微信")
     form.evaluate("Object.defineProperty(document, 'hidden', { value: true, configurable: true })")
     form.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
     expect_draft(form, "saved")
     assert saved_topics() == "切换到微信"
 
-    form.get_by_label("议题").fill("退出之前")
+    form.get_by_label("议题", exact=True).fill("退出之前")
     form.locator("summary:visible").first.click()
     expect_draft(form, "saved")
     assert saved_topics() == "退出之前"
 
 
-def test_the_title_the_roll_and_a_vote_follow_the_input_which_outlasts_a_lost_connection(district, live, page):
+def test_doubts_and_refusals_stop_at_their_fields_and_the_input_outlasts_a_lost_connection(district, live, page):
     add_members(district.first, 12)  # A roll of 21 has a search field.
     enter(page, live, district.secretary)
-    page.goto(f"{live}/records/new/?institution=L05")
-    for code in ("L04", "L01"):
+    page.goto(f"{live}/records/new/")
+    for code in ("L05", "L04", "L01"):
         page.locator(f".tz-kind[data-code={code}]").click()
-    expect(page.get_by_label("主讲人")).to_be_visible()
-    expect(page.get_by_label("活动名称")).to_have_value("主题党日、党课、党员大会")
-    expect(page.locator("#preview")).to_contain_text("应到21人，实到21人")
+    go_on(page, "content")
+    expect(page.get_by_label("主讲人", exact=True)).to_be_visible()
+    expect(page.locator("[name=title]")).to_have_value("主题党日、党课、党员大会")
+    go_on(page, "content")
+    expect(page.locator("#topics [data-weight=warning]")).to_be_focused()
+    go_on(page, "roll")
 
     search = page.locator("[data-record-roll] [data-find]")
     search.fill("王师傅")
     seat = page.locator(".tz-seat:visible")
     expect(seat).to_have_count(1)
     search.press("Enter")
-    seat.get_by_text("缺席").click()
-    expect(page.locator("#preview")).to_contain_text("应到21人，实到20人")
+    go_on(page, "answers")
+    expect(page.locator("[data-answer=roll]")).to_contain_text("应到21人，实到20人")
+    expect(page.locator("[data-answer=topics] [data-weight=warning]")).to_be_visible()
 
-    page.locator("summary", has_text="表决").click()
+    page.locator("[data-more]").click()
+    page.locator("#ballots > summary").click()
+    page.fill("[name=ballot-0-question]", "购置书架")
+    page.get_by_role("spinbutton", name="赞成").fill("30")
+    go_on(page, "more")
+    expect(page.locator("#ballots [data-weight=refusal]")).to_be_visible()
     page.get_by_role("spinbutton", name="赞成").fill("10")
     present, passed = (page.locator("[data-quorum]").nth(number) for number in (0, 1))
     expect(present).to_contain_text("应到会有表决权21人，实到20人")
     expect(passed).to_contain_text("至少11票")
 
-    decisions = page.locator("#outcome [data-record-rows]").first
+    decisions = page.locator("#decisions")
+    decisions.locator("summary").click()
     decisions.locator("[name$='-0-text']").fill("更换灯管")
     decisions.locator("[data-row-add]").click()
     expect(decisions.locator("[name$='-1-text']")).to_be_focused()
     expect(decisions.locator("[name$='-1-text']")).to_have_value("")
 
     page.context.set_offline(True)
-    page.get_by_label("议题").fill("网络断了也不丢")
+    page.keyboard.insert_text("网络断了也不丢")
+    go_on(page, "answers")
+    page.get_by_role("button", name="提交审核").click()
+    expect(page.locator("[data-answer=decisions]")).to_contain_text("网络断了也不丢")
     page.locator("summary:visible").first.click()  # This sends the draft without waiting half a minute.
     expect_draft(page, "kept")
     address = page.url
@@ -115,7 +170,7 @@ def test_the_title_the_roll_and_a_vote_follow_the_input_which_outlasts_a_lost_co
     page.close()
     another.context.set_offline(False)
     another.goto(address)
-    expect(another.get_by_label("议题")).to_have_value("网络断了也不丢")
+    expect(another.locator("[name=decision-1-text]")).to_have_value("网络断了也不丢")
     expect_draft(another, "saved")
 
 
@@ -125,11 +180,15 @@ def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http
     page.add_init_script("Object.defineProperty(navigator, 'clipboard', {value: undefined})")  # as without HTTPS
     enter(page, live, district.secretary)
     page.goto(f"{live}/records/new/?institution=L05")
-    page.get_by_label("议题").fill("学习党章")
-    files = page.get_by_label("照片和附件")
+    page.get_by_label("议题", exact=True).fill("学习党章")
+    go_to_answers(page)
+    files = page.get_by_label("添加照片")
     original = page.get_by_label("上传原图")
     expect(original).to_be_hidden()
-    files.set_input_files([photo, *others])
+    files.set_input_files([photo, picture("选错了.jpg", (40, 30))])
+    page.get_by_role("button", name="选错了.jpg").click()
+    files.set_input_files(others)
+    expect(page.locator("#files img")).to_have_count(3)
     original.check()
     assert files.evaluate("input => input.files[0].size") == len(photo["buffer"])
     original.uncheck()
@@ -137,9 +196,11 @@ def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator(".tz-states")).to_contain_text("待审核")
 
-    stored = {file.name: store.place(file.sha256) for file in Evidence.objects.all()}
-    assert [stored[other["name"]].read_bytes() for other in others] == [other["buffer"] for other in others]
-    with Image.open(stored["会场.jpg"]) as sent:
+    expect(page.locator("#files img")).to_have_count(3)
+    stored = {file.name: file for file in Evidence.objects.all()}
+    for other in others:
+        assert stored[other["name"]].sha256 == sha256(other["buffer"]).hexdigest()
+    with Image.open(store.place(stored["会场.jpg"].served_sha256)) as sent:
         assert sent.size == (1500, 2000)
     assert not Draft.objects.exists()
 

@@ -55,6 +55,7 @@ def test_a_link_opens_the_form_of_a_log_and_an_explanation_stays_on_the_screen(d
     enter(page, live, district.secretary)
     page.set_viewport_size({"width": 800, "height": 800})
     page.goto(f"{live}/records/new/")
+    wait_until_ready(page)
     rightmost = max(page.locator(".tz-kind-box > [data-help]:visible").all(), key=lambda one: one.bounding_box()["x"])
     rightmost.locator("summary").click()
     expect(rightmost).to_have_class(re.compile("tz-help-turned"))

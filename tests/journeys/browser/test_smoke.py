@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.journeys.browser.record_screens import go_to_answers
 from tests.support.scenarios.district import enter
 
 pytestmark = pytest.mark.browser
@@ -11,7 +12,8 @@ pytestmark = pytest.mark.browser
 def test_a_theme_day_is_recorded_and_approved_and_earns_points(district, live: str, phone: Page):
     enter(phone, live, district.secretary)
     phone.goto(f"{live}/records/new/?institution=L05")
-    phone.get_by_label("议题").fill("学习党章")
+    phone.get_by_label("议题", exact=True).fill("学习党章")
+    go_to_answers(phone)
     phone.get_by_role("button", name="提交审核").click()
     expect(phone.locator(".tz-states")).to_contain_text("待审核")
 

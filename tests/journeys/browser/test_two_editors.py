@@ -20,11 +20,13 @@ KINDS = (
     "notices:contact",
     "findings:undertaking",
 )
+SHOW_SCREEN = "field => field.closest('[data-screen]')?.removeAttribute('hidden')"
 
 
 def type_in(screen: Page, values: dict) -> None:
     for name, value in values.items():
         field = screen.locator(f'[name="{name}"]').first
+        field.evaluate(SHOW_SCREEN)
         if field.evaluate("field => field.tagName") == "SELECT":
             field.select_option(value)
         elif field.get_attribute("type") in ("radio", "checkbox"):

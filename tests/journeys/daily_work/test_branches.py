@@ -20,22 +20,26 @@ def test_a_theme_day_with_a_lecture_two_away_a_decision_and_a_photo(hand):
     Image.new("RGB", (8, 8)).save(photo, "PNG")
     hand.tap("登记组织生活")
     for kind in ("主题党日", "党课"):
-        with page.expect_response("**/records/preview/"):
-            hand.tap(page.locator(".tz-kind", has=page.locator(f"input[data-name={kind}]")))
+        hand.tap(page.locator(".tz-kind", has=page.locator(f"input[data-name={kind}]")))
+    hand.tap("下一步")
+    hand.write("议题", "学习党章")
     hand.write("主讲人", "刘真")
-    for name, reason in (("曹燕", "病假"), ("郭子超", "外出")):
-        seat = page.locator(".tz-seat", has_text=name)
-        seat.hover()  # on the way to the click
-        hand.tap(seat.locator(".tz-why", has_text=reason))
-    hand.write(page.locator("#outcome input[name$=text]"), "联系物业清理楼道杂物")
+    hand.tap("下一步")
+    for name in ("曹燕", "郭子超"):
+        hand.tap(page.locator(".tz-seat", has_text=name))
+    hand.tap("下一步")
+    hand.tap(page.locator("[data-more]"))
+    hand.tap(page.locator("#decisions > summary"))
+    hand.write(page.locator("#decisions input[name$=text]"), "联系物业清理楼道杂物")
     hand.tap("半个月内")
-    expect(page.locator("#outcome input[type=date]")).to_have_value("2018-06-15")
+    hand.tap("下一步")
+    expect(page.locator("[data-answer=decisions]")).to_contain_text("2018年6月15日")
     hand.attach(page.locator("#files input[type=file]"), "活动.png", photo.getvalue())
     hand.tap("提交审核")
     hand.expect_text("已送淮河路街道审核")
-    for words in ("曹燕", "病假", "郭子超", "外出", "6月15日"):
+    for words in ("请假：曹燕、郭子超", "6月15日"):
         hand.expect_text(words)
-    hand.took_at_most(clicks=9, characters=12)
+    hand.took_at_most(clicks=15, characters=16)
 
 
 def test_an_appraisal_on_a_phone(hand):

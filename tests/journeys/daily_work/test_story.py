@@ -27,6 +27,8 @@ def record_and_report_the_meeting(hand):
     score = read_score(hand)
     hand.tap(hand.page.locator("main .tz-button-primary[href*='duty=']"))
     hand.write("议题", TOPIC)
+    hand.tap("下一步")
+    hand.tap("下一步")
     hand.tap("提交审核")
     hand.expect_text("已送淮河路街道审核")
 

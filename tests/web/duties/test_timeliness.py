@@ -51,4 +51,4 @@ def test_the_form_says_when_the_recording_deadline_has_passed(cast, settings, to
     question = secretary.get(reverse("records:new", query={"organization": "HJ1", "duty": duty.pk}), follow=True)
     for response in (question, secretary.post(reverse("records:preview"), typed)):
         assert ("已超过登记期限（2018年4月4日）" in response.text) is is_late
-        assert ("不扣分" in response.text) is not is_late
+    assert ("不扣分" in question.text) is not is_late

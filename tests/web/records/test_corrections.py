@@ -109,7 +109,7 @@ def test_a_returned_request_keeps_what_was_typed_and_its_second_round_moves_only
     assert send(secretary, record, because=WHY, **absent).status_code == 303
     assert "录入有误" not in signed_in("member").get(f"/records/{record.pk}/").text
     office = signed_in("street_officer")
-    assert f"{member.name} 到会 → 未到" in read_text(office, TAB)
+    assert f"{member.name} 到会 → 缺席" in read_text(office, TAB)
     decide(office, "return", "请核对签到表")
     assert "请核对签到表" in read_to_do(secretary)
     assert send(secretary, record, **{f"why-{member.pk}": "1"}).status_code == 303
@@ -264,7 +264,7 @@ def test_a_roll_without_names_stays_until_the_user_chooses_and_sees_the_names(si
     absent = {"absent": str(member.pk), f"why-{member.pk}": "9"}
     send(secretary, record, update_roll="on", roll_key="shown", because=WHY, **absent)
     text = read_text(office, TAB)
-    assert "→ 按名单登记" in text and f"{member.name} — → 未到" in text
+    assert "→ 按名单登记" in text and f"{member.name} — → 缺席" in text
     decide(office, "accept")
     record.refresh_from_db()
     assert (record.roll, record.present, record.source) == ("named", 8, "省平台")

@@ -1,11 +1,12 @@
 """Recording a gathering: who may, what is prefilled, what is never lost."""
 
 import re
-from datetime import date
+from datetime import date, time
 from html import unescape
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from lxml import html
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Group, Membership
@@ -13,7 +14,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import duties
 from tests.support.scenarios.district import gathering
-from tests.web.records.helpers import NEW, opened, typed
+from tests.web.records.helpers import NEW, approve, opened, typed
 
 pytestmark = pytest.mark.slow
 
@@ -152,10 +153,11 @@ def test_a_spoilt_paper_is_no_abstention_and_is_shown(signed_in, cast):
 
 def test_the_form_is_prefilled_and_another_kind_of_gathering_brings_another_roll(signed_in, cast):
     client = signed_in("secretary")
-    gathering(cast, "L02", held_on=date(2018, 5, 2), place="党群服务中心")
+    gathering(cast, "L02", held_on=date(2018, 5, 2), place="党群服务中心", starts_at=time(9, 15))
     gathering(cast, of=cast.second, by=cast.other_secretary, place="别处")
     shown = opened(client).content.decode()
     assert 'value="2018-05-16"' in shown and 'value="党群服务中心"' in shown
+    assert "09:15" not in shown
     assert f'<option value="{cast.secretary.person_id}" selected>' in shown
     key = re.search(r'name="roll_key" value="(\d+)"', shown)[1]
     same = client.post("/records/preview/", typed(roll_key=key)).content.decode()
@@ -174,8 +176,32 @@ def test_the_preview_says_when_a_gathering_counts_for_the_month_before(signed_in
     assert "计入2018年5月（当期尚未完成）" in client.post("/records/preview/", sent).content.decode()
 
 
-def test_a_preview_without_a_day_waits_for_one(signed_in, cast):
-    assert signed_in("secretary").post("/records/preview/", typed(held_on="")).status_code == 200
+def read_notes(client, **changes) -> dict[str, str]:
+    """Return the weight of the note beside each part of the form, without mere hints."""
+    page = html.fromstring(client.post("/records/preview/", typed(**changes)).text)
+    notes = page.xpath("//*[@data-notes]/*[@data-weight!='hint']")
+    return {note.getparent().get("id").removeprefix("notes-"): note.get("data-weight") for note in notes}
+
+
+def test_what_keeps_a_record_from_counting_is_said_at_its_part(signed_in, cast):
+    client = signed_in("secretary")
+    chair = str(cast.secretary.person_id)
+    committee = html.fromstring(client.post("/records/preview/", typed(institutions=["L02"])).text)
+    two = committee.xpath("//*[@name='absent']/@value")[:2]
+    assert committee.xpath("//*[@id='least-present']/@data-number") == ["2"]
+    assert read_notes(client) == {}
+    assert read_notes(client, topics="无") == {"topics": "warning"}
+    assert "计入：" not in client.post("/records/preview/", typed(topics="无")).text
+    assert read_notes(client, held_on="") == read_notes(client, held_on="2018-06-01") == {"held_on": "refusal"}
+    assert read_notes(client, held_on="2017-12-20") == {"held_on": "refusal"}
+    assert read_notes(client, institutions=["L02"], absent=two, **{f"why-{key}": "9" for key in two}) == {
+        "roll": "warning"
+    }
+    assert read_notes(client, chair=chair, absent=[chair], **{f"why-{chair}": "leave"}) == {"chair": "refusal"}
+    assert read_notes(client, **{"ballot-0-question": "购书", "ballot-0-yes": "10"}) == {"ballots": "refusal"}
+
+    approve(cast, gathering(cast, held_on=date(2018, 4, 16)))
+    assert read_notes(client, held_on="2018-04-20") == {"held_on": "warning"}
 
 
 def test_a_draft_saved_by_its_button_keeps_its_files_and_shows_what_would_follow(signed_in, cast):
@@ -183,7 +209,7 @@ def test_a_draft_saved_by_its_button_keeps_its_files_and_shows_what_would_follow
     key = uuid7()
     files = [SimpleUploadedFile("签到表.txt", "周建华".encode()), SimpleUploadedFile("坏图.jpg", bytes(100))]
     page = client.post(f"/records/drafts/{key}/", typed(key) | {"files": files}, follow=True).content.decode()
-    assert "应到9人，实到9人" in page
+    assert "计入：主题党日 · 2018年5月" in page
     assert "“坏图.jpg”" in page
     client.post(NEW, typed(key))
     assert [file.name for file in Activity.objects.get(pk=key).evidence.all()] == ["签到表.txt"]

@@ -21,7 +21,7 @@ def theme_day(cast) -> Activity:
 def test_the_form_of_a_duty_says_it_as_it_opens(signed_in, cast, theme_day):
     duty = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
     page = opened(signed_in("secretary"), f"{NEW}&duty={duty.pk}").content.decode()
-    above = page.split('<form class="tz-record"')[0]
+    above = page.split('id="topics"')[0]
     assert SAID in above
     assert f'href="/records/{theme_day.pk}/"' in above
     other = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M05")

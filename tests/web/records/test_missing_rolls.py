@@ -46,7 +46,7 @@ def test_the_page_of_a_record_names_its_source_and_the_day_that_counts(town):
     page = read_record(town.secretary, "未记录")
     for text in (SOURCE, f"imported by {town.secretary.person.name}", "欧阳外请", "does not count for deadlines"):
         assert text in page
-    assert "Attendance was not recorded." in page
+    assert "Attendance was not recorded" in page
     assert "Everyone present" not in page
     Activity.objects.filter(title="未记录").update(completed_at=datetime(2018, 5, 2, tzinfo=UTC))
     assert "This day counts as the day of recording." in read_record(town.street_officer, "未记录")

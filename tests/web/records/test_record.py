@@ -14,6 +14,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, Evidence
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.web.duties.helpers import issue
 from tests.web.records.helpers import NEW, typed
 
 pytestmark = pytest.mark.slow
@@ -70,9 +71,12 @@ def test_the_page_tells_the_votes_and_that_points_are_pending_until_approved(sig
         assert words in before
 
 
-def test_a_late_record_bears_a_stamp(signed_in, cast):
-    late = gathering(cast, held_on=date(2018, 5, 2))
-    assert "补录" in signed_in("secretary").get(f"/records/{late.pk}/").content.decode()
+def test_a_record_is_called_late_only_after_the_recording_deadline_of_its_duty(signed_in, cast):
+    issue(cast, "2018-M02")
+    for held_on, is_late in ((date(2018, 5, 2), False), (date(2018, 2, 6), True)):
+        record = gathering(cast, held_on=held_on)
+        assert record.late
+        assert ("补录" in signed_in("secretary").get(f"/records/{record.pk}/").text) is is_late
 
 
 def test_the_minutes_end_with_room_for_signatures(signed_in, rich):
@@ -114,6 +118,7 @@ def test_a_file_is_downloaded_with_its_checksum_and_never_run(signed_in, cast, w
     digest = sha256(client.get(f"{record}evidence/{with_file.pk}/").getvalue()).hexdigest()
     Evidence.objects.update(sha256="0" * 64)  # as after its metadata was removed
     page = client.get(record).text
+    assert f'<img src="{record}evidence/{with_file.pk}/"' in page
     assert f"SHA-256 {digest[:12]}" in page and "0" * 12 + "…" in page
 
     response = client.get(f"{record}evidence/{with_file.pk}/")
@@ -142,7 +147,11 @@ def test_the_files_of_a_refused_form_are_kept_for_the_next_try_unless_left_out(c
     settings.MEDIA_ROOT = tmp_path
     client = browser_of(cast.secretary)
     sent = typed(institutions=[], files=[picture(), SimpleUploadedFile("传错了.txt", b"wrong")])
-    client.post(NEW, sent)
+    refused = client.post(NEW, sent).text
+    address = f"/records/{sent['id']}/evidence/{Evidence.objects.get(name='会场.jpg').pk}/"
+    assert f'<img src="{address}"' in refused
+    for account, status in ((cast.secretary, 200), (cast.recorder, 404), (cast.street_officer, 404)):
+        assert browser_of(account).get(address).status_code == status
     wrong = Evidence.objects.get(name="传错了.txt")
     client.post(NEW, {**sent, "institutions": ["L05"], "files": [], "drop": [str(wrong.pk)]})
     assert Activity.objects.get().evidence.get().name == "会场.jpg"

@@ -1,7 +1,7 @@
 """The form of a revision keeps what the record already has, and its preview knows the record."""
 
 import re
-from datetime import UTC, date, datetime
+from datetime import date
 
 import pytest
 
@@ -42,13 +42,11 @@ def test_the_reviewer_reads_for_which_period_a_revised_record_counted_before(sig
     assert "支委会 · 2018年5月" in page
 
 
-def test_the_preview_of_a_revision_counts_from_the_first_submission_and_keeps_the_guests(signed_in, cast):
+def test_the_preview_of_a_revision_keeps_the_guests(signed_in, cast):
     guest = Membership.objects.filter(organization=cast.unit_branch).first().person
-    activity = gathering(cast, guests=frozenset([guest.pk]), at=datetime(2018, 5, 17, 2, tzinfo=UTC))
+    activity = gathering(cast, guests=frozenset([guest.pk]))
     client = signed_in("secretary")
     _chosen, address = open_revision(client, activity)
     preview = client.post(address, typed(activity.pk, came=[guest.pk])).text
-    assert "将标注为补录" not in preview
     assert guest.name in preview
-    assert "距活动开展已15天，将标注为补录" in client.post(address, typed(activity.pk, held_on="2018-05-02")).text
     assert signed_in("other_secretary").post(address, typed(activity.pk, organization="HJ2")).status_code == 404

@@ -22,8 +22,8 @@ def send_back(town, **values):
 def test_the_form_opens_at_the_chosen_part_and_the_reason_stays_in_sight(town):
     record, address = send_back(town, part="place")
     secretary = browser_of(town.secretary)
-    notice, following = secretary.get(address).text.split('id="questioned"')[1].split("</p>", 1)
-    assert "autofocus" in notice and REASON in notice
+    before, following = secretary.get(address).text.split('id="questioned"')
+    assert REASON in before.split("data-record")[0]  # What precedes the form is on each of its screens.
     assert re.findall(r' id="(?:id_)?(\w+)"', following)[0] == "place"
 
     assert secretary.post(address, {"institutions": "L05", "held_on": "2018-05-16"}).status_code == 303

@@ -7,7 +7,7 @@
     zh: 学时无需另行填报。已登记起止时间的支部学习、培训班签到和送学上门均自动计入，时间重叠的只计一次。党员可查看本人明细，支部可查看本支部党员，上级仅可查看汇总，不作排名。
     en: "Nobody reports hours. Study that the branch recorded with a start and an end, attendance at courses and lessons at home count by themselves; time that overlaps counts once. Members see their own rows, a branch its members, offices only totals. Nobody is ranked."
   steps:
-    - {zh: "学习未计入学时的，通常是记录缺少起止时间，可请支部补填；已审核的由支部“{Request a correction}”。", en: "If a gathering is not counted, its record usually has no times. The branch can add them, after the approval with “{Request a correction}”."}
+    - {zh: "学习未计入学时的，通常是记录缺少起止时间，可请支部在记录的“{Add photos or further details}”中补填。", en: "If a gathering is not counted, its record usually has no times. The branch can add them on the record's page, under “{Add photos or further details}”."}
     - {zh: "支部在[/learning/]点击党员姓名，再点击“{Record a lesson at home}”。", en: "As a branch, open a name in [/learning/] and press “{Record a lesson at home}”."}
 - code: courses
   pages: [/learning/courses/, /learning/sessions/, /me/courses/]

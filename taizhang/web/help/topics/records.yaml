@@ -7,12 +7,12 @@
     zh: 每次活动只登记一次。主题党日同时讲党课、召开党员大会的，一并勾选即可完成多项任务。
     en: "Record each gathering only once. If a theme day also included a Party lecture and a general meeting, tick them all. One record then fulfils several duties."
   steps:
-    - {zh: "在首页点击“{Record a gathering}”或任务后的“{action|Record}”，核对活动类型和预填的日期、地点、主持人。", en: "Press “{Record a gathering}” on the home page, or “{action|Record}” next to a duty. Check the kinds of gathering and the proposed day, place and chair."}
-    - {zh: "议题和会议记录至少填写一项。没有内容的记录仍可提交，但会标为需核实。", en: "Enter the topics or the minutes. A record without content can be submitted, but is marked as needing a check."}
-    - {zh: "名单默认全部到会，只需标记缺席人员并选择原因。", en: "Everyone is marked as present. Select only the people who were absent, then the reason."}
+    - {zh: "在首页点击任务后的“{action|Record}”。从“{Record a gathering}”进入的，先选择活动类型。", en: "Press “{action|Record}” next to a duty on the home page. After “{Record a gathering}” you first choose what was held."}
+    - {zh: "第一步核对日期，填写议题。没有内容的记录仍可提交，但补写之前不计为完成。", en: "Check the day and enter the topics. A record without content does not count until you add it."}
+    - {zh: "第二步点选没来的党员：点一下为请假，再点一下为缺席。请假原因可填可不填。", en: "Tap those who were not there: once for leave, twice for absence without leave."}
     - {zh: "谈心谈话选择谈话双方，政治生日选择有关党员，党费填写应交、已交金额和未交人员。", en: "For a talk, select the people who talked. For a political birthday, select the member whose birthday it was. For Party dues, enter the amounts due and paid, and select who has not paid."}
-    - {zh: "有决议的，填写责任人和期限，审核通过后自动列为任务。", en: "For a decision, enter the person responsible and the deadline. It becomes a duty automatically when the record is approved."}
-    - {zh: "右侧显示可完成的任务和可得积分，核对后点击“{Submit for review}”。", en: "On the right, you see which duties the record fulfils and how many points it earns. Check this, then press “{Submit for review}”."}
+    - {zh: "第三步核对所填内容，可添加照片，然后点击“{Submit for review}”。", en: "Check your answers, add photos if you like, and press “{Submit for review}”."}
+    - {zh: "同时开展的其他活动、起止时间、决议、表决和列席人员，在第三步的“{Other kinds, decisions, votes, guests}”中填写。有期限的决议审核通过后列为任务。", en: "Times are under “{Other kinds, decisions, votes, guests}”. An approved decision with a deadline becomes a duty."}
     - {zh: "送审后显示审核单位和本月剩余任务；可“{Copy the message}”发至支部工作群，内容不含姓名。", en: "You then see who will review the record and how many items are left this month. Use “{Copy the message}” to post it in the branch's chat group. It contains no names."}
 
 - code: roll
@@ -52,7 +52,7 @@
     en: "Press “{Record a gathering}” as usual, and set the day on which it was held, even if that was last month. Duties count by that day."
   steps:
     - {zh: "从往期任务进入时，当时已召开的，选择日期后点击“{Enter it late}”；现在补开的，点击“{Make up for it now}”。", en: "A duty of a past period asks first. If it was held then, choose the day and press “{Enter it late}”. Otherwise press “{Make up for it now}”."}
-    - {zh: "活动结束七天后登记的，记录标注“补录”；在任务的登记期限内（一般为到期后35天）不扣分。", en: "Records entered over seven days after the gathering are marked late. They lose no points until the duty's recording deadline, usually 35 days after its due day."}
+    - {zh: "在任务的登记期限内（一般为到期后35天）登记的，不扣分。", en: "A record loses no points until the duty's recording deadline, usually 35 days after its due day."}
     - {zh: "超过登记期限的，任务仍算完成，但记为“逾期补录”，考核得分可能减少。", en: "After that deadline the duty is still met, but it is not on time, and may earn less in an assessment."}
 
 - code: returned
@@ -60,8 +60,8 @@
   posts: [secretary, recorder]
   question: {zh: "记录被退回或送审后发现有误，如何处理？", en: "What if a record is sent back, or I find a mistake after I submit it?"}
   answer:
-    zh: "被退回的记录及原因显示在首页，点击“{Revise}”后重新送审，审核人可看到修改之处。尚未审核的可自行“{Withdraw}”。已通过的可“{Request a correction}”。"
-    en: "A returned record is in the to-do list on the home page, with the reason. Press “{Revise}”, correct it and submit it again. The reviewer sees what you changed. You can “{Withdraw}” a record that has not been reviewed yet. If it is approved, press “{Request a correction}”."
+    zh: "被退回的记录及原因显示在首页，点击“{Revise}”后重新送审，审核人可看到修改之处。尚未审核的，可在记录中点“{line of a record|Change}”修改一项，也可“{Withdraw}”。"
+    en: "A returned record is in the to-do list on the home page, with the reason. Press “{Revise}”, correct it and submit it again. The reviewer sees what you changed. While a record waits, you can press “{line of a record|Change}” beside one of its lines, or “{Withdraw}” it."
   steps:
     - {zh: "是否逾期补录按首次提交的日期计算，退回修改不受影响。", en: "The day of the first submission counts, so a return does not make a record late."}
 
@@ -70,8 +70,8 @@
   posts: [secretary, recorder]
   question: {zh: "记录审核通过后发现有误，如何更正？", en: "How do I correct a record that has been approved?"}
   answer:
-    zh: "打开记录，点击“{Request a correction}”，修改后提交。审核单位同意后，任务、积分和学时随之更新；同意前仍以原记录为准。"
-    en: "Open it, press “{Request a correction}”, and change what is wrong. Duties, points and hours follow once the reviewer accepts it. Until then, the approved version counts."
+    zh: "打开记录，点击有误一项后的“{line of a record|Change}”，修改并写明理由后提交。审核通过后，任务、积分和学时随之更新；此前仍以原记录为准。"
+    en: "Open it, press “{line of a record|Change}” beside what is wrong, correct that, and give the reason. Duties, points and hours follow once the reviewer accepts it. Until then, the approved version counts."
   steps:
     - {zh: "申请被退回的，可“{Change the request}”后再次提交，也可“{Withdraw the request}”。", en: "If the request is sent back, press “{Change the request}” or “{Withdraw the request}”."}
     - {zh: "因更改日期或增加活动类型而完成的任务，按申请之日计算登记时间。", en: "A duty that is gained by another day or kind counts as recorded on the day of the request."}
@@ -81,8 +81,8 @@
   posts: [secretary, recorder, office]
   question: {zh: "是否需要上传照片和材料？", en: "Do I have to upload photos or documents?"}
   answer:
-    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。自愿上传的照片会自动压缩，并去除定位和设备信息；文字材料可选择上传原图。
-    en: "Not unless the {district} has recorded a document that requires a photo. The minutes and the attendance list are enough, and photos earn no points. If you add photos, their location and device information is removed automatically. Large photos are made smaller; for a page of text, you can choose to send the original."
+    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。照片去除定位和设备信息后保存，较大的自动压缩，也可选择不压缩。文档及其中的图片按原样保存。
+    en: "Not unless the {district} has recorded a document that requires a photo. Photos earn no points. They are stored without their location and device information, and large ones are made smaller unless you choose otherwise. Documents are stored unchanged, with any pictures in them."
 
 - code: paper
   pages: [/paper/]

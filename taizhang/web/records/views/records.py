@@ -46,6 +46,7 @@ from taizhang.web.records.form_page import (
 from taizhang.web.records.forms import FormData
 from taizhang.web.records.lookups import (
     choose_organization,
+    find_draft_file,
     find_only_organization,
     find_readable_record,
     find_record,
@@ -53,6 +54,8 @@ from taizhang.web.records.lookups import (
     read_id,
     record_not_found,
 )
+from taizhang.web.records.notes import collect_notes
+from taizhang.web.records.parts import KINDS, PARTS, Part
 from taizhang.web.records.second_looks import build_second_look_card
 from taizhang.web.records.uploads import store_files
 from taizhang.web.records.views.corrections import try_form
@@ -64,6 +67,7 @@ from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.templating import change_query
 
 WRITE = Permission.RECORDS_WRITE
+PART_FORM = "records/part.html"
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -87,15 +91,18 @@ def new(request: PageRequest) -> HttpResponse:
 
 @page(WRITE, methods=("GET", "POST"))
 def revision(request: PageRequest, key: UUID) -> HttpResponse:
-    """Revise or complete a record, or request the correction of an approved one, in the same form."""
+    """Revise or complete a record, or request the correction of an approved one: one `?part=`, or the whole form."""
     activity = find_record_to_revise(request, key)
     if activity.source_address:
         return _redirect_to_source(request, activity)
     place = find_place(activity, request)
     if request.method == "POST":
         form_data = FormData(request.POST.copy(), checked=True)
-        return _submit_form(request, FormPage(request, place, activity.pk, form_data, revises=activity))
-    sheet = FormPage(request, place, activity.pk, FormData.of({}), revises=activity)
+        part = _find_single_part(request.POST.get("part", ""))
+        return _submit_form(request, FormPage(request, place, activity.pk, form_data, revises=activity, part=part))
+    # Saving one part would discard a draft with other changes, so the whole form opens at that part instead.
+    part = None if activity.has_draft else _find_single_part(request.GET.get("part", ""))
+    sheet = FormPage(request, place, activity.pk, FormData.of({}), revises=activity, part=part)
     if sheet.corrects and not _may_open_correction(request, activity):
         return see_other(f"/records/{activity.pk}/")
     if not (activity.has_files or activity.has_draft_files):
@@ -103,7 +110,8 @@ def revision(request: PageRequest, key: UUID) -> HttpResponse:
     draft = form_from_draft(request.account.person, key) if activity.has_draft and sheet.draft_url else None
     merges = [merge_record(sheet, activity, draft.data if draft else None)]
     merges += [merge_draft(sheet, draft)] if sheet.draft_url else []
-    return render_page(request, FORM, sheet.context(opened=effort_marker(sheet), edits=merges, is_deferred=True))
+    context = sheet.context(opened=effort_marker(sheet), edits=merges, wanted_part=request.GET.get("part", ""))
+    return render_page(request, PART_FORM if part else FORM, context)
 
 
 @page(WRITE, methods=("POST",))
@@ -118,7 +126,7 @@ def preview(request: PageRequest) -> HttpResponse:
         if sheet.typed.institutions:
             _preview = sheet.preview  # before the roll, which then needs no queries of its own
         another = sheet.roll_key != request.POST.get("roll_key", "")
-        context = sheet.context(another_roll=another, previewed=True, trial=try_form(sheet))
+        context = sheet.context(another_roll=another, notes=collect_notes(sheet), trial=try_form(sheet))
         return render_page(request, "records/preview.html", context)
 
 
@@ -127,7 +135,7 @@ def record(request: PageRequest, key: UUID) -> HttpResponse:
     """Show a record: to users who may read records there, and to those expected at the gathering."""
     activity = find_readable_record(request, key)
     detail = RecordDetail(request, activity)
-    context = {"told": detail, "activity": activity, "words": labels}
+    context = {"told": detail, "activity": activity, "words": labels, "parts": PARTS}
     context["printouts"] = list_printouts(Subject.GATHERING)
     context["added"] = read_lines(gathering_page.collect(request, activity))
     is_reviewer = policy.may(request.account, Permission.RECORDS_REVIEW, on=request.today)
@@ -151,13 +159,23 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(signed_in=True)
 def evidence_file(request: PageRequest, key: UUID, file_key: UUID) -> HttpResponseBase:
-    """Return a file of a record or its requested correction: without camera metadata, never run by the browser."""
-    activity = find_readable_record(request, key)
-    evidence = activity.evidence.filter(pk=file_key).first()
-    if evidence is None:
-        requested = list_requested_files(activity) if may_read_requests(request, activity) else []
-        evidence = first_or_refuse(Evidence.objects.filter(pk=file_key, pk__in=requested), record_not_found())
+    """Return a file of a record, a requested correction or one's own form. The browser never runs it."""
+    evidence = find_draft_file(request, key, file_key) or _find_record_file(request, key, file_key)
     return file_response(served(evidence), evidence.name, evidence.media_type)
+
+
+def _find_record_file(request: PageRequest, key: UUID, file_key: UUID) -> Evidence:
+    activity = find_readable_record(request, key)
+    evidence: Evidence | None = activity.evidence.filter(pk=file_key).first()
+    if evidence is not None:
+        return evidence
+    requested = list_requested_files(activity) if may_read_requests(request, activity) else []
+    return first_or_refuse(Evidence.objects.filter(pk=file_key, pk__in=requested), record_not_found())
+
+
+def _find_single_part(code: str) -> Part | None:
+    """Find a part that can be changed alone. Other kinds may ask for other people and fields."""
+    return None if code == KINDS.code else PARTS.get(code)
 
 
 def _redirect_to_source(request: PageRequest, activity: Any) -> HttpResponse:
@@ -172,7 +190,8 @@ def _redirect_to_source(request: PageRequest, activity: Any) -> HttpResponse:
 def _may_open_correction(request: PageRequest, activity: Any) -> bool:
     """Check that the record is not false. A doubted duty first leads to the record's page, which offers more."""
     is_doubted = bool(activity.doubts) and activity.claims.filter(IN_DOUBT).exists()
-    return activity.false_finding_id is None and ("correction" in request.GET or not is_doubted)
+    is_asked_for = "correction" in request.GET or "part" in request.GET
+    return activity.false_finding_id is None and (is_asked_for or not is_doubted)
 
 
 def _open(request: PageRequest, place: Placement, key: UUID) -> HttpResponse:
@@ -193,7 +212,8 @@ def _open(request: PageRequest, place: Placement, key: UUID) -> HttpResponse:
     edit = merge_draft(sheet, form_data)
     sheet.typed = add_suggestions(sheet.typed, sheet.pack, place.organization_id, request.today)
     other_drafts = drafts[:3] if form_data is None else []
-    context = sheet.context(opened=effort_marker(sheet), others=other_drafts, edits=[edit])
+    notes = None if sheet.fresh else collect_notes(sheet)
+    context = sheet.context(opened=effort_marker(sheet), others=other_drafts, edits=[edit], notes=notes)
     return render_page(request, FORM, context)
 
 
@@ -223,8 +243,16 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
             sheet.typed.blame(_problems(sheet, refusal))
         else:
             return _redirect_to_record(request, sheet, activity, again=again)
-    context = sheet.context(opened=effort_marker(sheet), edits=merges, trial=try_form(sheet))
-    return render_page(request, FORM, context, status=422)
+    context = sheet.context(opened=effort_marker(sheet), edits=merges)
+    if sheet.part and _has_errors_only_in(sheet.part, sheet.typed):
+        return render_page(request, PART_FORM, context, status=422)
+    sheet.part = None
+    return render_page(request, FORM, {**context, "notes": collect_notes(sheet), "trial": try_form(sheet)}, status=422)
+
+
+def _has_errors_only_in(part: Part, typed: FormData) -> bool:
+    """Check whether the page of one part has every input that must be corrected."""
+    return all(name in ("", "because") or part.owns(name) for name, _text in typed.told())
 
 
 def _save(sheet: FormPage, entry: RecordEntry) -> Activity:
@@ -277,6 +305,7 @@ def _open_to(request: PageRequest, activity: Activity, detail: RecordDetail) -> 
         "may_enter_result": lacks_result and may(Permission.RECORDS_WRITE),
         "may_see_finding": is_false and may(Permission.FINDINGS_VIEW),
         "may_revise": not is_false and is_editable and (is_own or state != State.SUBMITTED),
+        "may_complete": state == State.APPROVED and is_completable(activity) and may(Permission.RECORDS_WRITE),
         "may_correct": _is_correctable(activity, detail) and may(Permission.RECORDS_WRITE),
         "may_replace": bool(activity.doubts) and may(Permission.RECORDS_WRITE),
         "may_withdraw": is_editable and state in (State.SUBMITTED, State.RETURNED),

@@ -1,5 +1,7 @@
 // A draft is saved as one types: in the browser at once, so that nothing is lost, and on the server at intervals and
 // when the page is hidden or left. A form without an address for that has only the draft in the browser.
+import { restoreRows } from "./record-rows.js";
+
 const PAUSE = 1200; // milliseconds from a change to the earliest request
 const INTERVAL = 30000; // between two requests, unless one failed or the page is left
 const LONGEST = 60000;
@@ -86,7 +88,9 @@ export function enhance(form) {
   document.addEventListener("click", ({ target }) => {
     if (target.closest("a, button, summary") && !form.contains(target)) save();
   });
-  form.addEventListener("submit", () => {
+  // This listens on the document, because another script of the form may hold the submission back.
+  document.addEventListener("submit", ({ target, defaultPrevented }) => {
+    if (target !== form || defaultPrevented) return;
     stop();
     keep(key, form);
     sessionStorage.setItem("draft-sent", key);
@@ -137,6 +141,7 @@ function restore(key, form) {
     return false;
   }
   if (!kept) return false;
+  restoreRows(form, kept.entries.map(([name]) => name));
   for (const field of form.elements) {
     if (!field.name || SKIPPED.has(field.name) || field.type === "file") continue;
     // What comes back is compared with the baseline of the page on which it was typed.

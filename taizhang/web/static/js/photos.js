@@ -1,34 +1,59 @@
 // Replaces the large photos in a file input by smaller copies, unless the user asks for the originals.
 // If that fails or has not finished when the form is sent, the originals go; the server checks either.
+// In a list with data-thumbnails the chosen files are shown, each can be removed, and a further choice adds to them.
 import { LONGEST, drawSmaller } from "./drawing.js";
 
 const QUALITY = 0.85;
 const NARROWEST = 2.5; // A longer picture is a scrolling screenshot, whose text would become illegible.
 
 export function enhance(input) {
-  const choice = input.parentElement.querySelector("[data-originals]");
+  const list = input.closest("[data-thumbnails]");
+  const choice = (list ?? input).parentElement.querySelector("[data-originals]");
   const wantsOriginals = choice.querySelector("input");
-  let originals = [];
-  let copies = [];
+  let chosen = [];
 
   const fill = () => {
     const transfer = new DataTransfer();
-    for (const file of wantsOriginals.checked ? originals : copies) transfer.items.add(file);
+    for (const { original, copy } of chosen) transfer.items.add(wantsOriginals.checked ? original : copy);
     input.files = transfer.files;
+    choice.hidden = chosen.every(({ original, copy }) => original === copy);
+  };
+
+  const remove = (photo) => {
+    chosen = chosen.filter((other) => other !== photo);
+    fill();
+    input.focus();
+    list.dispatchEvent(new Event("change", { bubbles: true }));
   };
 
   input.addEventListener("change", async () => {
-    const chosen = [...input.files];
-    originals = chosen;
-    choice.hidden = true;
-    const made = [];
-    for (const file of chosen) made.push(await shrink(file).catch(() => file)); // one at a time, for a phone's memory
-    if (originals !== chosen || made.every((file) => chosen.includes(file))) return;
-    copies = made;
+    const added = [...input.files].map((file) => ({ original: file, copy: file }));
+    chosen = list ? [...chosen, ...added] : added;
     fill();
-    choice.hidden = false;
+    // One at a time, for a phone's memory.
+    for (const photo of added) {
+      photo.copy = await shrink(photo.original).catch(() => photo.original);
+      if (list) input.parentElement.before(drawThumbnail(photo.copy, list.dataset.remove, () => remove(photo)));
+    }
+    fill();
   });
   wantsOriginals.addEventListener("change", fill);
+  list?.classList.add("tz-photos-scripted");
+}
+
+function drawThumbnail(file, label, remove) {
+  const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+  const frame = create("span", { className: "tz-photo" });
+  frame.append(file.type.startsWith("image/") ? create("img", { src: URL.createObjectURL(file), alt: file.name }) : file.name);
+  const button = create("button", { type: "button", className: "tz-photo-remove", textContent: "×" });
+  button.setAttribute("aria-label", `${label} ${file.name}`);
+  const item = create("li");
+  button.addEventListener("click", () => {
+    item.remove();
+    remove();
+  });
+  item.append(frame, button);
+  return item;
 }
 
 // Returns a smaller copy of a large photo, and any other file as it is.

@@ -1,47 +1,103 @@
-// Counts the roll while one taps: who is expected, who came, who may vote; the quorum boxes of the page listen.
+// The roll of the record form: one tap on a name means leave, the second absence without leave, the third presence.
+// It is counted meanwhile: who is expected, who came, who may vote. The quorum boxes of the page listen.
+const LEAVE = "leave";
+const UNKNOWN = "away"; // An imported list may not say whether leave was given.
+const ABSENT = "9";
+
 export function enhance(roll) {
-  const expected = [...roll.querySelectorAll('input[name="absent"]')];
-  const others = [...roll.querySelectorAll('input[name="came"]')];
-  const line = roll.querySelector("[data-count]");
-  const count = () => {
-    const there = expected.filter((one) => !one.checked);
-    const came = others.filter((one) => one.checked);
-    const votes = (one) => "votes" in one.dataset;
-    const numbers = {
-      expected: expected.length,
-      present: there.length,
-      absent: expected.length - there.length,
-      voters: expected.filter(votes).length + came.filter(votes).length,
-      voting: there.filter(votes).length + came.filter(votes).length,
-    };
-    if (line) line.textContent = line.dataset.text.replace(/\{(\w+)\}/g, (_, key) => numbers[key]);
+  const legend = roll.querySelector("[data-scripted]");
+  const reasons = roll.querySelector("[data-reasons]");
+  const draw = () => {
+    const away = listAway(roll);
+    for (const seat of away) {
+      seat.dataset.presence = readPresence(seat);
+      seat.querySelector("[data-word]").textContent = roll.dataset[seat.dataset.presence];
+    }
+    reasons.hidden = away.length === 0;
+    const numbers = count(roll);
+    roll.querySelector("[data-count]").textContent = describeCount(roll);
     document.dispatchEvent(new CustomEvent("roll:counted", { detail: { entitled: numbers.expected, ...numbers } }));
   };
+  const showReasons = (isShown) => {
+    reasons.setAttribute("aria-expanded", isShown);
+    roll.classList.toggle("tz-roll-brief", !isShown);
+  };
   roll.addEventListener("change", ({ target }) => {
-    if (target.name === "absent" && !target.checked) forgetReason(target.parentElement);
-    count();
+    if (target.name === "absent") markNext(target);
+    draw();
   });
   roll.addEventListener("input", (event) => tellOnce(event.target));
+  reasons.addEventListener("click", () => showReasons(roll.classList.contains("tz-roll-brief")));
   const asked = () => {
-    if (roll.isConnected) count();
+    if (roll.isConnected) draw();
     else document.removeEventListener("roll:ask", asked);
   };
   document.addEventListener("roll:ask", asked);
-  roll.closest("form")?.addEventListener("draft:restored", count);
-  roll.classList.add("tz-roll-quick");
-  count();
+  roll.closest("form")?.addEventListener("draft:restored", draw);
+  legend.textContent = legend.dataset.scripted;
+  showReasons(listAway(roll).some((seat) => !readReason(seat) && !seat.querySelector("[type=radio]:checked")));
+  draw();
 }
 
-// Who came after all keeps no tapped reason, so that the same one can be tapped again.
-function forgetReason(seat) {
-  seat.querySelectorAll("[type=radio]").forEach((one) => (one.checked = false));
+// Returns the count, and a line with the names for each kind of absence.
+export function describeRoll(roll, { comma, colon }) {
+  const readName = (seat) => seat.querySelector(".tz-roll-name").firstChild.textContent;
+  const groups = { leave: [], absent: [], away: [], came: [] };
+  for (const seat of listAway(roll)) {
+    const reason = readReason(seat);
+    groups[readPresence(seat)].push(readName(seat) + (reason ? `（${reason}）` : ""));
+  }
+  for (const box of roll.querySelectorAll("[name=came]:checked")) groups.came.push(readName(box.parentElement));
+  const filled = Object.entries(groups).filter(([, names]) => names.length);
+  return [describeCount(roll), ...filled.map(([key, names]) => roll.dataset[key] + colon + names.join(comma))];
 }
 
-// A reason marks the person as away. One's own words take the place of a reason that was tapped, and the other way round.
+function count(roll) {
+  const expected = [...roll.querySelectorAll("[name=absent]")];
+  const there = expected.filter((box) => !box.checked);
+  const came = [...roll.querySelectorAll("[name=came]:checked")];
+  const countVoters = (boxes) => boxes.filter((box) => "votes" in box.dataset).length;
+  return {
+    expected: expected.length,
+    present: there.length,
+    voters: countVoters(expected) + countVoters(came),
+    voting: countVoters(there) + countVoters(came),
+  };
+}
+
+function describeCount(roll) {
+  const numbers = count(roll);
+  return roll.querySelector("[data-count]").dataset.text.replace(/\{(\w+)\}/g, (_, key) => numbers[key]);
+}
+
+function listAway(roll) {
+  return [...roll.querySelectorAll("[name=absent]:checked")].map((box) => box.parentElement);
+}
+
+function readPresence(seat) {
+  const code = seat.querySelector("[type=radio]:checked")?.value;
+  if (code === ABSENT) return "absent";
+  return code === UNKNOWN || !(code || readReason(seat)) ? "away" : "leave";
+}
+
+function readReason(seat) {
+  const chosen = seat.querySelector("[type=radio]:checked");
+  const isReason = chosen && ![LEAVE, UNKNOWN, ABSENT].includes(chosen.value);
+  return seat.querySelector(".tz-input").value.trim() || (isReason ? chosen.nextElementSibling.textContent : "");
+}
+
+// The browser has just toggled the box.
+function markNext(box) {
+  const seat = box.parentElement;
+  const code = box.checked ? LEAVE : readPresence(seat) === "absent" ? "" : ABSENT;
+  box.checked = code !== "";
+  for (const radio of seat.querySelectorAll("[type=radio]")) radio.checked = radio.value === code;
+}
+
+// One's own words take the place of a reason that was tapped, and the other way round.
 function tellOnce(input) {
   const why = input.closest(".tz-seat-why");
   if (!why) return;
-  why.parentElement.querySelector('[name="absent"]').checked = true;
-  if (input.type === "radio" && input.value !== "9") why.querySelector("input:not([type=radio])").value = "";
-  if (input.type !== "radio") why.querySelectorAll('[type=radio]:not([value="9"])').forEach((one) => (one.checked = false));
+  if (input.type === "radio" && ![LEAVE, ABSENT].includes(input.value)) why.querySelector(".tz-input").value = "";
+  if (input.type !== "radio" && readPresence(why) !== "absent") why.querySelector(`[value="${LEAVE}"]`).checked = true;
 }

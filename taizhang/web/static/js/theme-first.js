@@ -7,6 +7,7 @@
     if (root.dataset.theme === "auto") root.dataset.bsTheme = dark.matches ? "dark" : "light";
   };
   set();
+  root.dataset.scripts = ""; // A page that a module rearranges can stay hidden until that has run.
   if (document.cookie.split("; ").includes("letters=large")) root.dataset.letters = "large";
   dark.addEventListener("change", set);
 })();

@@ -1,0 +1,100 @@
+"""Say beside each part of the record form what would be refused, and what would keep the record from counting."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from enum import StrEnum
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import join_sentences
+from taizhang.domain.records.doubts import BACKDATED, COMBINATION, GAPS, NO_AMOUNT, NO_CONTENT, describe_doubts
+from taizhang.domain.records.plan import Preview
+from taizhang.web.records import labels
+from taizhang.web.records.form_page import FormPage
+from taizhang.web.records.forms import find_error_field
+from taizhang.web.records.parts import find_owner
+
+DOUBTED_PARTS = {
+    NO_CONTENT: "topics",
+    NO_AMOUNT: "roll",
+    COMBINATION: "kinds",
+    BACKDATED: "held_on",
+    "records.twin": "held_on",
+    "records.committee-of-one": "roll",
+    "records.too-few": "roll",
+    "records.void-vote": "ballots",
+    "records.night": "times",
+    "records.too-long": "times",
+}
+MENDED_BY_FILES = (NO_CONTENT, "records.picture")  # A preview does not know the files that are only chosen.
+
+
+class Weight(StrEnum):
+    """What a note does to the way through the screens."""
+
+    REFUSAL = "refusal"  # The form goes no further.
+    WARNING = "warning"  # The form stops at it once.
+    HINT = "hint"  # It is only shown.
+
+
+class Note(NamedTuple):
+    """A sentence beside one part of the form."""
+
+    text: str
+    weight: Weight
+    is_mended_by_files: bool = False
+
+
+def collect_notes(sheet: FormPage) -> dict[str, list[Note]]:
+    """Collect the notes by the codes of their parts; those about the whole record have the empty code."""
+    notes = defaultdict(list)
+    preview = sheet.preview if sheet.typed.institutions else None
+    if not sheet.typed.checked:  # A form that was submitted shows its refusals as errors.
+        for name, note in _list_refusals(sheet, preview):
+            notes[find_owner(name)].append(note)
+    if preview is not None:
+        for part, note in _list_warnings(sheet, preview):
+            notes[part].append(note)
+    return dict(notes)
+
+
+def _list_refusals(sheet: FormPage, preview: Preview | None) -> Iterator[tuple[str, Note]]:
+    for name, text in sheet.typed.told():
+        yield name, Note(text, Weight.REFUSAL)
+    for problem in preview.problems if preview else ():
+        name = find_error_field(problem)
+        # The same answer unticks a duty that cannot be met, so that refusal does not outlast it.
+        weight = Weight.WARNING if name == "duties" else Weight.REFUSAL
+        yield name, Note(problem.sentence(gettext), weight, problem.code in MENDED_BY_FILES)
+
+
+def _list_warnings(sheet: FormPage, preview: Preview) -> Iterator[tuple[str, Note]]:
+    for doubt in preview.doubts:
+        text = join_sentences(describe_doubts([doubt]), _describe_consequence(doubt.code, preview))
+        yield DOUBTED_PARTS.get(doubt.code, ""), Note(text, Weight.WARNING, doubt.code in MENDED_BY_FILES)
+    if sheet.revises is None and not preview.problems:
+        for text in _describe_missed_duties(sheet, preview):
+            yield "held_on", Note(text, Weight.WARNING)
+    if sheet.hours == 0 and not (sheet.typed.text("starts_at") and sheet.typed.text("ends_at")):
+        text = gettext("The start or end time is missing, so the people present get no hours of study.")
+        yield "times", Note(text, Weight.HINT)
+
+
+def _describe_consequence(code: str, preview: Preview) -> str:
+    if code in GAPS:
+        return gettext("You can submit the record, but it does not count until this is added.")
+    for consequence in preview.consequences:
+        if consequence.code == code:
+            return consequence.sentence(gettext)
+    return gettext("You can still submit it. The reviewer will see this too.")
+
+
+def _describe_missed_duties(sheet: FormPage, preview: Preview) -> Iterator[str]:
+    """Name each open duty of a chosen kind, if the day makes the gathering count for no open duty of that kind."""
+    unmet = (duty for duty in preview.fulfils if duty.pk in preview.unshown or not hasattr(duty, "fulfilment"))
+    served = {duty.institution for duty in unmet}
+    for card in sheet.cards:
+        if card.chosen and card.duty and card.code not in served:
+            sentence = gettext("A gathering on this day does not count for {name} of {period}. Check the date.")
+            yield sentence.format(name=card.name, period=labels.occurrence(card.duty))

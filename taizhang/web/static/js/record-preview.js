@@ -1,0 +1,61 @@
+// Asks the server what follows from the record form, but only if the answer can differ from the last one.
+// The answer brings the notes of all parts, and another roll if the day or the kinds ask for one.
+const ALWAYS_IGNORED = /^(csrfmiddlewaretoken|roll_key|listed|seen|shown|draft-shown|because|files)$/;
+const WITHOUT_EFFECT = /^(title|place|lecturer|theme|chair|absent|came)$|^(why|reason)-/;
+
+export class Preview {
+  constructor(form) {
+    this.form = form;
+    this.element = form.querySelector("#preview");
+    this.answered = null;
+    this.request = null;
+    // The form is then submitted only after a new answer. The browser's page of errors would lose the chosen files.
+    window.addEventListener("offline", () => (this.answered = null));
+  }
+
+  get isCurrent() {
+    return this.answered === this.describeInput();
+  }
+
+  // Returns whether the server could be reached. If it answers with an error, the submission will say more.
+  async refresh() {
+    while (this.request) await this.request;
+    if (this.isCurrent) return true;
+    const asked = this.describeInput();
+    let isUnchanged = true;
+    const compare = () => (isUnchanged = asked === this.describeInput());
+    this.element.addEventListener("htmx:beforeOnLoad", compare, { once: true });
+    this.request = this.send();
+    const isAnswered = await this.request;
+    this.request = null;
+    this.element.removeEventListener("htmx:beforeOnLoad", compare);
+    // The answer itself may add inputs, such as the lists of another roll.
+    this.answered = isAnswered && isUnchanged ? this.describeInput() : null;
+    return isAnswered;
+  }
+
+  send() {
+    const options = { source: this.element, target: this.element };
+    const answer = htmx.ajax("POST", this.element.getAttribute("hx-post"), options);
+    return answer.then(() => true).catch(() => false);
+  }
+
+  // What was said about a part no longer holds once that is changed.
+  forgetNotes(part) {
+    const notes = part?.querySelectorAll("[data-notes] > *, .tz-wrong") ?? [];
+    if (notes.length) this.answered = null;
+    for (const note of notes) note.remove();
+  }
+
+  // A correction lists every change. Otherwise the roll matters only to a vote, to the quorum and to the chair.
+  describeInput() {
+    const data = new FormData(this.form);
+    const entries = [...data].filter(([name, value]) => value !== "" && !ALWAYS_IGNORED.test(name));
+    const hasVote = entries.some(([name]) => name.startsWith("ballot-"));
+    if (hasVote || "correction" in this.form.dataset) return JSON.stringify(entries);
+    const present = this.form.querySelectorAll("[name=absent]:not(:checked)").length;
+    const isShort = present < Number(this.form.querySelector("#least-present").dataset.number);
+    const isChairAbsent = data.getAll("absent").includes(data.get("chair"));
+    return JSON.stringify([entries.filter(([name]) => !WITHOUT_EFFECT.test(name)), isShort && present, isChairAbsent]);
+  }
+}

@@ -1,0 +1,14 @@
+// A title that was not changed by hand follows the kinds that are chosen. It is Chinese, because documents print it.
+export function enhance(title) {
+  const { form } = title;
+  const follow = () => {
+    const names = [...form.querySelectorAll("[name=institutions]:checked")].map((box) => box.dataset.name);
+    const suggested = names.join("、");
+    if (title.value === title.dataset.suggested || title.value === "") title.value = suggested;
+    title.dataset.suggested = suggested;
+  };
+  // This runs before the form's own listeners, so that the draft is kept with the new title.
+  form.querySelector("#kinds").addEventListener("change", follow);
+  form.addEventListener("draft:restored", follow);
+  follow();
+}
