@@ -99,7 +99,7 @@ name_no_person(
     {
         Activity: "import_id",
         models.GatheringPlan: "reserved_id",
-        models.Evidence: "draft_id exif",
+        models.Evidence: "draft_id",
         models.Ballot: "quorum passing",
         models.PaperUpload: "organizations records",
     }
