@@ -3,6 +3,7 @@
 import errno
 import io
 import json
+import re
 import tempfile
 import zipfile
 from collections import Counter
@@ -31,6 +32,8 @@ LIVE = (ImportState.PREVIEWED, ImportState.APPLYING)
 MOST_FILES = 50
 PACKED = "district"  # the kind of which several files are stored as one
 MEMORY_LIMIT = 10 * 1024 * 1024  # bytes that stay in memory
+PICTURE = re.compile(rb"\xff\xd8\xff|\x89PNG\r\n|RIFF....WEBP|\x00...ftyp(?:hei[cx]|mif1|avif)", re.DOTALL)
+EMPTY_PICTURE = b"\xff\xd8\xff"  # the signature of a JPEG, by which the preview says that a file is a picture
 
 
 @contextmanager
@@ -178,7 +181,10 @@ def _folder() -> Path:
 
 
 def pack_files(files: Sequence[tuple[str, Any]]) -> Any:
-    """Return files with their names as one file; refuse more than one import takes."""
+    """Return files with their names as one file; refuse more than one import takes.
+
+    No import reads a picture, so it is emptied. Its location and device would otherwise wait with the other files.
+    """
     if len(files) > MOST_FILES:
         raise Refused(
             N_("There are more than {most} files. You can import up to {most} files at a time."),
@@ -197,7 +203,7 @@ def pack_files(files: Sequence[tuple[str, Any]]) -> Any:
             content = file.read(MOST_BYTES + 1)
             if len(content) > MOST_BYTES:
                 raise too_large()
-            archive.writestr(about, content)
+            archive.writestr(about, EMPTY_PICTURE if PICTURE.match(content) else content)
     together.seek(0)
     return together
 
