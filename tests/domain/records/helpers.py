@@ -127,7 +127,7 @@ def store_seal(office, period: str, on: date) -> Seal:
     )
 
 
-def marked_picture(form: str, marker: str) -> bytes:
+def marked_picture(form: str, marker: str, width: int = 40) -> bytes:
     """A picture with a marker wherever its format has room for one, and after its end."""
     word = marker.encode()
     tags = Image.Exif()
@@ -144,5 +144,5 @@ def marked_picture(form: str, marker: str) -> bytes:
         "WEBP": {"xmp": word},
     }
     out = BytesIO()
-    Image.new("RGB", (40, 30), (30, 30, 180)).save(out, form, exif=tags, icc_profile=word, **options[form])
+    Image.new("RGB", (width, 30), (30, 30, 180)).save(out, form, exif=tags, icc_profile=word, **options[form])
     return out.getvalue() + picture() + word  # Phones append a preview or a video in this way.

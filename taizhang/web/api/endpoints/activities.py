@@ -315,7 +315,8 @@ def upload(request: PageRequest) -> Created:
     """Upload a file for a gathering that is submitted later under this identifier and names the file.
 
     The same file sent twice for the same gathering is stored once. A file that no record names is deleted when a draft
-    would be, by default after 90 days.
+    would be, by default after 90 days. A document is stored byte for byte. A picture is stored without its location,
+    device and other metadata, but `sha256` and `size` describe the file that was sent.
     """
     place = find_organization(request, request.GET["organization"])
     key = UUID(request.GET["activity"])

@@ -1,0 +1,97 @@
+"""What is said not to be stored is in no table and in no file of the data folder, and what expires is gone."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.core.cache import cache
+from django.utils import timezone
+
+from taizhang.core.actor import Channel, system_actor
+from taizhang.core.retention import SWEEPS, clear_expired
+from tests.everywhere.invariants.storage_claims import STEPS, Expires, Never, Stays, Withheld
+from tests.support.factories.orgs import SEED
+from tests.support.scenarios.district import browser_of
+from tests.support.sources import ROOT
+from tests.support.stored_data import find_marker, read_files, read_tables
+
+pytestmark = pytest.mark.slow
+CLAIM = re.compile(
+    r"\b(?:not|never) (?:stored|kept|collected)|\b[Nn]o(?:thing|(?: \w+)+) (?:is|are) (?:stored|collected)"
+    r"|[Ss]tored encrypted|stores no|(?:is|are) (?:deleted|cleared)"
+)
+# Sentences with such words for which no marker can be entered.
+WITHOUT_MARKER = {
+    "They report what one import left out, which test_import_omissions.py checks.": (
+        *("picture in this sheet is not stored", "row of data is not stored", "Items not stored and why"),
+        *("Running number, not stored", "The post of %(name)s", "The row's kind of payer", "Words beside the values"),
+    ),
+    "They describe a calculation that runs no action.": ("The trial is not stored", "by the national rules; nothing"),
+    "They name what no page asks for.": (
+        *("These features have no switch", "is not collected again", "no names are collected"),
+        *("no reason for declining or for a visit", "No identity documents are collected"),
+    ),
+    "It concerns the browser's own storage.": ("is deleted from this device",),
+    "They use the words in another sense.": (
+        *("Nothing is stored about you under", "no more dues are collected", "The round is deleted"),
+        *("contradict the new version", "What is not kept", "enters a marker for what this page"),
+    ),
+    "It is a rule against asking twice.": ("Data is not collected a second time",),
+}
+
+
+def list_sentences() -> list[str]:
+    """List the messages of the pages, and the paragraphs of the two documents."""
+    catalogue = (ROOT / "taizhang/locale/zh_Hans/LC_MESSAGES/django.po").read_text("utf-8").replace('"\n"', "")
+    documents = "\n\n".join((ROOT / name).read_text("utf-8") for name in ("SECURITY.md", "docs/burden.md"))
+    sentences = re.split(r"(?<=\.) ", " ".join(documents.split()))
+    return [*re.findall(r'^msgid "(.+)"$', catalogue, re.MULTILINE), *sentences]
+
+
+def test_every_claim_has_a_place_and_every_place_a_claim():
+    sentences = list_sentences()
+    placed = [words for group in (*STEPS.values(), *WITHOUT_MARKER.values()) for words in group]
+    assert [text for text in sentences if CLAIM.search(text) and not any(words in text for words in placed)] == []
+    assert [words for words in placed if not any(words in text for text in sentences)] == []
+
+
+def test_what_is_said_not_to_be_stored_is_not_stored(town, settings, tmp_path, django_capture_on_commit_callbacks):
+    settings.MEDIA_ROOT = tmp_path / "files"
+    settings.CACHES = {**settings.CACHES, "default": {**settings.CACHES["default"], "LOCATION": tmp_path / "cache"}}
+    with django_capture_on_commit_callbacks(execute=True):
+        markers = [marker for step in STEPS for marker in step(town)]
+
+    def find_stored() -> dict[object, set[str]]:
+        contents = read_tables() | read_files(tmp_path)
+        places = {marker: find_marker(marker.text, contents) for marker in markers if not isinstance(marker, Withheld)}
+        auditor = browser_of(town.audit_admin)
+        for marker in select(Withheld):
+            page = auditor.get(marker.address)
+            assert page.status_code == 200
+            places[marker] = {marker.address} if marker.text in page.text.split("<main")[1] else set()
+        return {marker: found for marker, found in places.items() if found}
+
+    def select(*kinds: type) -> set:
+        return {marker for marker in markers if isinstance(marker, kinds)}
+
+    # The search reads the sessions and the cache, although both are compressed.
+    session = browser_of(town.member).session
+    session["control"] = "in-a-session"
+    session.save()
+    cache.set("control", "in-the-cache")
+    markers += [Expires("in-a-session"), Expires("in-the-cache")]
+
+    stored = find_stored()
+    assert {marker: stored[marker] for marker in select(Never) & stored.keys()} == {}
+    assert select(Expires, Stays, Withheld) - stored.keys() == set()
+
+    later = timezone.now() + timedelta(days=5 * 366)
+    with django_capture_on_commit_callbacks(execute=True):
+        # The value of a correction expires before its case, and the errors of a file after the file.
+        moments = (SEED.at + timedelta(days=60), later, later + timedelta(days=91))
+        nights = [clear_expired(by=system_actor(at, Channel.JOB)) for at in moments]
+    assert [rule for rule in SWEEPS if not any(counts[rule] for counts in nights)] == []  # Each period needs a marker.
+    stored = find_stored()
+    excepted = {marker for marker in select(Expires) if stored.get(marker) == {marker.except_in}}
+    assert {marker: stored[marker] for marker in stored.keys() - excepted - select(Stays)} == {}
+    assert select(Stays) - stored.keys() == set()
