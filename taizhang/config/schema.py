@@ -134,7 +134,8 @@ def create_extensions(target: psycopg.Connection[Any]) -> None:
 
 def _clear_cache() -> None:
     """Delete the searches and the counts of anonymous pages that earlier versions cached, but create no folder."""
-    if Path(str(settings.CACHES["default"]["LOCATION"])).exists():
+    options: Any = settings.CACHES["default"]
+    if Path(options["LOCATION"]).exists():
         cache.clear()
 
 
