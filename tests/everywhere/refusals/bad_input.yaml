@@ -169,7 +169,7 @@
   - test_the_value_is_no_business_of_others
 'Whoever gives no name':
   - test_without_a_name_nothing_leads_to_the_person_even_when_signed_in
-  - test_the_address_is_kept_nowhere_not_even_among_what_is_counted
+  - test_what_is_said_not_to_be_stored_is_not_stored
 'Many who file at once; a flood from one place; a program that fills every field':
   - test_of_many_who_file_at_once_each_has_a_number_of_its_own_without_gaps
   - test_a_flood_from_one_place_is_refused_and_others_still_pass
