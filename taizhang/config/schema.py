@@ -47,6 +47,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     from taizhang.core.digests import track_migration
     from taizhang.domain.assessments.actions.assessments import add_missing_seals
     from taizhang.domain.assignments.actions.demands import merge_demands
+    from taizhang.domain.records.actions.doubts import mark_unshown_records
     from taizhang.domain.records.actions.points import reverse_doubted_points
     from taizhang.domain.records.evidence.originals import erase_originals
     from taizhang.domain.registers.actions.linking import link_stored_applicants
@@ -66,6 +67,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     _clear_cache()
     add_missing_seals(by=system_actor(timezone.now()))
     reverse_doubted_points(system_actor(now()))
+    mark_unshown_records(by=system_actor(now()))
     rename_entries(by=system_actor(now()))
     link_stored_applicants(by=system_actor(now()))
     follow_all_turns(by=system_actor(now()))

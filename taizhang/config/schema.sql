@@ -232,6 +232,7 @@
 -- Migration: records.0016_imported_records 5993f557d0b9
 -- Migration: records.0017_corrections eb64fbef5b8d
 -- Migration: records.0018_no_camera_tags 34973b7df30e
+-- Migration: records.0019_unshown_kinds 9c8fba750b30
 -- Migration: registers.0001_initial 25e9872407fe
 -- Migration: registers.0001_squashed_0007_reasons_of_rows 14a10364a698
 -- Migration: registers.0002_presence_and_files 752477a9c8b7
@@ -3275,6 +3276,8 @@ CREATE TABLE records_activity (
     source character varying(200) DEFAULT ''::character varying NOT NULL,
     source_entered_on date,
     source_key character varying(32) DEFAULT ''::character varying NOT NULL,
+    unshown_cause character varying(40) DEFAULT ''::character varying NOT NULL,
+    unshown_institutions character varying(8)[] DEFAULT '{}'::character varying(8)[] NOT NULL,
     CONSTRAINT a_gathering_ends_after_it_starts CHECK (((ends_at IS NULL) OR (starts_at IS NULL) OR (ends_at >= starts_at))),
     CONSTRAINT nobody_counts_twice_at_a_gathering CHECK ((present <= expected)),
     CONSTRAINT records_activity_attended_check CHECK ((attended >= 0)),
@@ -5155,6 +5158,8 @@ CREATE INDEX activity_handed_in_last ON records_activity USING btree (held_on, r
 CREATE INDEX activity_of_import ON records_activity USING btree (import_id) WHERE (import_id IS NOT NULL);
 
 CREATE INDEX activity_of_organization ON records_activity USING btree (organization_id, held_on);
+
+CREATE INDEX activity_unshown ON records_activity USING btree (submission_id) WHERE ((unshown_cause)::text > ''::text);
 
 CREATE INDEX activity_unusually_exempt ON records_activity USING btree (organization_id) WHERE ((exempt >= 3) AND (exempt > (((expected + exempt) * 30) / 100)));
 

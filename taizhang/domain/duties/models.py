@@ -36,6 +36,7 @@ from taizhang.domain.duties.outcomes import select_judgement, select_outcome
 from taizhang.domain.duties.results import select_awaited_result
 from taizhang.domain.duties.seals import Seal as Seal
 from taizhang.domain.duties.seals import in_locked_year
+from taizhang.domain.duties.shortfalls import falls_short, select_shortfall
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -278,6 +279,7 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
 
         Begun, not waived, within reach, due by the end of the month; what is done is dropped after the month it was due
         in. Submitted counts as done: what awaits review, or cannot be met as explained, is for an office to do.
+        A record that cannot count leaves its duty to do (`falls_short`).
         """
         return self.current(on).filter(still_listed(on))
 
@@ -298,14 +300,14 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         rows = rows.exclude(
             standard=None, due_on__lt=on, issued_at__gte=end_of_day(on), fulfilment__held_on__lte=F("due_on")
         )
-        return rows.within_reach(on).annotate(done=met(on) | accounted_for(on))
+        return rows.within_reach(on).annotate(done=met(on) | (accounted_for(on) & ~falls_short(on)))
 
     def known(self, on: date | None = None) -> Self:
         """Load the rows that show each duty's state, in the same query.
 
         As of a day `stood` is waived, done or "", `submitted` whether it awaits review, `last` the record to see,
         `explained` which office was told that it cannot be met, `awaited` the result that its approved record lacks.
-        `outcome` and `judgement` are those of outcomes.py.
+        `outcome` and `judgement` are those of outcomes.py, and `shortfall` is that of shortfalls.py.
         """
         rows = self.select_related(*STATE_RELATIONS)
         if on is None:
@@ -313,7 +315,8 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         rows = rows.annotate(
             awaited=select_awaited_result(on), outcome=select_outcome(on), judgement=select_judgement(on)
         )
-        return rows.with_progress(on).annotate(last=last_handed_in(on), explained=last_explained(on))
+        rows = rows.annotate(last=last_handed_in(on), explained=last_explained(on), shortfall=select_shortfall(on))
+        return rows.with_progress(on)
 
     def with_progress(self, on: date) -> Self:
         """Annotate only `stood`, `submitted` and `correct_by`: whether a duty is still to do, and by when."""
@@ -366,10 +369,16 @@ class Duty(BaseModel):
 
     def presses(self, on: date) -> bool:
         """Check whether it affects the light while it is unfinished; see `affects_light`."""
-        if getattr(self, "outcome", "") in ("doubted", "false_record"):
+        if self.judged_as in (JudgementKind.DOUBTED, JudgementKind.FALSE):
             return True
         in_time = timezone.localtime(self.issued_at).date() < self.starts_on + IN_TIME or self.standard_id is None
         return ((in_time and self.due_on <= on + HORIZON) or self.grace_until < on) and not self.is_reminder
+
+    @property
+    def judged_as(self) -> str:
+        """The kind of the judgement that keeps a row from `known` from being met, even while another record waits."""
+        judgement = getattr(self, "judgement", None)
+        return judgement["kind"] if judgement else ""
 
     @property
     def last_day(self) -> date:

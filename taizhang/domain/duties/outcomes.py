@@ -93,10 +93,10 @@ def list_unmet_cases(on: date) -> list[When]:
 
 @lru_cache(maxsize=8)
 def select_judgement(on: date) -> Subquery:
-    """Select the `source` and the reason (`because`) of the judgement that keeps a duty from being met, or nothing."""
+    """Select `kind`, `source` and reason (`because`) of the judgement that keeps a duty from being met, or nothing."""
     rank = Case(*(When(kind=kind, then=number) for number, kind in enumerate(UNMET_JUDGEMENTS)))
     judgements = Judgement.objects.standing(on).filter(duty=OuterRef("pk"), kind__in=tuple(UNMET_JUDGEMENTS))
-    data = JSONObject(source="source_id", because="because")
+    data = JSONObject(kind="kind", source="source_id", because="because")
     return Subquery(judgements.order_by(rank, "-at", "-id").values(data=data)[:1])
 
 

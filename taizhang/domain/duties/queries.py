@@ -28,7 +28,6 @@ from taizhang.domain.duties.models import (
     met_until_revoked,
     waived_until_revoked,
 )
-from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packs import find_pack, pack_in_force
 from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.orgs.models import Placement
@@ -106,7 +105,7 @@ def calculate_light(
         return LightStatus(0, 0, Light.GREEN)
     unfinished = [duty for duty in duties if not duty.done]  # type: ignore[attr-defined]
     spared = sum(not duty.presses(on) for duty in unfinished)
-    false_records = sum(duty.outcome == Outcome.FALSE for duty in unfinished)  # type: ignore[attr-defined]
+    false_records = sum(duty.judged_as == JudgementKind.FALSE for duty in unfinished)
     counts = (len(unfinished) + reviews, len(duties) + reviews, spared, reviews, false_records)
     return _line(counts, thresholds or _thresholds(on))
 

@@ -87,6 +87,16 @@ class UnshownKinds(NamedTuple):
         """Check whether a kind is not shown, for any reason."""
         return code in self.empty or code in self.strangers or code in self.backdated
 
+    def store_in(self, activity: Activity) -> None:
+        """Copy the kinds and the first of their causes to a record, without saving it."""
+        activity.unshown_institutions = sorted({*self.empty, *self.strangers, *self.backdated})
+        if self.empty:
+            activity.unshown_cause = NO_CONTENT if DECISION in self.empty else NO_AMOUNT
+        elif self.strangers:
+            activity.unshown_cause = COMBINATION
+        else:
+            activity.unshown_cause = BACKDATED if self.backdated else ""
+
 
 def find_doubts(facts: RecordFacts, pack: PackRules | None) -> list[Refused]:
     """Find the doubts about a record under the rules of its day, each as a clause for `describe_doubts`."""

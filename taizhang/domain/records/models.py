@@ -148,6 +148,9 @@ class Activity(BaseModel):
     # The codes of the doubts with which it is approved, and the reviewer's answer; a program may give none.
     doubts = ArrayField(models.CharField(max_length=40), default=list, db_default=[])
     doubt_answer = models.CharField(max_length=400, blank=True, default="", db_default="")
+    # The kinds that it did not show when it was last submitted, and the code of the first doubt that says why.
+    unshown_institutions = ArrayField(models.CharField(max_length=8), default=list, db_default=[])
+    unshown_cause = models.CharField(max_length=40, blank=True, default="", db_default="")
     # The kinds that its approval left out, because they cannot be combined with the meeting; they earn nothing.
     declined_institutions = ArrayField(models.CharField(max_length=8), default=list, db_default=[])
     # Of an imported record: the list or system that it came from, its import, and when that source says it was entered.
@@ -175,6 +178,7 @@ class Activity(BaseModel):
             models.Index(fields=["held_on", "recorded_at", "id"], name="activity_handed_in_last"),
             models.Index(fields=["organization"], condition=UNUSUALLY_EXEMPT, name="activity_unusually_exempt"),
             models.Index(fields=["import_id"], condition=Q(import_id__isnull=False), name="activity_of_import"),
+            models.Index(fields=["submission"], condition=Q(unshown_cause__gt=""), name="activity_unshown"),
             GinIndex(fields=["institutions"], name="activity_by_institution"),
         ]
 

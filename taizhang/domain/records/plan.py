@@ -41,6 +41,7 @@ from taizhang.kernel.quorum import Verdict
 # A record that is submitted more days after its gathering is stamped. The stamp changes no number: whether a duty was
 # recorded in time depends on its recording deadline (duties/timeliness.py).
 LATE_DAYS = 7
+ALL_SHOWN = UnshownKinds()
 
 
 @dataclass(frozen=True)
@@ -55,6 +56,7 @@ class Plan:
     claims: tuple[CandidateDuty, ...]
     outcomes: tuple[Outcome, ...]
     problems: tuple[Refused, ...]
+    unshown: UnshownKinds = ALL_SHOWN
 
     @property
     def late(self) -> bool:
@@ -75,7 +77,8 @@ def plan_entry(entry: RecordEntry, by: Actor, known: EntryContext) -> Plan:
     came = calculate_turnout(roll, entry, requirements) if headcount is None else Turnout((), headcount)
     refusals = tuple(find_problems(entry, known, roll, came, by))
     claims = tuple(known.duties.chosen(entry)) if roll.lines or headcount is not None else ()
-    return Plan(entry, by, roll, requirements, came, claims, _count_votes(entry, came, known), refusals)
+    plan = Plan(entry, by, roll, requirements, came, claims, _count_votes(entry, came, known), refusals)
+    return replace(plan, unshown=_find_unshown_kinds(plan, known))
 
 
 def plan_entries(recorded: Sequence[RecordedEntry], submitted: SubmittedRolls | None = None) -> list[Plan]:
@@ -126,9 +129,9 @@ def find_planned_doubts(plan: Plan, context: EntryContext, twins: Sequence[Activ
     return find_doubts(facts, context.pack(entry.held_on))
 
 
-def _find_unshown_kinds(plan: Plan, doubts: Sequence[Refused], context: EntryContext) -> UnshownKinds:
+def _find_unshown_kinds(plan: Plan, context: EntryContext) -> UnshownKinds:
     entry = plan.entry
-    codes = [doubt.code for doubt in doubts]
+    codes = [doubt.code for doubt in find_planned_doubts(plan, context, ())]
     pack = context.pack(entry.held_on)
     kinds = find_unshown_kinds(codes, entry.institutions, pack, has_amounts=entry.dues.paid is not None)
     return kinds._replace(backdated=context.duties.list_backdated(plan.claims, entry.held_on))
@@ -277,7 +280,6 @@ def _build_preview(
     chosen = {candidate.institution for candidate in plan.claims}
     doubts = find_planned_doubts(plan, context, alike)
     pack = context.pack(entry.held_on)
-    kinds = _find_unshown_kinds(plan, doubts, context)
     fulfils = tuple(duties[claim.id] for claim in plan.claims)
     late = [duty for duty in fulfils if costs_points(duty, entry.held_on, recorded_on)]
     return Preview(
@@ -287,12 +289,12 @@ def _build_preview(
         fulfils=fulfils,
         could=tuple(duties[duty.id] for duty in remaining),
         unowed=tuple(code for code in dict.fromkeys(entry.institutions) if code not in chosen) if plan.roll else (),
-        points=_points(plan, context, kinds, late),
+        points=_points(plan, context, late),
         outcomes=plan.outcomes,
         verdicts=verdicts,
         twins=tuple(alike),
         doubts=tuple(doubts),
-        consequences=tuple(list_consequences(kinds, pack)) if pack else (),
+        consequences=tuple(list_consequences(plan.unshown, pack)) if pack else (),
         unshown=unshown,
         remarks=tuple(_find_remarks(plan, alike, recorded_on)),
         problems=plan.problems,
@@ -306,7 +308,7 @@ def _load_duties(candidates: Iterable[CandidateDuty]) -> dict[UUID, Duty]:
     return {duty.pk: duty for duty in duties.select_related(*STATE_RELATIONS).fetch()}
 
 
-def _points(plan: Plan, context: EntryContext, unshown: UnshownKinds, late: Sequence[Duty]) -> tuple[Award, ...]:
+def _points(plan: Plan, context: EntryContext, late: Sequence[Duty]) -> tuple[Award, ...]:
     pack = context.pack(plan.entry.held_on)
     if pack is None or plan.turnout.is_blank:
         return ()
@@ -315,7 +317,7 @@ def _points(plan: Plan, context: EntryContext, unshown: UnshownKinds, late: Sequ
         for mark in plan.turnout.marks
         if mark.came and not mark.guest and mark.why_not not in WITHOUT_POINTS
     }
-    institutions = tuple(code for code in dict.fromkeys(plan.entry.institutions) if not unshown.includes(code))
+    institutions = tuple(code for code in dict.fromkeys(plan.entry.institutions) if not plan.unshown.includes(code))
     source = PointSource(plan.entry.id, plan.entry.organization_id, institutions, plan.entry.held_on, present)
     return calculate_awards(pack, replace(source, shares=find_late_shares(late)))
 

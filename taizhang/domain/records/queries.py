@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import Self
 from uuid import UUID
 
 from django.db import connection
@@ -104,6 +105,10 @@ class SubmittedGathering:
     def source(self) -> PointSource:
         """What points follow from."""
         return PointSource(self.id, self.organization_id, self.institutions, self.held_on, self.present, self.round)
+
+    def without(self, codes: Collection[str]) -> Self:
+        """Return the gathering without some of its kinds."""
+        return replace(self, institutions=tuple(code for code in self.institutions if code not in codes))
 
 
 def load_gatherings(submission_ids: Iterable[UUID]) -> list[SubmittedGathering]:
@@ -309,8 +314,10 @@ def _waiting(year: int) -> ActivityQuerySet:
 
 
 def _awards(waiting: ActivityQuerySet | Statement) -> tuple[Award, ...]:
-    submission_ids = as_statement(waiting).fetch_column("submission_id")
-    return tuple(award_gatherings(load_gatherings(submission_ids), PacksByDay.load()))
+    """Calculate the points of waiting records. A kind that a record does not show will earn none."""
+    unshown = dict(as_statement(waiting).values_list("submission_id", "unshown_institutions").fetch_tuples())
+    gatherings = [gathering.without(unshown[gathering.submission_id]) for gathering in load_gatherings(unshown)]
+    return tuple(award_gatherings(gatherings, PacksByDay.load()))
 
 
 def calculate_digests(activities: Iterable[UUID]) -> dict[UUID, str]:

@@ -183,6 +183,9 @@ exempt:
   records.issue_months:
     writes: records.Claim
     because: It adds claims only on the duties that it has just issued, as issue_period does.
+  records.mark_unshown_records:
+    writes: records.Activity
+    because: It stores only what a record lacks, which no rate, score or posted point reads.
   records.settle_begun_periods:
     writes: duties.Explanation duties.Fulfilment duties.Waiver records.Claim
     because: It leaves out the duties of locked periods.

@@ -18,6 +18,7 @@ from taizhang.domain.records.doubts import find_doubtful_records, find_stored_un
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.vocabulary import says_nothing
+from taizhang.kernel.workflow import State
 
 LONGEST_ANSWER = 400
 
@@ -77,6 +78,23 @@ def confirm_by_results(*, duties: DutyQuerySet, by: Actor) -> None:
     if duty_ids := set(claims.values_list("duty_id", flat=True)):
         claims.update(confirmed_at=by.at)
         count_claims(duty_ids=duty_ids, by=by)
+
+
+@action
+def mark_unshown_records(*, by: Actor) -> None:
+    """Store what the waiting and the doubted records of an earlier version do not show; it is safe to repeat."""
+    in_doubt = Claim.objects.filter(IN_DOUBT).values("activity")
+    records = Activity.objects.filter(Q(submission__state=State.SUBMITTED) | Q(pk__in=in_doubt), unshown_cause="")
+    submission_ids = list(records.values_list("submission_id", flat=True))
+    if not submission_ids:
+        return
+    packs = PacksByDay.load()
+    doubtful = find_doubtful_records(submission_ids, packs.on)
+    for activity, doubts in doubtful.items():
+        codes = [doubt.code for doubt in doubts]
+        find_stored_unshown_kinds(activity, codes, packs.on(activity.held_on)).store_in(activity)
+    marked = [activity for activity in doubtful if activity.unshown_cause]
+    Activity.objects.bulk_update(marked, ["unshown_institutions", "unshown_cause"], batch_size=500)
 
 
 def clear_doubts(activity_ids: Collection[UUID]) -> None:

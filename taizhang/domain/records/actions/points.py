@@ -1,7 +1,6 @@
 """Let the points of approved records, and of other entries that meet duties, follow the outcomes of those duties."""
 
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import replace
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef
@@ -33,7 +32,7 @@ def leave_out_unshown(gatherings: Sequence[SubmittedGathering], packs: PacksByDa
     """Return approved gatherings without the kinds that are in doubt, which earn no points."""
     doubtful = Activity.objects.filter(pk__in=[gathering.id for gathering in gatherings if gathering.is_doubtful])
     unshown = {activity.pk: _find_unshown(activity, packs) for activity in doubtful.prefetch_related("claims__duty")}
-    return [_leave_out(gathering, unshown.get(gathering.id, ())) for gathering in gatherings]
+    return [gathering.without(unshown.get(gathering.id, ())) for gathering in gatherings]
 
 
 @action
@@ -82,10 +81,6 @@ def _find_unshown(activity: Activity, packs: PacksByDay) -> set[str]:
     in_doubt = {code: unshown.includes(code) for code in activity.institutions}
     in_doubt |= {claim.duty.institution: claim.doubted and not claim.confirmed_at for claim in claims}
     return {code for code, is_in_doubt in in_doubt.items() if is_in_doubt}
-
-
-def _leave_out(gathering: SubmittedGathering, codes: Collection[str]) -> SubmittedGathering:
-    return replace(gathering, institutions=tuple(code for code in gathering.institutions if code not in codes))
 
 
 def _revise(gathering: SubmittedGathering, earned: Iterable[Award], because: str, by: Actor) -> None:

@@ -155,6 +155,7 @@ def update_activity(activity: Activity, plan: Plan) -> None:
     activity.attended = turnout.attended
     activity.exempt = len(turnout.exempt)
     activity.exempt_present = sum(mark.came for mark in turnout.exempt)
+    plan.unshown.store_in(activity)
 
 
 def insert_activities(activities: Sequence[Activity], plans: Sequence[Plan]) -> None:
