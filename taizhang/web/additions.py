@@ -48,7 +48,6 @@ class Section(Enum):
     WAITING = auto()  # the to-do list
     NEWS = auto()  # folded below the list, because it only informs or invites
     SHORTCUT = auto()  # a link below the list
-    REMARK = auto()  # a link in a branch's year, below the requirements that it `meets`
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,11 +84,12 @@ class ToDo:
     def is_current(self, on: date) -> bool:
         """Check whether it belongs on the to-do list: work that is overdue, begun, or due within two weeks.
 
-        Work without a day has been begun, by the reader or by somebody who now waits for them.
+        Work without a day has been begun, by the reader or by somebody who now waits for them. What the light
+        counts is always on the list, even if it is planned for a later day.
         """
         if self.section is Section.NEWS:
             return False
-        return self.is_draft or self.is_pressing(on) or (self.due_on or on) <= on + HORIZON
+        return self.is_draft or self.affects_light or self.is_pressing(on) or (self.due_on or on) <= on + HORIZON
 
     def is_late(self, on: date) -> bool:
         """Check whether its deadline has passed."""

@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.utils.translation import gettext, ngettext, pgettext
+from django.utils.translation import gettext, ngettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
@@ -21,13 +21,16 @@ from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import PackRules, find_rules_of, list_institutions_of_year
 from taizhang.domain.duties.queries import LightStatus
 from taizhang.domain.duties.results import AwaitedResult, parse_awaited_result
+from taizhang.domain.duties.shortfalls import Shortfall, parse_shortfall
 from taizhang.domain.duties.timeliness import find_recording_deadline
 from taizhang.domain.orgs.facts import get_placement_facts
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.doubts import GAPS
 from taizhang.domain.records.facts import list_sources_of
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period, join_periods
 from taizhang.kernel.recurrence import Rhythm
+from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.formats import format_day as written
 from taizhang.web.ui.formats import format_period
 
@@ -61,6 +64,7 @@ BADGES = {  # the kind of kit/badge.html for each state; the others are plain
 }
 # The states that have no look of their own in kit/duty.html.
 DRAWN = {"ahead": "open", "explained": "submitted", "waiver_pending": "submitted", "noted": "waived"}
+TO_COMPLETE = pgettext_lazy("duty", "to be completed")  # what a branch reads in place of "in doubt"
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,9 +78,10 @@ class DutyDetail:
     note: str
     news: str = ""  # where the record lies that waits for review, or why it was sent back
     waits: UUID | None = None  # that record while it waits
-    mends: UUID | None = None  # and once it was sent back
+    mends: UUID | None = None  # and once it was sent back, or while it waits although it cannot count
     awaited: AwaitedResult | None = None  # what an approved record still lacks
     rejected: UUID | None = None  # the approved record that is in doubt or false
+    lacks: str = ""  # why that record, or the one to mend, cannot count: a cause of remedies.py
 
     @property
     def outcome(self) -> Outcome:
@@ -100,6 +105,9 @@ class DutyDetail:
         if self.awaited:
             result = self.awaited.source
             return gettext(result.action), result.build_address(code, self.awaited.record_id)
+        if self.lacks and (record_id := self.mends or self.rejected):
+            remedy = find_remedy(self.lacks)
+            return remedy.action, remedy.build_url(record_id)
         if self.mends:
             return gettext("Fix it"), f"/records/{self.mends}/revision/"
         if self.outcome is Outcome.DOUBTED:
@@ -156,6 +164,9 @@ def describe_duty(
         return replace(duty_detail, news=when)
     if state == "waiver_pending":
         return replace(duty_detail, news=row.judgement["because"])
+    shortfall = None if state in ("done", "waived") else parse_shortfall(row.shortfall)
+    if shortfall and shortfall.is_waiting:
+        return _describe_shortfall(duty_detail, shortfall, on)
     if row.outcome in REJECTED:
         duty_detail = replace(duty_detail, news=row.judgement["because"], rejected=UUID(row.judgement["source"]))
     if not duty_detail.finished and (awaited := parse_awaited_result(row.awaited)):
@@ -163,6 +174,8 @@ def describe_duty(
     last = None if state in ("done", "waived") else parse_last_submission(row.last)
     if last is None:
         is_missed = state == "overdue" and not duty_detail.rejected
+        if shortfall and row.outcome == Outcome.DOUBTED and shortfall.cause in GAPS:
+            return replace(duty_detail, rejected=shortfall.record_id, lacks=shortfall.cause)
         return replace(duty_detail, when=describe_missed(duty, rules, on)) if is_missed else duty_detail
     detail = replace(duty_detail, news=describe_submission(last, on))
     return replace(detail, mends=last.record_id) if last.returned else replace(detail, waits=last.record_id)
@@ -231,6 +244,15 @@ def duty_name(duty: Duty, rules: PackFile | None) -> str:
     return in_words(rule.everyday_name) if rule else full_duty_name(duty, rules)
 
 
+def name_with_period(detail: DutyDetail, on: date) -> str:
+    """Name a duty with its period, if it has one: 5月主题党日. The year is named unless it is that of the day."""
+    period = _period(detail.duty)
+    if period is None:
+        return detail.name
+    words = join_periods([period], active_language(), on.year)
+    return gettext("{duty} for {period}").format(duty=detail.name, period=words)
+
+
 def full_duty_name(duty: Duty, rules: PackFile | None) -> str:
     """Return the name as regulations and exports have it."""
     if duty.source_id:
@@ -284,6 +306,19 @@ def short_names(rules: PackFile | None) -> dict[str, str]:
 def institution_choices(on: date) -> list[tuple[str, str]]:
     """Return the institutions to choose from on a day, without those that have been switched off all year."""
     return [(institution.code, in_words(institution.short)) for institution in list_institutions_of_year(on)]
+
+
+def _describe_shortfall(detail: DutyDetail, shortfall: Shortfall, on: date) -> DutyDetail:
+    """Describe a duty as still to do, because the record that awaits review cannot meet it."""
+    state, _label = _unfinished(detail.duty, on)
+    return replace(
+        detail,
+        state="open" if state == "ahead" else state,
+        when=str(TO_COMPLETE),
+        news=find_remedy(shortfall.cause).request,
+        mends=shortfall.record_id,
+        lacks=shortfall.cause,
+    )
 
 
 def _count_days_overdue(duty: Duty, on: date) -> str:

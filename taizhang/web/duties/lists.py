@@ -20,6 +20,7 @@ from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met, m
 from taizhang.domain.duties.outcomes import OUTCOME_LABELS, Outcome, build_outcome_filters, list_unmet_cases
 from taizhang.domain.duties.packfile.programme import PROJECTS
 from taizhang.domain.duties.programmes import find_programme, match_addressed, require_part
+from taizhang.domain.duties.shortfalls import falls_short
 from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, is_within_deadline
 from taizhang.domain.indicators.conditions import EITHER
@@ -54,6 +55,7 @@ JUDGED = (Outcome.FALSE, Outcome.DOUBTED, Outcome.WAIVER_PENDING)  # outcomes th
 SHOWN = ("false_record", "doubted", "overdue", "open", "submitted", "waiver_pending", "explained", "noted", "done")
 STATE_OPTIONS = {
     **{code: OUTCOME_LABELS[code] if code in JUDGED else STATE_LABELS[code] for code in SHOWN},  # the chips
+    "to_complete": _("submitted, but to be completed"),
     "undone": _("nothing recorded"),
     "unfinished": _("Unfinished"),
     "recordable": _("can still be recorded in time"),
@@ -162,7 +164,7 @@ def rank_by_urgency(on: date) -> Case:
     """Rank first the duties that are overdue, then those still to do, then those that wait for an office."""
     return Case(
         When(met(on) | waived(on), then=3),
-        When(accounted_for(on), then=2),
+        When(accounted_for(on) & ~falls_short(on), then=2),
         When(past_last_day(on), then=0),
         default=1,
     )
@@ -220,6 +222,7 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
         **{outcome.value: states[outcome] for outcome in (*JUDGED, Outcome.WAIVED)},
         "done": met(on),
         "submitted": states[Outcome.WAITING],
+        "to_complete": states[Outcome.WAITING] & falls_short(on),
         "undone": undone,
         "unfinished": ~met(on),
         "not_on_time": states[Outcome.MADE_UP] | states[Outcome.ENTERED_LATE] | is_missed,

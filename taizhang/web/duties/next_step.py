@@ -3,14 +3,12 @@
 from datetime import date
 from typing import NamedTuple
 
-from django.utils.translation import gettext, pgettext, pgettext_lazy
+from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
-from taizhang.web.duties.labels import STATE_LABELS, DutyDetail
+from taizhang.web.duties.labels import STATE_LABELS, TO_COMPLETE, DutyDetail
 from taizhang.web.ui.formats import format_day
-
-TO_COMPLETE = pgettext_lazy("duty", "to be completed")  # what a branch reads in place of "in doubt"
 
 
 class NextStep(NamedTuple):

@@ -5,14 +5,14 @@
   first: [record]
   second: [returned, light, points, not-applicable, drafts, burden]
   steps:
-    - at: .tz-light, .tz-head
-      text: {zh: "灯色反映未完成事项的多少，不计入考核；上级比本支部晚一天看到。", en: "Look at the light first. It shows how many duties are left this month. You see it a day before the office above you does, and it does not count in any assessment."}
-    - at: "#waiting"
-      text: {zh: "“{To-do list}”按日期列出已逾期、办理中和两周内到期的事项。", en: "“{To-do list}” lists by date what is overdue, has been begun or is due within two weeks."}
+    - at: .tz-verdict
+      text: {zh: "此处显示还有几件事要办。底色即灯色，不计入考核；上级比本支部晚一天看到。", en: "This says how many things are left to do, in the colour of your light. You see the light a day before the office above does, and it does not count in any assessment."}
+    - at: "#waiting, .tz-verdict"
+      text: {zh: "已逾期、办理中和两周内到期的事项列在下方，点击右侧按钮即可办理。", en: "What is overdue, has been begun or is due within two weeks is listed below it. Each thing has one button."}
     - at: "a[href^='/records/new/']"
       text: {zh: "活动结束后点击“{Record a gathering}”。每次活动只需登记一次，可同时完成多项任务。", en: "After a gathering, press “{Record a gathering}”. Record it only once, even if it completes several duties."}
-    - at: "#points"
-      text: {zh: "积分根据审核通过的记录自动计算，可逐笔查看依据，无需填报。", en: "Points come from approved records. Select any point to see where it came from. You do not need to enter points by hand, and nobody can."}
+    - at: .tz-drawers
+      text: {zh: "等待上级审核的事项、稍后办理的事项和消息，点击即可展开。积分和考核在台账中查看。", en: "These rows open to what the office above has yet to review, to later work and to messages. Points and the score are in the ledger."}
     - at: .tz-bell
       text: {zh: "此处显示待办事项的数量，在任何页面均可打开。", en: "This number counts your things to do. You can open them from every page."}
     - at: .tz-top-help
@@ -21,11 +21,11 @@
   first: [record, roll]
   second: [vote, drafts, returned, evidence, burden, sign-in]
   steps:
-    - at: "#waiting"
-      text: {zh: "此处为支部的“{To-do list}”。记录员协助书记登记已开展的活动。", en: "This is your branch's “{To-do list}”. You record the gatherings that have taken place, on behalf of the secretary."}
+    - at: .tz-verdict
+      text: {zh: "此处显示支部还有几件事要办。记录员协助书记登记已开展的活动。", en: "This says how many things your branch has left to do. You record the gatherings that have taken place, on behalf of the secretary."}
     - at: "a[href^='/records/new/']"
       text: {zh: "点击“{Record a gathering}”。名单默认全部到会，只需标记缺席人员。", en: "Press “{Record a gathering}”. Everyone is marked as present, so you select only those who did not come."}
-    - at: "#waiting"
+    - at: "#waiting, .tz-verdict"
       text: {zh: "草稿和被退回的记录也在此处，更换电脑后可继续填写。", en: "Your drafts and returned records are here too. You can continue them on another computer."}
     - at: .tz-top-help
       text: {zh: "如有疑问，可点击问号查看帮助。", en: "If something is unclear, press the question mark."}

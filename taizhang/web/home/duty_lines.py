@@ -8,6 +8,7 @@ from urllib.parse import quote
 from uuid import UUID
 
 from django.utils.http import urlencode
+from django.utils.text import capfirst
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
@@ -17,10 +18,18 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import calculate_lights_of
 from taizhang.domain.registers.models import Deadline
 from taizhang.web.additions import Act, Section, ToDo
-from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, group_backlog
+from taizhang.web.duties.labels import (
+    TO_COMPLETE,
+    Backlog,
+    DutyDetail,
+    LightDetail,
+    group_backlog,
+    name_with_period,
+)
 from taizhang.web.duties.lookups import describe_current_duties
+from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.desk import Desk, View, may_record
-from taizhang.web.ui.formats import format_period, shorten_reason
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 ICON = "record"
@@ -63,19 +72,27 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
         return [*_take_due_days(lines, owed, on), *_link_to_ledger(desk, len(left))]
     described = {line.about for line in lines}  # The line of a decision or an assignment says more than that of a duty.
     left = [detail for detail in left if not (detail.duty.source_id and detail.duty.pk in described)]
-    left = _drop_steps(request, desk, left)
+    left = _drop_steps(request, desk, left, lines)
     code = desk.code
     may_act = may_record(request, desk)
     rejected: dict[UUID, list[DutyDetail]] = defaultdict(list)
     for detail in left:
         if detail.rejected:
             rejected[detail.rejected].append(detail)
-    added = [_describe_rejected(key, details, code, may_act) for key, details in rejected.items()]
-    added += [
-        _describe_backlog(row, code, may_act) if isinstance(row, Backlog) else _describe(row, code, may_act, on)
-        for row in group_backlog((detail for detail in left if not detail.rejected), on)
-    ]
+    added = [_describe_rejected(key, details, code, may_act, on) for key, details in rejected.items()]
+    others = [detail for detail in left if not detail.rejected]
+    # A branch's heading counts its lines, and its light counts its duties, so each missed period has its own line.
+    for row in others if desk.view is View.OWN else group_backlog(others, on):
+        if isinstance(row, Backlog):
+            added.append(_describe_backlog(row, code, may_act))
+        else:
+            added.append(_describe(row, code, may_act, on))
     return [_mark_if_counted(line, owed, on) for line in (*_take_due_days(lines, owed, on), *added)]
+
+
+def stands_for(line: ToDo, detail: DutyDetail, on: date) -> bool:
+    """Tell whether doing a line deals with a duty: it is about the duty or its record, or it will meet the duty."""
+    return line.about == (detail.rejected or detail.mends or detail.duty.pk) or _meets(line, detail.duty, on)
 
 
 def _needs_line(detail: DutyDetail, lines: Sequence[ToDo], on: date) -> bool:
@@ -83,20 +100,28 @@ def _needs_line(detail: DutyDetail, lines: Sequence[ToDo], on: date) -> bool:
     return bool(detail.awaited or detail.rejected) or not any(_meets(line, detail.duty, on) for line in lines)
 
 
-def _drop_steps(request: PageRequest, desk: Desk, details: list[DutyDetail]) -> list[DutyDetail]:
-    """Leave out the deadlines of registers, whose lines lead to the steps that can be taken now."""
+def _drop_steps(request: PageRequest, desk: Desk, details: list[DutyDetail], lines: Sequence[ToDo]) -> list[DutyDetail]:
+    """Leave out the deadlines of registers, whose lines lead to the steps that can be taken now.
+
+    If a branch has no such line, the deadlines that its light counts stay, because nothing else would explain it.
+    """
     if not any(detail.duty.source_id for detail in details):
         return details
     sources = Duty.objects.filter(organization=desk.place.organization_id).values("source_id")
     deadlines = Deadline.objects.filter(pk__in=sources).values_list("pk", flat=True)
     keys = cached_for_user(request, ("own deadlines", desk.code), lambda: set(deadlines), (desk.place.path,))
-    return [detail for detail in details if detail.duty.source_id not in keys]
+    is_explained = desk.view is not View.OWN or any(line.affects_light for line in lines)
+    return [
+        detail
+        for detail in details
+        if detail.duty.source_id not in keys or (detail.duty.presses(request.on) and not is_explained)
+    ]
 
 
 def _mark_if_counted(line: ToDo, owed: Sequence[DutyDetail], on: date) -> ToDo:
     """Mark a line that stands for a duty which the light counts."""
     counted = (detail for detail in owed if detail.duty.presses(on))
-    if any(line.about == (detail.mends or detail.duty.pk) or _meets(line, detail.duty, on) for detail in counted):
+    if any(stands_for(line, detail, on) for detail in counted):
         return replace(line, affects_light=True)
     return line
 
@@ -117,15 +142,15 @@ def _list_unfinished(request: PageRequest, desk: Desk) -> list[DutyDetail]:
 
 
 def _meets(line: ToDo, duty: Duty, on: date) -> bool:
-    """Tell whether a line stands for a duty. A remark does not, because it is not on the to-do list."""
-    return line.section is not Section.REMARK and duty.institution in line.meets and (line.due_on or on) in duty.span
+    """Tell whether a line is about other work that will meet a duty, such as a planned gathering."""
+    return duty.institution in line.meets and (line.due_on or on) in duty.span
 
 
 def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) -> Iterator[ToDo]:
-    """Give a line that has no day of its own that of the duty for which it stands."""
+    """Give a line that names neither a day nor a state the day of the duty for which it stands."""
     for line in lines:
-        days = (_find_last_day(detail, on) for detail in owed if _meets(line, detail.duty, on))
-        yield line if line.due_on else replace(line, due_on=min(days, default=None))
+        days = (_find_last_day(detail, on) for detail in owed if stands_for(line, detail, on))
+        yield line if line.due_on or line.when else replace(line, due_on=min(days, default=None))
 
 
 def _find_last_day(detail: DutyDetail, on: date) -> date:
@@ -136,50 +161,49 @@ def _find_last_day(detail: DutyDetail, on: date) -> date:
 
 def _describe(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
     action, action_url = (detail.way(code) if may_act else None) or ("", "")
-    is_missed = detail.state == "overdue" and not (detail.duty.source_id or detail.awaited)
     return ToDo(
-        detail.name,
-        _choose_reason(detail, is_missed=is_missed),
+        name_with_period(detail, on),
+        _choose_reason(detail, on),
         detail.url,
         ICON,
         action,
         action_url,
         due_on=_find_last_day(detail, on),
-        when=detail.when if is_missed or detail.duty.due_on < on <= detail.duty.last_day else "",
         about=detail.mends or detail.duty.pk,
-        links=(_offer_explanation(detail),) if is_missed and may_act else (),
     )
 
 
-def _choose_reason(detail: DutyDetail, *, is_missed: bool) -> str:
-    """Say what became of a duty's record, or else its period. Its frequency and its clause are on its page."""
+def _choose_reason(detail: DutyDetail, on: date) -> str:
+    """Say what became of a duty's record; or of an overdue duty, by when it can still be recorded in time."""
     if detail.duty.source_id:
         return detail.remark
-    return detail.news or ("" if is_missed else format_period(detail.duty.occurrence))
+    if not detail.news and detail.state == "overdue" and on <= detail.recording_deadline:
+        return gettext("record it by {day}").format(day=format_day(detail.recording_deadline, "short"))
+    return detail.news
 
 
-def _describe_rejected(record_id: UUID, details: Sequence[DutyDetail], code: str, may_act: bool) -> ToDo:
+def _describe_rejected(record_id: UUID, details: Sequence[DutyDetail], code: str, may_act: bool, on: date) -> ToDo:
     """Describe the duties of one doubted or false record as one line, whose button deals with the first."""
     first = details[0]
     if first.outcome is Outcome.FALSE:
-        what = gettext("False record: {duties}")
+        when = gettext("False record")
         note = gettext("Not met. Make up for it and record that.")
     else:
-        what = gettext("Record in doubt: {duties}")
-        note = gettext("Not met: {because}").format(because=shorten_reason(first.news))
-    names = gettext(", ").join(detail.name for detail in details[:MOST_NAMED])
+        when = capfirst(str(TO_COMPLETE))
+        note = find_remedy(first.lacks).request if first.lacks else shorten_reason(first.news)
+    names = gettext(", ").join(name_with_period(detail, on) for detail in details[:MOST_NAMED])
     if len(details) > MOST_NAMED:
         names = gettext("{duties} and others, {count} duties in all").format(duties=names, count=len(details))
     action, action_url = (first.way(code) if may_act else None) or ("", "")
     return ToDo(
-        what.format(duties=names),
+        names,
         note,
         f"/records/{record_id}/",
         ICON,
         action,
         action_url,
         urgent=True,
-        when="" if first.duty.source_id else format_period(first.duty.occurrence),
+        when=when,
         about=record_id,
         affects_light=True,
     )

@@ -27,7 +27,6 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 Shown = dict[str, object]
 OFFICES = (View.BELOW, View.DISTRICT)
 SHOWN: dict[View, tuple[str, Callable[[PageRequest, Desk], Shown]]] = {
-    View.OWN: ("home/own.html", build_organization_home),
     View.BELOW: ("home/office.html", build_office_home),
     View.DISTRICT: ("home/office.html", build_district_home),
     View.ADMINISTRATOR: ("home/administrator.html", build_admin_home),
@@ -49,11 +48,13 @@ def home(request: PageRequest) -> HttpResponse:
         "desks": desks if len(desks) > 1 else [],
         **waiting.context,
         "shortcuts": waiting.select(current_desk, Section.SHORTCUT),
-        "remarks": waiting.select(current_desk, Section.REMARK),
         "tour": get_offered_tour(request, current_desk.roles[0].value),
     }
     if all(post.roles == (Role.LEADER,) for post in desks):
         response = render_overview(request, current_desk.place, "home/leader.html", base_context)
+    elif current_desk.view is View.OWN:
+        context = base_context | build_organization_home(request, current_desk, waiting)
+        response = render_page(request, "home/own.html", context)
     else:
         template, build = SHOWN[current_desk.view]
         response = render_page(request, template, {**base_context, **_build_home(request, current_desk, build)})

@@ -136,7 +136,6 @@ SCRIPT_MODULES = {
     "[data-quorum]": "js/quorum.js",
     "[data-help]": "js/help.js",
     "[data-tour]": "js/tour.js",
-    "[data-phone-fold]": "js/phone-fold.js",
     "[data-badge]": "js/badge.js",
     "[data-keys]": "js/keys.js",
     "[data-palette]": "js/palette.js",

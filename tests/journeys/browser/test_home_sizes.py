@@ -1,4 +1,4 @@
-"""An office's home fits the screen of a desk, and a secretary's two screens of a phone, however much waits."""
+"""An office's home fits the screen of a desk however much waits, and a secretary's fits a phone with three things."""
 
 import re
 from datetime import date
@@ -7,12 +7,13 @@ import pytest
 from playwright.sync_api import expect
 
 from taizhang.domain.duties.actions.issue import issue_duties
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.web.additions import ToDo, home_page
 from tests.journeys.browser.page_checks import HEIGHT
 from tests.support.factories import duties, orgs
 from tests.support.scenarios.district import district as build_district
-from tests.support.scenarios.district import enter
+from tests.support.scenarios.district import enter, gathering
 from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -48,15 +49,19 @@ def test_an_office_with_many_units_needs_no_scrolling_and_fetches_a_failed_part_
     assert page.evaluate(HEIGHT) <= 800
 
 
-def test_a_secretary_scrolls_once_on_a_phone_and_another_page_fetches_the_badge(live, settings, phone, much_waits):
+def test_three_things_fit_a_phone_and_another_page_fetches_the_badge(live, settings, phone):
     settings.TODAY = date(2018, 5, 18)
-    enter(phone, live, build_district().secretary)  # With the fixture, the browser would omit the badge.
+    cast = build_district()  # With the fixture, the browser would omit the badge.
+    Duty.objects.filter(organization=cast.first).exclude(occurrence="2018-M04").delete()
+    gathering(cast, "L01")
+    enter(phone, live, cast.secretary)
     with phone.expect_response(re.compile(r"\?badge$")):
         phone.goto(f"{live}/help/")
-    expect(phone.locator("[data-badge]").first).to_have_text(re.compile(r"^[1-9]\d*$"))
+    expect(phone.locator("[data-badge]").first).to_have_text("3")
 
     phone.goto(f"{live}/")
-    expect(phone.locator(".tz-year")).to_be_hidden()
-    assert phone.evaluate(HEIGHT) <= 2 * 844
-    phone.locator("[data-phone-fold] > summary").click()
-    expect(phone.locator(".tz-year")).to_be_visible()
+    expect(phone.locator("#waiting li")).to_have_count(3)
+    assert phone.evaluate("document.documentElement.scrollHeight") == 844
+    expect(phone.locator("#submitted li")).to_be_hidden()
+    phone.locator("#submitted > summary").click()
+    expect(phone.locator("#submitted li")).to_be_visible()

@@ -66,6 +66,7 @@ def test_an_appraisal_on_a_phone(hand):
 def test_all_six_of_next_months_sheets_are_printed(hand: Hand):
     """Collective study needs no sheet, because the roll of a course has met that duty."""
     hand.become("liuzhen")
+    hand.tap("稍后办理")
     hand.tap("打印下月记录表")
     hand.page.wait_for_url("**/paper/sheets/**")
     hand.page.evaluate("window.print = () => { document.body.dataset.printed = 'yes' }")
@@ -73,7 +74,7 @@ def test_all_six_of_next_months_sheets_are_printed(hand: Hand):
     expect(hand.page.locator("body")).to_have_attribute("data-printed", "yes")
     expect(hand.page.locator(".tz-blank-rules li")).to_have_count(6)
     hand.expect_text("主题党日")
-    hand.took_at_most(clicks=2)
+    hand.took_at_most(clicks=3)
 
 
 def test_a_secretary_rings_a_member(hand):

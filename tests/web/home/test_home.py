@@ -7,22 +7,25 @@ from io import BytesIO
 
 import openpyxl
 import pytest
+from lxml.html import fromstring
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.obligations import find_not_applicable
-from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.duties.queries import find_current_duties
+from taizhang.domain.duties.queries import calculate_lights_of, find_current_duties
+from taizhang.domain.records.actions.doubts import mark_unshown_records
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import find_pending_awards, find_pending_awards_of_person
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import duties, inspections
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.support.scenarios.people import assemble
 from tests.support.snapshots import once_built
 from tests.web.cast import hold
+from tests.web.records.helpers import typed
 
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
@@ -34,9 +37,34 @@ def read(client, address: str = "/") -> str:
     return response.content.decode()
 
 
-def find_trail(page: str) -> str:
-    """The way down to the organisation of a page."""
-    return "".join(re.findall(r'<nav class="tz-trail".*?</nav>', page, re.S))
+def read_verdict(page: str) -> tuple[str, int]:
+    """Return the colour of a branch's heading and its number, which the list and the badge must have too."""
+    tree = fromstring(page)
+    (band,) = tree.find_class("tz-verdict")
+    count = int("".join(re.findall(r"\d", band.findtext(".//h1"))) or 0)
+    assert len(tree.xpath("//*[@id='waiting']//li")) == count
+    assert len(tree.xpath("//*[@id='waiting']//li/div/a[@aria-label]")) == count
+    assert int(tree.find_class("tz-bell-count")[0].text or 0) == count
+    return band.get("class").rpartition("-")[2], count
+
+
+def list_links(page: str, part: str) -> list[str]:
+    return fromstring(page).xpath(f"//*[@id='{part}']//a/@href")
+
+
+def read_elsewhere(client, record) -> list[bool]:
+    """Tell whether the ledger's grid and list, and the duty's page, say that a record is to be completed."""
+    duty = record.claims.get().duty
+    return [
+        bool(fromstring(read(client, "/ledger/")).find_class("tz-square-doubted")),
+        f"/duties/{duty.pk}/" in read(client, "/ledger/?view=duties&state=to_complete"),
+        f"/records/{record.pk}/revision/?part=topics" in read(client, f"/duties/{duty.pk}/"),
+    ]
+
+
+def keep_duties(cast, *codes: str) -> None:
+    """Leave the first branch only May's duties of some requirements."""
+    Duty.objects.filter(organization=cast.first).exclude(institution__in=codes, occurrence="2018-M05").delete()
 
 
 def begin(cast, title: str) -> None:
@@ -53,22 +81,12 @@ def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(cast):
     page = read(browser_of(cast.secretary))
     owed = list(find_current_duties(cast.first.pk, DAY))
     left = [duty for duty in owed if not duty.done]
-    assert f"未完成共{len(left)}项" in page
-    assert 'href="/packs/erqi-2018/1/#lights"' in page
+    assert read_verdict(page) == ("yellow", len(left))
     listed = page.split('id="waiting"')[1]
     for duty in left:
         form = "/dues/accounts/HJ1/roll/?" if duty.institution == "L14" else "/records/new/?organization=HJ1&amp;"
         assert f"{form}duty={duty.pk}" in listed
     assert listed.count("duty=") == len(left) > 3
-
-    # The trail names the organisations above, which a secretary may not open.
-    assert "五里堡街道" in find_trail(page)
-    assert "href" not in find_trail(page)
-
-    # Each requirement has a row in the year, or a reason why not.
-    year = page.split('class="tz-year"')[1].split("</ul>")[0]
-    missing = {rule.code for rule in find_pack(DAY).institutions if f"institution={rule.code}" not in year}
-    assert missing == {row.rule.code for row in find_not_applicable(cast.first.pk, DAY)}
 
 
 def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_record(signed_in, cast):
@@ -77,27 +95,86 @@ def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_re
     assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in roll
 
 
-def test_a_record_settles_its_duty_at_once_and_brings_its_points_with_the_approval(signed_in, cast):
+def test_what_waits_for_the_office_is_no_thing_to_do(signed_in, cast):
     secretary = signed_in("secretary")
-    duty = Duty.objects.get(organization=cast.first, occurrence="2018-M05", institution="L05")
+    _colour, before = read_verdict(read(secretary))
     record = gathering(cast, "L05")
+    gathering(cast, of=cast.second, by=cast.other_secretary)
+    missed = Duty.objects.get(organization=cast.first, occurrence="2018-M04", institution="L05")
+    explain_duties(duty=missed, words="支委都在外地，会没有开成", by=actor(cast.secretary))
     page = read(secretary)
-    assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" not in page
-    assert "可再得+2分" in page and "今年积分0分" in page
+    assert read_verdict(page)[1] == before - 2
+    assert list_links(page, "submitted") == [f"/records/{record.pk}/", f"/duties/{missed.pk}/"]
 
     by = actor(cast.street_officer, datetime(2018, 5, 17, 2, tzinfo=UTC))
     approve_records(submission_ids=[record.submission_id], by=by)
-    page = read(secretary)
-    assert "应到9人，实到9人" in page and "今年积分2分" in page
-    of_may = Duty.objects.filter(organization=cast.first, due_on__month=5)
-    earlier = Duty.objects.filter(organization=cast.first, due_on__month__lt=5)
-    assert f"5月应完成{of_may.count()}项，已完成1项</h1>" in page
-    assert f"本月任务{of_may.count() - 1}项、往期任务{earlier.count()}项。" in page
+    assert list_links(read(secretary), "submitted") == [f"/duties/{missed.pk}/"]
 
     # An earlier day shows what was known then, and offers no record.
     past = read(secretary, "/?on=2018-05-16")
-    assert "应到9人，实到9人" not in past
+    assert list_links(past, "submitted") == []
     assert "duty=" not in past
+
+
+def test_a_record_that_cannot_count_stays_on_the_list_and_promises_nothing(signed_in, cast, settings):
+    settings.TODAY = on = date(2018, 5, 31)
+    keep_duties(cast, "L02", "L05", "L14")
+    secretary = signed_in("secretary")
+    assert read_verdict(read(secretary)) == ("yellow", 3)
+    record = gathering(cast, "L05", topics=())
+    page = read(secretary)
+    assert read_verdict(page) == ("yellow", 3)
+    assert "需补充</span> · 请补写议题" in page
+    assert f"/records/{record.pk}/revision/?part=topics" in list_links(page, "waiting")
+    assert list_links(page, "submitted") == []
+    assert calculate_lights_of([cast.first.pk], on)[cast.first.pk].unfinished == 3
+    assert find_pending_awards(cast.first.pk, 2018) == ()
+    assert find_pending_awards_of_person(cast.secretary.person_id, 2018) == ()
+    assert read_elsewhere(secretary, record) == [True] * 3
+    # Only its submitter may change it.
+    recorder = signed_in("recorder")
+    assert "/revision/" not in read(recorder)
+    assert read_elsewhere(recorder, record) == [True, True, False]
+
+    # An upgrade finds the same in a record that an earlier version stored.
+    Activity.objects.update(unshown_institutions=[], unshown_cause="")
+    assert find_pending_awards(cast.first.pk, 2018)
+    mark_unshown_records(by=actor(cast.street_officer))
+    assert find_pending_awards(cast.first.pk, 2018) == ()
+
+    assert secretary.post(f"/records/{record.pk}/revision/", typed(record.pk)).status_code == 303
+    page = read(secretary)
+    assert read_verdict(page) == ("green", 2)
+    assert list_links(page, "submitted") == [f"/records/{record.pk}/"]
+    assert find_pending_awards(cast.first.pk, 2018)
+    assert read_elsewhere(secretary, record) == [False] * 3
+
+    dues = gathering(cast, "L14", held_on=date(2018, 5, 10))
+    assert f"/records/{dues.pk}/revision/?part=dues" in list_links(read(secretary), "waiting")
+    assert calculate_lights_of([cast.first.pk], on)[cast.first.pk].unfinished == 2
+
+
+def test_a_green_light_names_an_overdue_duty_and_an_empty_list_is_green(signed_in, cast, settings):
+    keep_duties(cast, "L02")
+    settings.TODAY = date(2018, 6, 20)
+    secretary = signed_in("secretary")
+    page = read(secretary)
+    assert read_verdict(page) == ("green", 1)
+    assert "有1件已逾期" in page
+    assert "请在7月5日前登记" in page
+    gathering(cast, "L02")
+    assert read_verdict(read(secretary)) == ("green", 0)
+
+
+def test_the_light_of_a_secretary_of_two_branches_speaks_of_one(cast):
+    keep_duties(cast, "L02")
+    hold(cast.secretary, Role.SECRETARY, cast.second.placements.get())
+    page = read(browser_of(cast.secretary), "/?organization=HJ1")
+    colour, count = read_verdict(page)
+    assert colour == "green"
+    assert f"含您其他岗位的{count - 1}件" in page
+    assert "没有逾期事项" in page and "已逾期" in page
+    assert "organization=HJ1" in list_links(page, "waiting")[1]
 
 
 def test_what_was_sent_back_stands_first_and_leads_into_the_form(signed_in, cast):
@@ -106,7 +183,6 @@ def test_what_was_sent_back_stands_first_and_leads_into_the_form(signed_in, cast
     page = read(signed_in("secretary"))
     above = page.split('tz-to-do">')[1].split("</li>")[0]
     assert "请补充主持人" in above
-    assert "5月17日由赵敏退回" in above
     assert f'href="/records/{sent.pk}/revision/"' in above
     assert "请补充主持人" not in read(signed_in("other_secretary"))
 
@@ -143,7 +219,9 @@ def test_a_person_of_two_posts_chooses_and_the_choice_is_kept(cast):
     assert "/?organization=JYJ" in read(client)
     assert "待审核" in read(client, "/?organization=JYJ")
     assert "待审核" in read(client)
-    assert "待办事项" in read(client, "/?organization=HJ1")
+    gathering(cast, of=cast.second, by=cast.other_secretary)
+    colour, count = read_verdict(read(client, "/?organization=HJ1"))
+    assert colour == "yellow" and count == int(read(client, "/inbox/?badge"))
     assert client.get("/?organization=DXL").status_code == 404
 
 
@@ -193,5 +271,6 @@ def test_the_light_says_what_would_turn_it_green_and_leads_there(signed_in, cast
     waive_duty(duty=theme, because="全体赴外地抢险", by=actor(cast.street_officer))
     left = before - 1
     page = read(signed_in("secretary"))
-    assert f"再办结{left - 2}项可转为绿灯" in page  # up to two unfinished are green
+    assert read_verdict(page) == ("yellow", left)
+    assert f"办完前{left - 2}件即转为绿灯" in page  # up to two unfinished are green
     assert page.split('id="waiting"')[1].count(f'href="/duties/{decided.pk}/#close"') == 1

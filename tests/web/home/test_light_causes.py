@@ -1,6 +1,5 @@
 """A light names what it counts, and tells slow reviewing from missing records."""
 
-import re
 from datetime import date
 
 import pytest
@@ -13,7 +12,6 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.measures import Light
 from taizhang.web.orgs import late_reviews
 from taizhang.web.wall.tiles import Spread, describe_lights
-from tests.support.factories import duties
 from tests.support.scenarios.district import MOMENT, actor, gathering
 
 pytestmark = pytest.mark.slow
@@ -32,19 +30,6 @@ def late(cast, settings):
     settings.TODAY = date(2018, 5, 31)
     gathering(cast, "L05", at=MOMENT.replace(day=23))
     return records
-
-
-def test_the_sentence_adds_up_to_the_rows_and_each_row_has_its_button(signed_in, cast):
-    duties.decision_duty(cast.first.placements.get(), decided_on=date(2018, 5, 2), due_on=date(2018, 5, 25))
-    gathering(cast, "L05")
-    page = read(signed_in("secretary"))
-    sentence = page.findtext(".//h1") + page.find_class("tz-light-body")[0].text_content()
-    _month, owed, done, waiting, total, of_month, earlier, decided, to_green = map(int, re.findall(r"\d+", sentence))
-    (rows,) = page.find_class("tz-light-causes")
-    assert (waiting, decided, owed) == (1, 1, done + waiting + of_month)
-    assert total == of_month + earlier + decided == to_green + 2 == len(rows) == len(rows.find_class("tz-button"))
-    (red,) = page.xpath("//*[@id='waiting']//li[.//*[contains(@class, 'tz-button-primary')]]")
-    assert "影响灯色" in red.text_content()
 
 
 def test_a_slow_street_has_the_same_number_on_the_home_above_and_on_its_page(signed_in, late):

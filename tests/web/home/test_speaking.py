@@ -23,6 +23,7 @@ from tests.support.scenarios.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 LINK = re.compile(r'<a [^>]*?href="([^"]+)"[^>]*>([^<]+)</a>')
+OWN_PAGE = "/organizations/HJ1/"
 MAY = Period.parse("2018-M05")
 
 
@@ -109,7 +110,7 @@ def test_only_the_first_number_is_dialled(typed, url):
     assert build_phone_url(typed) == url
 
 
-def test_a_branch_finds_its_decisions_and_its_score_and_what_is_settled_is_folded(signed_in, cast):
+def test_a_branch_finds_its_decisions_in_the_list_or_under_later_work(signed_in, cast):
     days = {"清理楼道": date(2018, 5, 30), "修缮活动室": date(2018, 6, 15)}
     decisions = tuple(DecisionEntry(text=text, due_on=day) for text, day in days.items())
     approve(cast, gathering(cast, "L05", decisions=decisions))
@@ -123,8 +124,6 @@ def test_a_branch_finds_its_decisions_and_its_score_and_what_is_settled_is_folde
         )
         assert links(line) == {"办结": f"/duties/{duty.pk}/#close"}
     assert all(page.split('id="waiting"')[1].count(f">{text}</a>") == 1 for text in days)
-    assert "主题党日" in cut(page, "本月已办结1项</summary>", "</details>")
-    assert secretary.get(links(page)["考核"]).status_code == 200
 
 
 def test_a_branch_sees_its_months_in_a_line_and_its_office_sees_the_same(signed_in, cast):
@@ -132,16 +131,16 @@ def test_a_branch_sees_its_months_in_a_line_and_its_office_sees_the_same(signed_
         line = cut(cut(signed_in(part).get(address).text, 'class="tz-year"', "</ul>"), "institution=L05", "</li>")
         return re.findall(r"tz-square-(\w+)", line)
 
-    assert squares("secretary", "/") == ["none"] * 3 + ["owed", "open"] + ["later"] * 7
+    assert squares("secretary", OWN_PAGE) == ["none"] * 3 + ["owed", "open"] + ["later"] * 7
     url = re.search(
-        r'href="([^"]+institution=L05[^"]*)"', cut(signed_in("secretary").get("/").text, "tz-year", "</ul>")
+        r'href="([^"]+institution=L05[^"]*)"', cut(signed_in("secretary").get(OWN_PAGE).text, "tz-year", "</ul>")
     )
     assert count_rows(signed_in("secretary"), unescape(url[1])) == 2
-    assert squares("secretary", "/?on=2018-07-02")[4] == "owed"
+    assert squares("secretary", f"{OWN_PAGE}?on=2018-07-02")[4] == "owed"
     record = gathering(cast, "L05")
-    assert squares("secretary", "/")[4] == "waiting"
+    assert squares("secretary", OWN_PAGE)[4] == "waiting"
     approve(cast, record)
-    assert squares("street_officer", "/organizations/HJ1/")[4] == "done"
+    assert squares("street_officer", OWN_PAGE)[4] == "done"
 
 
 def test_a_row_has_twelve_months_when_the_frequency_changes_or_duties_share_a_month():

@@ -32,6 +32,7 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
     client = signed_in("secretary")
     address = f"/records/{record.pk}/revision/"
     assert read_to_do(client).count(address) == 1
+    assert f"{address}?part=topics" in read_to_do(client)
 
     assert "须补上所缺内容" in client.post(address, typed(record.pk, institutions=kinds, topics="略")).text
     assert read_light(cast).unfinished == 3
@@ -51,9 +52,12 @@ def test_a_false_record_bars_a_green_light_until_a_new_gathering_is_held(signed_
     finding = find_false(cast, record)
     client = signed_in("secretary")
     to_do = read_to_do(client)
-    assert "记录失实：主题党日" in to_do and "可提出异议" not in to_do
+    assert "5月主题党日" in to_do and "记录失实" in to_do and "可提出异议" not in to_do
     assert "所填日期在认定失实之前" in client.post("/records/preview/", typed()).text
-    assert approve(cast, gathering(cast)).doubts == ["records.backdated"]
+    backdated = gathering(cast)
+    assert read_light(cast).light is Light.YELLOW
+    assert f"/records/{backdated.pk}/revision/?part=held_on" in read_to_do(client)
+    assert approve(cast, backdated).doubts == ["records.backdated"]
     assert (read_light(cast).light, read_light(cast).count_to_green(2)) == (Light.YELLOW, 1)
     approve(cast, gathering(cast, held_on=TODAY))
     assert read_light(cast).light is Light.GREEN

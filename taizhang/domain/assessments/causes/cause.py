@@ -33,12 +33,13 @@ SHARE = "share"
 FEW_POINTS = "few_points"  # under a scheme in which points only grow
 # A branch is told who acts next on each unmet duty of a live score. These codes are states of the ledger's list too.
 OPEN = "open"
+TO_COMPLETE = "to_complete"
 SUBMITTED = "submitted"
 EXPLAINED = "explained"
 OVERDUE = "overdue"
 NOTED = "noted"
-STATES = (OPEN, SUBMITTED, EXPLAINED, OVERDUE, NOTED)
-UNDECIDED = (OPEN, SUBMITTED, EXPLAINED, Outcome.WAIVER_PENDING)  # These have lost nothing yet.
+STATES = (OPEN, TO_COMPLETE, SUBMITTED, EXPLAINED, OVERDUE, NOTED)
+UNDECIDED = (OPEN, TO_COMPLETE, SUBMITTED, EXPLAINED, Outcome.WAIVER_PENDING)  # These have lost nothing yet.
 # How each kind or code is told of one organisation, and then without numbers, of several.
 WORDS: dict[str, tuple[str, ...]] = {
     Outcome.UNRECORDED: (N_("{count} without a record"), N_("unrecorded duties")),
@@ -49,6 +50,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     Outcome.ENTERED_LATE: (N_("{count} entered after the deadline"), N_("entries after the deadline")),
     Outcome.MADE_UP: (N_("{count} held after the grace period"), N_("gatherings after the grace period")),
     OPEN: (N_("duties still to do"),),
+    TO_COMPLETE: (N_("records that count only once they are completed"),),
     SUBMITTED: (N_("records that the office is to review"),),
     EXPLAINED: (N_("explanations that the office is to answer"),),
     OVERDUE: (N_("duties that are overdue"),),

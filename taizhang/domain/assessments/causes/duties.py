@@ -7,11 +7,22 @@ from fractions import Fraction
 
 from django.db.models import Case, Value, When
 
-from taizhang.domain.assessments.causes.cause import EXPLAINED, LATE, NOTED, OPEN, OVERDUE, SUBMITTED, UNMET, CostlyDuty
+from taizhang.domain.assessments.causes.cause import (
+    EXPLAINED,
+    LATE,
+    NOTED,
+    OPEN,
+    OVERDUE,
+    SUBMITTED,
+    TO_COMPLETE,
+    UNMET,
+    CostlyDuty,
+)
 from taizhang.domain.duties.explanations import explained, handed_in, past_last_day, unanswered
 from taizhang.domain.duties.measures import find_counted_duties
 from taizhang.domain.duties.models import due_or_met
 from taizhang.domain.duties.outcomes import MET_OUTCOMES, Outcome, earns_credit, earns_full_credit, select_outcome
+from taizhang.domain.duties.shortfalls import falls_short
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -69,6 +80,7 @@ def divide_by_duty(
 
 def _select_state(on: date) -> Case:
     return Case(
+        When(falls_short(on), then=Value(TO_COMPLETE)),
         When(handed_in(on), then=Value(SUBMITTED)),
         When(unanswered(on), then=Value(EXPLAINED)),
         When(explained(on), then=Value(NOTED)),

@@ -29,7 +29,7 @@ from taizhang.domain.records.facts import find_source, list_sources_of
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim, Closing
 from taizhang.web.additions import assignment_page, duty_page, organization_page, read_lines
 from taizhang.web.duties.forms import ClosingForm
-from taizhang.web.duties.labels import describe_duty, find_institution
+from taizhang.web.duties.labels import DutyDetail, describe_duty, find_institution
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.next_step import describe_next_step
 from taizhang.web.duties.views.explanations import build_explanation_panel
@@ -72,6 +72,7 @@ def render_duty(request: PageRequest, found: Duty, form: ClosingForm | None = No
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
         **describe_waiving(request, found, standing.waiver, is_met=standing.fulfilment is not None),
         "may_record": may_record,
+        "waits_for_colleague": _waits_for_colleague(request, detail),
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
         "added": read_lines(duty_page.collect(request, found)),
@@ -124,6 +125,12 @@ def _describe_claims(request: PageRequest, found: Duty) -> dict[str, object]:
         "describe_answer": describe_answer,
         "explain_withheld_score": explain_withheld_score,
     }
+
+
+def _waits_for_colleague(request: PageRequest, detail: DutyDetail) -> bool:
+    """Check whether another person must complete the duty's record: only its submitter may change it while it waits."""
+    own = Activity.objects.filter(submission__submitted_by_id=request.account.person_id)
+    return bool(detail.lacks and detail.mends and not own.filter(pk=detail.mends).exists())
 
 
 def _find_claims(request: PageRequest, found: Duty) -> ActivityQuerySet:

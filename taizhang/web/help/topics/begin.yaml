@@ -8,7 +8,8 @@
     zh: 首页按岗位显示当前应办理的工作。兼任多个岗位的，可在页面上方切换。没有岗位的党员，首页即本人页面。
     en: "The home page shows the current work of your post. If you have several posts, switch between them at the top. A member without a post starts on their own page."
   steps:
-    - {zh: "“{To-do list}”列出已逾期、办理中和两周内到期的事项，其余见[/inbox/]。", en: "“{To-do list}” lists what is overdue, begun or due within two weeks. The rest is in [/inbox/]."}
+    - {zh: "首页列出已逾期、办理中和两周内到期的事项，其余见[/inbox/]。", en: "The home page lists what is overdue, begun or due within two weeks. The rest is in [/inbox/]."}
+    - {zh: "支部首页的标题即待办件数，底色即灯色。被退回或缺少议题的记录仍列为待办；等待审核的不必再办。", en: "The heading of a branch counts that list, in the colour of its light. A record that was returned or lacks its topics stays on it; one that only awaits review does not."}
     - {zh: "顶栏数字为待办事项数。告知类消息不计入，点击该数字即可查看。", en: "The number in the top bar counts that list. Messages that only inform you are not counted; select the number to read them."}
     - {zh: "党建办首页的“{What needs attention}”列出最突出的问题，判断标准与通报一致。各单位按名称排列，不作排名。", en: "On an office's home page, “{What needs attention}” shows the weightiest problems, chosen as bulletins choose them. Units are listed by name, not ranked."}
     - {zh: "点击数字可查看相应的记录。", en: "Select any number to see the records behind it."}

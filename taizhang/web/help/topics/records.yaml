@@ -41,7 +41,7 @@
     zh: 内容随填随存于本机，每半分钟及离开页面时保存到服务器。断网恢复后自动保存；更换电脑后可继续填写。
     en: "Your entries are kept on your device as you type. They are saved on the server every half minute, when you leave the page, and when a lost connection is back. You can also continue on another computer."
   steps:
-    - {zh: "最近的草稿列在首页的“{To-do list}”中；搜索“{My drafts}”可查看全部草稿。", en: "Your latest drafts are in the “{To-do list}” on the home page. Search for “{My drafts}” to see them all."}
+    - {zh: "最近的草稿列在首页；搜索“{My drafts}”可查看全部草稿。", en: "Your latest drafts are listed on the home page. Search for “{My drafts}” to see them all."}
 
 - code: late-record
   pages: []

@@ -40,7 +40,7 @@ def register_sources() -> None:
     assessment_page.register("exemptions", exemptions.list_unconfirmed_exemptions, order=4)
     gathering_page.register("exemptions", exemptions.add_to_gathering, order=5)
     organization_page.register("exemptions", exemptions.add_to_organization, order=5)
-    home_page.register("returned", records.list_returned_records, order=1, reads=OWN_FACTS)
+    home_page.register("returned", records.list_unfinished_records, order=1, reads=OWN_FACTS)
     home_page.register("reviews", reviews.list_own_queue, order=1)
     home_page.register("plans", list_plans, order=2)
     home_page.register("help", cases.list_offers_of_help, order=2)

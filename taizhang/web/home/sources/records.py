@@ -1,15 +1,16 @@
-"""Records that came back or were not handed in."""
+"""Records that came back, cannot count as they stand, or were not handed in."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, QuerySet
-from django.utils.translation import gettext
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.text import capfirst
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.duties.seals import Seal
@@ -17,22 +18,26 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.duties.labels import TO_COMPLETE
+from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.desk import Desk, may_record
-from taizhang.web.ui.formats import format_day, format_moment, shorten_reason
+from taizhang.web.ui.formats import format_moment, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 MOST_DRAFTS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Returned:
-    """A record that an office sent back."""
+class Unfinished:
+    """A record that an office sent back, or that waits for review although it cannot count."""
 
     pk: UUID
     title: str
-    because: str | None
-    submission__decided_by_name: str
-    submission__decided_at: datetime
+    because: str | None  # of its last return
+    unshown_cause: str
+    submission__state: State
+    submission__submitted_by_id: UUID | None
+    submission__submitted_by_name: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,30 +49,35 @@ class Begun:
     updated_at: datetime
 
 
-def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield the records that an office sent back, for those who may correct them: first why, then which."""
+def list_unfinished_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the records that their organisation must change, each with the reason, for those who record."""
     if may_record(request, desk):
-        yield Lookup(prepare(_select_returned, desk.place.organization_id), Returned, _describe_returned)
+        records = prepare(_select_unfinished, desk.place.organization_id)
+        yield Lookup(records, Unfinished, lambda rows: (_describe(request, record) for record in rows))
 
 
-def _select_returned(organization_id: UUID) -> QuerySet[Any, Any]:
+def _select_unfinished(organization_id: UUID) -> QuerySet[Any, Any]:
     """Select those that can still count: a locked year no longer asks for its records, as for its duties."""
     years = Seal.objects.standing().of(organization_id).filter(first_on__month=1, last_on__month=12)
     is_locked = Exists(years.filter(first_on__lte=OuterRef("held_on"), last_on__gte=OuterRef("held_on")))
-    records = Activity.objects.filter(~is_locked, organization=organization_id, submission__state=State.RETURNED)
+    is_unfinished = Q(submission__state=State.RETURNED) | Q(submission__state=State.SUBMITTED, unshown_cause__gt="")
+    records = Activity.objects.filter(~is_locked, is_unfinished, organization=organization_id)
     return records.annotate(because=last_return_reason("submission"))
 
 
-def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
-    for record in records:
-        note = gettext("%(title)s · sent back by %(name)s on %(day)s: change it and submit it again") % {
-            "title": record.title,
-            "name": record.submission__decided_by_name,
-            "day": format_day(record.submission__decided_at, "short"),
-        }
-        why = shorten_reason(record.because or record.title)
-        url = f"/records/{record.pk}/revision/"
-        yield ToDo(why, note, url, "undo", gettext("Fix it"), urgent=True, section=Section.ALERT, about=record.pk)
+def _describe(request: PageRequest, record: Unfinished) -> ToDo:
+    url = f"/records/{record.pk}/"
+    line = ToDo(record.title, "", url, "undo", urgent=True, section=Section.ALERT, about=record.pk)
+    if record.submission__state is State.RETURNED:
+        note = gettext("Sent back: %(because)s") % {"because": shorten_reason(record.because or "")}
+        return replace(line, note=note, action=gettext("Revise"), action_url=f"{url}revision/")
+    remedy = find_remedy(record.unshown_cause)
+    line = replace(line, note=remedy.request, icon="edit", when=capfirst(str(TO_COMPLETE)))
+    if record.submission__submitted_by_id == request.account.person_id:
+        return replace(line, action=remedy.action, action_url=remedy.build_url(record.pk))
+    # Only its submitter may change a waiting record.
+    submitter = gettext("only {name} can change it").format(name=record.submission__submitted_by_name)
+    return replace(line, note=f"{line.note} · {submitter}", action=pgettext("inbox", "View"))
 
 
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:

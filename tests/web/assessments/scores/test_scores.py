@@ -24,6 +24,7 @@ def secretary(schemed):
 
 def test_a_branch_sees_its_own_live_score_without_a_grade_and_no_other(secretary, schemed):
     gathering(schemed, "L05")
+    gathering(schemed, "L02", topics=())
     office = browser_of(schemed.street_officer)
     page = read(office, "/scores/?organization=HJ1")
     assert "暂计" in page and "逐月得分" in page and "2018年1月" in page
@@ -40,7 +41,7 @@ def test_a_branch_sees_its_own_live_score_without_a_grade_and_no_other(secretary
         return {parse_qs(link.get("href"))["state"][0] for link in part.find_class("tz-item-title")}
 
     (undecided,) = main.find_class("tz-score-undecided")
-    assert read_states(undecided) == {"open", "submitted"}
+    assert read_states(undecided) == {"open", "to_complete", "submitted"}
     assert "\u2212" not in undecided.text_content()
     assert read_states(main.xpath(".//*[@aria-label='主要失分项']")[0]) == {"overdue"}
     page = read(secretary, "/scores/")

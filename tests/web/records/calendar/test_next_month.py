@@ -34,7 +34,7 @@ def test_a_branch_sees_and_prints_june_in_may_as_it_will_be_issued(signed_in, ca
     assert "institution=L05&amp;day=2018-06-16" in read(secretary, CALENDAR + "&view=list")
     assert "tz-due-forecast" not in read(secretary, CALENDAR + "&state=done")
     assert "支委会" not in cell(read(secretary, CALENDAR + "&institution=L05"), "2018-06-30")
-    assert f'hx-get="{CARD}?organization=HJ1"' in read(secretary, "/")
+    assert f'href="{CARD}?organization=HJ1"' in read(secretary, "/")
     ahead = list_sheets()
     card = read(secretary, CARD)
     [single, *_] = re.findall(

@@ -16,16 +16,16 @@ from django_stubs_ext import StrOrPromise
 from taizhang.core.statements import Statement, prepare_all
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.duties.shortfalls import falls_short
 from taizhang.domain.duties.states import select_state
 from taizhang.domain.duties.upcoming import find_upcoming
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import STATE_LABELS, short_names
+from taizhang.web.duties.labels import STATE_LABELS, TO_COMPLETE, short_names
 from taizhang.web.duties.ledger.grid.grid import name_month
 from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, EMPTY, MARKS, MEANINGS, MET, Mark
 from taizhang.web.duties.ledger.states import select_of_fulfilment
-from taizhang.web.duties.next_step import TO_COMPLETE
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -77,6 +77,7 @@ class DutyRow(NamedTuple):
     last_on: date
     due_on: date
     held_on: date | None
+    falls_short: bool
 
 
 class Square(NamedTuple):
@@ -189,7 +190,8 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
     detail = format_day(day, "short") if day else ""
     if day and mark not in MET:
         detail = gettext("by {day}").format(day=detail)
-    words = f"{'–'.join(map(name_month, sorted({first, last})))} {MEANINGS[mark]} {detail}".strip()
+    meaning = TO_COMPLETE if mark is Mark.DOUBTED else MEANINGS[mark]
+    words = f"{'–'.join(map(name_month, sorted({first, last})))} {meaning} {detail}".strip()
     sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark][0])
     if months < QUARTER or not day:
         return Square(mark, months, sign, "", words)
@@ -212,12 +214,14 @@ def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
 
 def _select_rows(duties: DutyQuerySet, on: date) -> QuerySet[Any, Any]:
     rows = duties.annotate(state=select_state(on), held_on=select_of_fulfilment(on, "held_on"))
-    return rows.values_list(*DutyRow._fields)
+    return rows.annotate(falls_short=falls_short(on)).values_list(*DutyRow._fields)
 
 
 def _build_cell(duty: DutyRow, month: int, opens: UUID | None) -> Cell:
     """Span the months of a duty's period; one that is shorter than a month, or of another year, stands where due."""
     mark = MARKS[duty.state]
+    if mark is Mark.WAITING and duty.falls_short:  # as on the to-do list, the branch acts next
+        mark = Mark.DOUBTED
     first = max(duty.first_on, date(duty.due_on.year, 1, 1))
     last = min(duty.last_on, date(duty.due_on.year, DECEMBER, 31))
     if last - first < SHORTEST_MONTH:

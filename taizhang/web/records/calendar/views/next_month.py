@@ -1,8 +1,7 @@
-"""Show what next month brings an organisation; its home page fetches this as a card."""
+"""Show what next month brings an organisation."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
-from functools import partial
 from itertools import groupby
 from operator import attrgetter
 from uuid import UUID
@@ -24,12 +23,9 @@ from taizhang.kernel.periods import Period
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.records.calendar.plans import PlanSummary, build_planning_url
-from taizhang.web.ui.http import is_htmx
-from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page
-from taizhang.web.ui.readers import find_cached_for_user
+from taizhang.web.ui.pages import PageRequest, page, render_page
 
 VIEW = Permission.DUTIES_VIEW
-CARD = "card of next month"  # in the key of the cache
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,23 +54,8 @@ class NextMonth:
 def next_month(request: PageRequest) -> HttpResponse:
     """Show the duties due next month, issued or not, and the gatherings that are planned until its end."""
     place = find_chosen_organization(request, VIEW)
-    if is_htmx(request):
-        coming = cached_for_user(request, (CARD, place.path), partial(_build_card, request, place), (place.path,))
-    else:
-        coming = _build_next_month(request, place)
-    return render_page(request, "records/calendar/next_month.html", {"place": place, "coming": coming}, block="lines")
-
-
-def find_cached_card(request: PageRequest, place: Placement) -> NextMonth | None:
-    """Return the card that a home has fetched before, while it is current; otherwise the home fetches it again."""
-    card: NextMonth | None = find_cached_for_user(request, (CARD, place.path), (place.path,))
-    return card
-
-
-def _build_card(request: PageRequest, place: Placement) -> NextMonth:
-    """Leave out the plans of those who plan, because their home has them on its to-do list."""
-    coming = _build_next_month(request, place)
-    return replace(coming, plans=[]) if coming.may_plan else coming
+    context = {"place": place, "coming": _build_next_month(request, place)}
+    return render_page(request, "records/calendar/next_month.html", context)
 
 
 def _build_next_month(request: PageRequest, place: Placement) -> NextMonth:

@@ -1,0 +1,71 @@
+"""Give the home page of one organisation its verdict: the things to do, and the light that follows from them."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.judgements import JudgementKind
+from taizhang.domain.duties.packs import PackRules, find_pack
+from taizhang.domain.duties.queries import LightStatus, calculate_light
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.kernel.measures import Light
+from taizhang.web.additions import ToDo
+from taizhang.web.duties.labels import DutyDetail
+from taizhang.web.home.duty_lines import find_office_light, list_duties, stands_for
+from taizhang.web.home.inbox import Inbox
+from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """The reader's things to do, which the badge and the inbox count too, and the light of the desk's organisation.
+
+    `light` is None if there is none, or if the reader has nothing to do that could change it. The light counts only
+    duties, whereas the list also has such things as drafts. `to_green` therefore counts lines from the top of the list.
+    """
+
+    lines: list[ToDo]
+    of_other_posts: int
+    late: int  # among the lines of this desk
+    light: Light | None = None
+    to_green: int = 0
+
+
+def read_verdict(request: PageRequest, desk: Desk, inbox: Inbox) -> Verdict:
+    """Judge the to-do list of a reader. If they have several posts, the lines of this desk come first."""
+    of_desk = {(line.what, line.url) for line in inbox.of_desks[desk.code]}
+    own_lines = [line for line in inbox.lines if (line.what, line.url) in of_desk]
+    lines = own_lines + [line for line in inbox.lines if (line.what, line.url) not in of_desk]
+    verdict = Verdict(lines, len(lines) - len(own_lines), sum(line.is_late(request.on) for line in own_lines))
+    rules = find_pack(request.on)
+    if rules is None or not desk.may(Permission.RECORDS_WRITE):
+        return verdict
+    duties = list_duties(request, desk)
+    status = _find_status(request, desk, duties, rules)
+    if status.light is Light.GREEN:
+        return replace(verdict, light=status.light)
+    if not own_lines:
+        return verdict
+    counted = [detail for detail in duties if not detail.finished and detail.duty.presses(request.on)]
+    to_green = _count_to_green(own_lines, counted, rules.lights.green_up_to - status.reviews, request.on)
+    return replace(verdict, light=status.light, to_green=to_green)
+
+
+def _find_status(request: PageRequest, desk: Desk, duties: Sequence[DutyDetail], rules: PackRules) -> LightStatus:
+    """Find the light that the offices above will see. Only above the branches can late reviews count in it."""
+    office_light = None if desk.place.kind in BRANCHES else find_office_light(request, desk)
+    if office_light:
+        return office_light.line
+    limits = rules.lights.green_up_to, rules.lights.yellow_up_to
+    return calculate_light([detail.duty for detail in duties], request.on, limits)
+
+
+def _count_to_green(lines: Sequence[ToDo], counted: Sequence[DutyDetail], allowed: int, on: date) -> int:
+    """Count the lines from the top that must be done until at most `allowed` duties remain, and no false record."""
+    for number, line in enumerate(lines, start=1):
+        counted = [detail for detail in counted if not stands_for(line, detail, on)]
+        if len(counted) <= allowed and all(detail.duty.judged_as != JudgementKind.FALSE for detail in counted):
+            return number
+    return len(lines)
