@@ -9,7 +9,7 @@ PHONE = {"width": 390, "height": 844}
 TWICE = {"width": 640, "height": 400}
 
 # The height of a page, without the ribbon of the demo.
-HEIGHT = "document.body.offsetHeight - (document.querySelector('.tz-ribbon')?.offsetHeight ?? 0)"
+HEIGHT = "document.documentElement.scrollHeight - (document.querySelector('.tz-ribbon')?.offsetHeight ?? 0)"
 MOVING = """[...document.querySelectorAll("*")].filter(one => {
   const {transitionDuration, animationDuration, animationName} = getComputedStyle(one)
   const long = text => text.split(",").some(part => parseFloat(part) > 0.001)

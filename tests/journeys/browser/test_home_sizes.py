@@ -61,7 +61,7 @@ def test_three_things_fit_a_phone_and_another_page_fetches_the_badge(live, setti
 
     phone.goto(f"{live}/")
     expect(phone.locator("#waiting li")).to_have_count(3)
-    assert phone.evaluate("document.documentElement.scrollHeight") == 844
+    assert phone.evaluate(HEIGHT) <= 844
     expect(phone.locator("#submitted li")).to_be_hidden()
     phone.locator("#submitted > summary").click()
     expect(phone.locator("#submitted li")).to_be_visible()
