@@ -29,7 +29,7 @@ DAY = date(2018, 5, 18)
 OFFICE = (
     "首页 总览 审核 台账 统计 党组织 党员 党费 督查 考核 专项台账 报表 报告 设置"  # Its committees have no recorder.
 )
-BRANCH = ("首页 台账 党员 党费 日历 问题整改 考核 专项台账", "首页 台账 党员 我")
+BRANCH = ("首页 台账 党员 党费 日历 问题整改 专项台账", "首页 台账 党员 我")
 POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happened yet
     "secretary": BRANCH,
     "recorder": BRANCH,
@@ -131,7 +131,7 @@ def test_links_and_tabs_appear_with_the_first_row_that_concerns_the_user(cast):
     elections.meeting(cast.first)
     assert "换届选举" in tabs(cast.district_officer, "/organizations/")
 
-    assert related(cast.secretary, "/ledger/") == ["统计"]
+    assert related(cast.secretary, "/ledger/") == ["考核", "积分", "统计"]
     assert related(cast.secretary, "/findings/") == ["诉求帮扶"]
     inspections.visit(cast.first, within=inspections.plan(cast.street))
     assert related(cast.secretary, "/findings/") == ["督查", "诉求帮扶"]
@@ -180,8 +180,8 @@ def test_a_warm_menu_costs_no_query_and_follows_the_next_action(own_database, se
     settings.TODAY = DAY
     settings.CACHES = {**settings.CACHES, "counts": counts}
     cast = district()
-    assert "评议测评" not in related(cast.recorder, "/scores/")
+    assert "评议测评" not in related(cast.recorder, "/ledger/")
     with django_assert_num_queries(1):  # the account, which every page reads
-        build(cast.recorder, "/scores/")
+        build(cast.recorder, "/ledger/")
     surveys.survey(cast.first)
-    assert "评议测评" in related(cast.recorder, "/scores/")
+    assert "评议测评" in related(cast.recorder, "/ledger/")

@@ -104,7 +104,7 @@ def entry_table(book: Book, institutions: dict[str, str], unit: str) -> Table:
         ),
         order=("-happened_on", "-id"),
         head="source",
-        phone=("happened_on", "state"),
+        phone=("happened_on", "institution", "state"),
         state="amount",
     )
 

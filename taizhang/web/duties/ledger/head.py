@@ -80,7 +80,7 @@ class Head:
             (gettext("Work book as a Word file"), self.find_book_url(period, "docx"), "download"),
             (gettext("Work book of another period or kind"), self._find_printouts_url(period or year), "print"),
             (gettext("The whole year as one file"), self._find_booklet_url(year.last), "download"),
-            (gettext("Totals and completion rates"), totals, "chart"),
+            (gettext("Totals and completion rates"), "" if self.is_own else totals, "chart"),
             (gettext("Weekly and monthly reports"), self._build_url(statistics, table="summary"), "report"),
         ]
         return [(label, url, icon) for label, url, icon in actions if url]
