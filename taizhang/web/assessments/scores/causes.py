@@ -1,6 +1,7 @@
 """Show the causes of a score, each with a link to its rows."""
 
 from collections import Counter
+from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
@@ -13,6 +14,8 @@ from taizhang.domain.assessments.causes.cause import CORRECTION, STATES, UNDECID
 from taizhang.domain.assessments.causes.finding import list_causes
 from taizhang.domain.assessments.scores import OrganizationScore
 from taizhang.domain.duties.outcomes import OUTCOME_LABELS
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.models import Placement
@@ -46,6 +49,8 @@ def describe_causes(
     """
     causes = list_causes(place, score, by_state=is_interim)
     amounts = [rounded(cause.lost) for cause in causes]
+    rules = find_pack(score.on) if is_interim else None
+    everyday_names = {rule.code: rule.everyday_name for rule in rules.institutions} if rules else {}
     lines = []
     for cause, lost in zip(causes, round_to_total(amounts, sum(amounts)), strict=True):
         is_undecided = is_interim and cause.kind in UNDECIDED and cause.on == score.on
@@ -54,14 +59,15 @@ def describe_causes(
         else:
             amount = labels.format_difference(-lost)
         url = _link(cause, place.organization.code, score, today) if has_links else ""
-        note = _describe_duties(cause, score) if cause.duties else ""
+        note = _describe_duties(cause, score, everyday_names) if cause.duties else ""
         lines.append(CauseLine(capfirst(cause.text), url, note, amount if lost else "", is_undecided))
     return lines
 
 
-def _describe_duties(cause: Cause, score: OrganizationScore) -> str:
+def _describe_duties(cause: Cause, score: OrganizationScore, everyday_names: Mapping[str, Wording]) -> str:
     """Name the requirements that occur most, and the day if the duties may have changed since."""
-    counts = Counter(duty.name for duty in sorted(cause.duties, key=lambda duty: duty.institution))
+    duties = sorted(cause.duties, key=lambda duty: duty.institution)
+    counts = Counter(everyday_names.get(duty.institution, duty.name) for duty in duties)
     named = [in_words(name) for name, _count in counts.most_common(MOST_REQUIREMENTS) if name]
     names = join_names(named)
     if named and len(named) < len(counts):
