@@ -271,8 +271,13 @@ def duty_note(duty: Duty, rules: PackFile | None, place: Placement | None = None
     rule = find_institution(duty.institution, rules)
     parts = [format_period(duty.occurrence)]
     if rule is not None:
-        parts += [how_often(_rhythm(duty, rule, place)), *(in_words(basis) for basis in rule.basis[:1])]
+        parts += [describe_frequency(duty, rule, place), *(in_words(basis) for basis in rule.basis[:1])]
     return " · ".join(parts)
+
+
+def describe_frequency(duty: Duty, rule: InstitutionRule, place: Placement | None = None) -> str:
+    """Say how often the organisation of a duty owes its requirement."""
+    return how_often(_rhythm(duty, rule, place))
 
 
 def find_institution(code: str, rules: PackFile | None) -> InstitutionRule | None:

@@ -5,23 +5,33 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext, pgettext
 
+from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import STATE_LABELS, TO_COMPLETE, DutyDetail
 from taizhang.web.ui.formats import format_day
 
 
-class NextStep(NamedTuple):
-    """The state of a duty in a word, and one sentence with the next day, if any day matters."""
+class StateBadge(NamedTuple):
+    """The state of a duty in a word, and the kind of kit/badge.html that draws it."""
 
-    state: str
+    word: str
+    kind: str
+
+
+class NextStep(NamedTuple):
+    """The state of a duty, and one sentence with the next day, if any day matters."""
+
+    state: StateBadge
     sentence: str
     is_asked: bool  # whether it is on its organisation's to-do list, or will be
 
 
 def describe_next_step(detail: DutyDetail, rule: InstitutionRule | None, on: date) -> NextStep:
     """Describe a duty from `find_duty` on a day."""
-    state = _name_state(detail)
+    state = choose_badge(detail, on)
     if detail.finished:
         is_with_office = detail.state in ("submitted", "explained", "noted")
         return NextStep(state, detail.when if is_with_office else "", is_asked=False)
@@ -33,6 +43,19 @@ def describe_next_step(detail: DutyDetail, rule: InstitutionRule | None, on: dat
         sentence = gettext("{year} is locked. A record no longer changes its results.")
         return NextStep(state, sentence.format(year=duty.due_on.year), is_asked=False)
     return NextStep(state, _describe_open(detail, rule, on), is_asked=True)
+
+
+def choose_badge(detail: DutyDetail, on: date) -> StateBadge:
+    """Choose the word for a duty's state, which is "to do" only while the home page lists it."""
+    is_untouched = detail.outcome is Outcome.UNRECORDED and not (detail.mends or detail.awaited)
+    if is_untouched and detail.state in ("open", "soon") and is_due_later(detail.duty.due_on, on):
+        return StateBadge(gettext("Due later"), "plain")
+    return StateBadge(_name_state(detail), detail.badge)
+
+
+def is_due_later(due_on: date, on: date) -> bool:
+    """Check whether a duty is not on the to-do list yet, which reaches two weeks ahead within the running month."""
+    return due_on > min(on + HORIZON, Period.containing(on, Kind.MONTH).last)
 
 
 def _name_state(detail: DutyDetail) -> str:

@@ -45,7 +45,8 @@ def test_a_duty_names_only_the_days_that_matter_next(cast, settings):
     duty = issue(cast, "2018-M04")
     expected = {
         date(2018, 3, 31): ("未开始", "4月1日至4月30日期间完成。", 0),
-        date(2018, 4, 30): ("待办", "4月30日前开展，6月4日前登记。", 1),
+        date(2018, 4, 15): ("稍后办理", "4月30日前开展，6月4日前登记。", 1),
+        date(2018, 4, 16): ("待办", "4月30日前开展，6月4日前登记。", 1),
         date(2018, 5, 5): ("待办", "5月5日前开展，6月4日前登记。", 1),
         date(2018, 6, 4): ("已逾期", "已开展的，6月4日前登记；未开展的，请尽快补办。", 1),
         date(2018, 6, 5): ("已逾期", "2019年3月31日前仍可补办、补录。", 1),
@@ -104,9 +105,9 @@ def test_a_committee_reads_its_own_rhythm_and_a_branch_that_of_branches(signed_i
     branch = Duty.objects.get(organization=cast.first, institution="L04", occurrence="2018-Q2")
     office = signed_in("street_officer")
     page = read(office, f"/duties/{street.pk}/")
-    assert "2018年 · 每年一次" in page
-    assert "2018年 · 每季度一次" not in page
-    assert " · 每季度一次 · " in read(office, f"/duties/{branch.pk}/")
+    assert ">每年一次<" in page
+    assert ">每季度一次<" not in page
+    assert ">每季度一次<" in read(office, f"/duties/{branch.pk}/")
 
 
 def test_a_secretary_closes_a_decision_on_its_page_and_opens_it_again(signed_in, cast):

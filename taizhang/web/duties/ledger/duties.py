@@ -24,7 +24,13 @@ from taizhang.domain.insights.words import join_names
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import describe_duty, describe_state, full_duty_name, institution_choices
+from taizhang.web.duties.labels import (
+    describe_duty,
+    describe_state,
+    full_duty_name,
+    institution_choices,
+    name_with_period,
+)
 from taizhang.web.duties.ledger.head import VIEW, Head
 from taizhang.web.duties.ledger.states import describe_record, find_record_id, with_state
 from taizhang.web.duties.lists import (
@@ -38,6 +44,7 @@ from taizhang.web.duties.lists import (
     find_within_reach,
     rank_by_urgency,
 )
+from taizhang.web.duties.next_step import choose_badge
 from taizhang.web.duties.reminders import REMINDED_STATES, list_calls, with_contacts, write_reminder
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.chips import build_chips
@@ -61,6 +68,8 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     locked_on = show_as_locked(request, head.place, days if chosen.period or chosen.until else None)
     reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
     table = _build_table(request, rules, reminds)
+    if head.is_own and request.GET.get("format") not in FILE_FORMATS:
+        table = _name_rows_by_duty(table)
     listing = Listing(_("Duties"), table, "duties/ledger/duties.html", former_address="/ledger/")
     if request.GET.get("format") not in FILE_FORMATS:
         listing = _add_counts(request, replace(listing, cached=is_long), chosen, path)
@@ -68,6 +77,7 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
         listing = replace(listing, chips=())  # Their numbers would differ from the one on the home page.
     context = {"head": head, "asked": chosen, "days": days, "rules": rules, "locked_on": locked_on}
     context |= {"describe": partial(describe_duty, has_note=False), "record_of": find_record_id}
+    context |= {"name_with_period": name_with_period, "choose_badge": choose_badge}
     context["last_day"] = chosen.find_last_day(days, request.on)
     context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
     rows = prepare(select_rows, request, chosen, path).select_related(*STATE_RELATIONS)
@@ -139,6 +149,13 @@ def _build_table(request: PageRequest, rules: PackFile | None, reminds: bool) ->
         order=("due_on", "institution", "id"),
         phone=("name", "due_on"),
     )
+
+
+def _name_rows_by_duty(table: Table) -> Table:
+    """Leave out what a branch knows: its own name, and the period, which is part of a duty's name there."""
+    known = ("organization", "occurrence")
+    columns = tuple(replace(column, shown=ASKED) if column.key in known else column for column in table.columns)
+    return replace(table, columns=columns, head="name", phone=("due_on",))
 
 
 def _write_period(duty: Duty) -> str:

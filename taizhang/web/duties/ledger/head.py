@@ -61,9 +61,11 @@ class Head:
         code = "" if institution in (ALL, DECISION) or EITHER in institution else institution
         month = period.first.month if period and period.kind is Kind.MONTH and not code else None
         year = period.last.year if period and period.last.year != self.request.on.year else None
+        # The running month alone would hide from a branch what is overdue.
+        due_in = Period.of_year(self.request.on.year) if self.is_own and period is None else period
         tabs = {
             GRID: (pgettext("ledger", "Progress"), self._build_url(institution=code, year=year, month=month)),
-            DUTIES: (gettext("Duties"), self._build_url(view=DUTIES, institution=code, period=period)),
+            DUTIES: (gettext("Duties"), self._build_url(view=DUTIES, institution=code, period=due_in)),
             RECORDS: (gettext("Records"), self._build_url(view=RECORDS, institution=code, period=period)),
         }
         return [{"label": label, "url": url, "current": name == view} for name, (label, url) in tabs.items()]

@@ -29,7 +29,7 @@ from taizhang.domain.records.facts import find_source, list_sources_of
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Claim, Closing
 from taizhang.web.additions import assignment_page, duty_page, organization_page, read_lines
 from taizhang.web.duties.forms import ClosingForm
-from taizhang.web.duties.labels import DutyDetail, describe_duty, find_institution
+from taizhang.web.duties.labels import DutyDetail, describe_duty, describe_frequency, find_institution, name_with_period
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.next_step import describe_next_step
 from taizhang.web.duties.views.explanations import build_explanation_panel
@@ -59,6 +59,8 @@ def render_duty(request: PageRequest, found: Duty, form: ClosingForm | None = No
     context = {
         "duty": found,
         "told": detail,
+        "name": name_with_period(detail, request.on),
+        "frequency": describe_frequency(found, rule) if rule else "",
         "rules": rules,
         "rule": rule,
         "next_step": describe_next_step(detail, rule, request.on),

@@ -26,6 +26,7 @@ from taizhang.web.duties.labels import STATE_LABELS, TO_COMPLETE, short_names
 from taizhang.web.duties.ledger.grid.grid import name_month
 from taizhang.web.duties.ledger.grid.marks import BY_URGENCY, EMPTY, MARKS, MEANINGS, MET, Mark
 from taizhang.web.duties.ledger.states import select_of_fulfilment
+from taizhang.web.duties.next_step import is_due_later
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -132,7 +133,7 @@ def build_year_of(
     cells = defaultdict[str, list[Cell]](list)
     counts = {True: Counter[Mark](), False: Counter[Mark]()}
     for duty in map(DutyRow._make, duties.then(_select_rows, on).fetch_tuples()):
-        cells[duty.institution].append(_build_cell(duty, month, duty.id if opens_cells else None))
+        cells[duty.institution].append(_build_cell(duty, on, duty.id if opens_cells else None))
         counts[duty.due_on.month <= month][MARKS[duty.state]] += 1
     if rules and cells and year == on.year and place.kind in BRANCHES:
         for code, days in find_upcoming(rules, place, on).items():
@@ -217,7 +218,7 @@ def _select_rows(duties: DutyQuerySet, on: date) -> QuerySet[Any, Any]:
     return rows.annotate(falls_short=falls_short(on)).values_list(*DutyRow._fields)
 
 
-def _build_cell(duty: DutyRow, month: int, opens: UUID | None) -> Cell:
+def _build_cell(duty: DutyRow, on: date, opens: UUID | None) -> Cell:
     """Span the months of a duty's period; one that is shorter than a month, or of another year, stands where due."""
     mark = MARKS[duty.state]
     if mark is Mark.WAITING and duty.falls_short:  # as on the to-do list, the branch acts next
@@ -227,6 +228,6 @@ def _build_cell(duty: DutyRow, month: int, opens: UUID | None) -> Cell:
     if last - first < SHORTEST_MONTH:
         first = last = duty.due_on
     day = duty.held_on if mark in MET else {Mark.OPEN: duty.due_on}.get(mark)
-    if mark is Mark.OPEN and duty.due_on.month > month:  # as on the to-do list, it is asked for in its last month
+    if mark is Mark.OPEN and is_due_later(duty.due_on, on):
         mark = Mark.NOT_YET
     return Cell(first.month, last.month, mark, day, opens)
