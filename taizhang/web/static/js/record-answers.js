@@ -18,6 +18,13 @@ export function showAnswers(form) {
     if (!lines.length && !notes.length) lines.push(words.nothing);
     row.querySelector("dd").replaceChildren(...lines.map(createLine), ...notes);
   }
+  labelRoll(list.querySelector("[data-answer=roll]"), form.elements.roll_key.dataset);
+}
+
+// A talk and the collection of dues have no attendance.
+function labelRoll(row, { label, change }) {
+  row.querySelector("dt").textContent = label;
+  row.querySelector("a").setAttribute("aria-label", change);
 }
 
 const READERS = {
@@ -37,7 +44,7 @@ const READERS = {
 function readPeople(part, words) {
   const roll = part.querySelector("[data-record-roll]");
   const lines = roll ? describeRoll(roll, words) : [];
-  for (const numbers of part.querySelectorAll(".tz-times")) lines.push(readFields(numbers).join(" · "));
+  for (const numbers of part.querySelectorAll(".tz-times")) lines.push(...readFields(numbers));
   for (const list of part.querySelectorAll("[data-names]")) {
     const names = [...list.querySelectorAll(":checked + label .tz-roll-name")].map((name) => name.firstChild.textContent);
     if (names.length) lines.push(list.dataset.names + words.colon + names.join(words.comma));

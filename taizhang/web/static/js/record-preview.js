@@ -42,7 +42,7 @@ export class Preview {
 
   // What was said about a part no longer holds once that is changed.
   forgetNotes(part) {
-    const notes = part?.querySelectorAll("[data-notes] > *, .tz-wrong") ?? [];
+    const notes = part?.querySelectorAll("[data-notes] > *, .tz-wrong, .tz-twins") ?? [];
     if (notes.length) this.answered = null;
     for (const note of notes) note.remove();
   }
