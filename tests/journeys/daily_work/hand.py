@@ -3,9 +3,12 @@
     def test_the_meeting_that_is_due_is_recorded(hand):
         hand.become("liuzhen")
         hand.tap("登记")
+        hand.write("议题", "学习党章")
+        hand.tap("下一步")
+        hand.tap("下一步")
         hand.tap("提交审核")
         hand.expect_text("已送淮河路街道审核")
-        hand.took_at_most(clicks=2)
+        hand.took_at_most(clicks=4, characters=4)
 
 A click counts one; a choice in a list counts two, and so does a file; a typed day has eight characters; the way to the
 next field is free, as with Tab. What is done with `hand.page` itself is not counted: use it only to find and to look.

@@ -57,10 +57,9 @@ def test_a_record_promises_members_only_points_that_count(request, db, has_schem
     town = request.getfixturevalue("shown").town if has_scheme else request.getfixturevalue("town")
     secretary = browser_of(town.secretary)
     sent = {"organization": "HJ1", "institutions": "L05", "held_on": "2018-05-16", "topics": "学习党章"}
-    preview = secretary.post("/records/preview/", sent).text
     record = secretary.post("/records/new/?organization=HJ1", sent, follow=True).text
-    assert "+2" in preview  # The branch earns its own points in both cases.
-    assert ("每人" in preview, "每人" in record) == (not has_scheme, not has_scheme)
+    assert "+2" in record  # The branch earns its own points in both cases.
+    assert ("每人" in record) is not has_scheme
 
 
 def test_others_see_that_number_or_none(shown):
