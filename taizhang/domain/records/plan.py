@@ -190,7 +190,7 @@ class Preview:
     `fulfils` are the duties it counts for; `unowed` the institutions for which nothing is due (it is recorded as
     them all the same); `could` what it could make up for by the recorder's choice; `twins` the possible duplicates;
     `problems` what would be refused; `doubts` what marks it for the reviewer; `remarks` what is only worth knowing.
-    `consequences` say which kinds would meet no duty, and `unshown` names the duties that are in doubt.
+    `consequences` say that `unshown_kinds` would meet no duty, and `unshown` names the duties that are in doubt.
     """
 
     roll: Roll
@@ -205,6 +205,7 @@ class Preview:
     twins: tuple[Activity, ...]
     doubts: tuple[Refused, ...]
     consequences: tuple[Refused, ...]
+    unshown_kinds: UnshownKinds
     unshown: frozenset[UUID]
     remarks: tuple[Refused, ...]
     problems: tuple[Refused, ...]
@@ -295,6 +296,7 @@ def _build_preview(
         twins=tuple(alike),
         doubts=tuple(doubts),
         consequences=tuple(list_consequences(plan.unshown, pack)) if pack else (),
+        unshown_kinds=plan.unshown,
         unshown=unshown,
         remarks=tuple(_find_remarks(plan, alike, recorded_on)),
         problems=plan.problems,

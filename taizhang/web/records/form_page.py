@@ -57,7 +57,8 @@ from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_submitted_roll, name_lists
 from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records.forms import FormData, parse_identifiers
-from taizhang.web.records.parts import PARTS, Part
+from taizhang.web.records.part_inputs import Part
+from taizhang.web.records.parts import PARTS
 from taizhang.web.records.returns import describe_return
 from taizhang.web.ui.pages import PageRequest
 
@@ -372,11 +373,9 @@ class FormPage(StoredParts):
     @property
     def counted_duties(self) -> list[Duty]:
         """The duties that it would count for, without those of the kinds that it does not show."""
-        if self.preview is None or self.pack is None:
+        if self.preview is None:
             return []
-        names = [name for consequence in self.preview.consequences for name in consequence.values["kinds"]]
-        unshown = {rule.code for rule in self.pack.institutions if rule.short in names}
-        return [duty for duty in self.preview.fulfils if duty.institution not in unshown]
+        return [duty for duty in self.preview.fulfils if not self.preview.unshown_kinds.includes(duty.institution)]
 
     @property
     def hours(self) -> Decimal | None:

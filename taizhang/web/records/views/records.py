@@ -55,7 +55,8 @@ from taizhang.web.records.lookups import (
     record_not_found,
 )
 from taizhang.web.records.notes import collect_notes
-from taizhang.web.records.parts import KINDS, PARTS, Part
+from taizhang.web.records.part_inputs import Part
+from taizhang.web.records.parts import KINDS, PARTS
 from taizhang.web.records.second_looks import build_second_look_card
 from taizhang.web.records.uploads import store_files
 from taizhang.web.records.views.corrections import try_form
