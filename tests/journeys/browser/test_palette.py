@@ -41,9 +41,11 @@ def test_keys_open_it_find_and_follow(seat: Page):
 
 
 def test_a_slow_answer_and_a_lost_connection_are_announced_and_an_identity_number_is_not_kept(seat: Page):
+    seat.keyboard.press("Control+k")
+    # The examples come from the same address as the results, so they must arrive before a request is held back.
+    expect(seat.locator("#palette [data-hints]")).to_contain_text("hjsq")
     held = []
     seat.route("**/search/suggestions/", lambda route: held.append(route), times=1)
-    seat.keyboard.press("Control+k")
     box = seat.locator("#palette input[type=search]")
     status = seat.locator("#palette [role=status]")
     box.fill("xyzzy")
