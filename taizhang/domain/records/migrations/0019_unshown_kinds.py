@@ -1,26 +1,31 @@
+"""Store the kinds that a record does not show. `taizhang migrate` fills them in for the stored records."""
+
 import django.contrib.postgres.fields
 from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-
     dependencies = [
-        ('records', '0018_no_camera_tags'),
+        ("records", "0018_no_camera_tags"),
     ]
 
     operations = [
         migrations.AddField(
-            model_name='activity',
-            name='unshown_cause',
-            field=models.CharField(blank=True, db_default='', default='', max_length=40),
+            model_name="activity",
+            name="unshown_cause",
+            field=models.CharField(blank=True, db_default="", default="", max_length=40),
         ),
         migrations.AddField(
-            model_name='activity',
-            name='unshown_institutions',
-            field=django.contrib.postgres.fields.ArrayField(base_field=models.CharField(max_length=8), db_default=[], default=list, size=None),
+            model_name="activity",
+            name="unshown_institutions",
+            field=django.contrib.postgres.fields.ArrayField(
+                base_field=models.CharField(max_length=8), db_default=[], default=list, size=None
+            ),
         ),
         migrations.AddIndex(
-            model_name='activity',
-            index=models.Index(condition=models.Q(('unshown_cause__gt', '')), fields=['submission'], name='activity_unshown'),
+            model_name="activity",
+            index=models.Index(
+                condition=models.Q(("unshown_cause__gt", "")), fields=["submission"], name="activity_unshown"
+            ),
         ),
     ]
