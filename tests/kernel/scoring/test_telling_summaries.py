@@ -6,9 +6,10 @@ import pytest
 from hypothesis import given
 
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import POINT, Adjusted, ByCount, ByRate, ByVotes, Label, Weighted, evaluate, walk
+from taizhang.kernel.scoring import POINT, Adjusted, ByCount, ByRate, ByVotes, Label, Weighted, evaluate, shown, walk
 from taizhang.kernel.scoring.comparing import pair_parts
 from taizhang.kernel.scoring.telling import summarize
+from taizhang.kernel.scoring.telling.summaries import list_contributions
 from tests.kernel.scoring import strategies
 from tests.kernel.scoring.helpers import NAME, Q1, Q2, Table
 
@@ -25,6 +26,7 @@ def test_the_printed_parts_add_up_to_the_printed_score():
     score = evaluate(QUARTER, Table({"ledger": (2, 3), "visit": (2, 3)}), Q1)
     assert summarize(score, "zh") == "得66.67分：“台账”计33.34分，“走访”计33.33分。"
     assert summarize(score, "en") == "The score is 66.67: 33.34 from “Ledger”, 33.33 from “Visit”."
+    assert [shown(points) for _part, points in list_contributions(score)] == ["33.34", "33.33"]
 
 
 def test_a_part_without_data_is_named_and_brings_no_number():

@@ -35,6 +35,12 @@ def summarize(score: Score, lang: str) -> str:
             return describe_leaf(leaf, score, lang)
 
 
+def list_contributions(score: Score) -> list[tuple[Score, int]]:
+    """List the weighted parts that have a mark, with what each adds, rounded so that the amounts add up."""
+    parts = [part for part in score.parts if part.units is not None and part.weight]
+    return list(zip(parts, round_to_total([score.added_by(part) for part in parts], score.units or 0), strict=True))
+
+
 def _summarize_least(score: Score, lang: str) -> str:
     lowest = next(part for part in score.parts if part.units == score.units)
     name = quoted([lowest.node.name.words(lang)], lang)
@@ -46,11 +52,7 @@ def _summarize_least(score: Score, lang: str) -> str:
 
 def _summarize_weighted(score: Score, lang: str) -> str:
     units = score.units or 0
-    terms = [
-        (quoted([part.node.name.words(lang)], lang), score.added_by(part))
-        for part in score.parts
-        if part.units is not None and part.weight
-    ]
+    terms = [(quoted([part.node.name.words(lang)], lang), points) for part, points in list_contributions(score)]
     if len(terms) == 1:
         name = terms[0][0]
         return localize(
@@ -61,10 +63,8 @@ def _summarize_weighted(score: Score, lang: str) -> str:
         rest = terms[MOST_TERMS - 1 :]
         name = localize(lang, zh=f"其余{len(rest)}项共", en=f"{len(rest)} other parts")
         terms[MOST_TERMS - 1 :] = [(name, sum(points for _name, points in rest))]
-    amounts = round_to_total([points for _name, points in terms], units)
     phrases = [
-        localize(lang, zh=f"{name}计{shown(amount)}分", en=f"{shown(amount)} from {name}")
-        for (name, _points), amount in zip(terms, amounts, strict=True)
+        localize(lang, zh=f"{name}计{shown(points)}分", en=f"{shown(points)} from {name}") for name, points in terms
     ]
     return _join(units, phrases, lang)
 

@@ -28,6 +28,7 @@ from taizhang.kernel.scoring import (
 )
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING, UNCHECKED, WAIVED
 from taizhang.kernel.scoring.telling import summarize
+from taizhang.kernel.scoring.telling.summaries import list_contributions
 from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.duties.lists import DAY
 from taizhang.web.ui.formats import format_day, format_number, format_period
@@ -184,9 +185,9 @@ def _share(score: Score, above: Score | None) -> str:
 
 def _contribution(score: Score, above: Score | None) -> str:
     """Return what a weighted part adds to the mark above it."""
-    if above is None or not score.units or score.weight is None:
+    if above is None or not score.units or score.weight is None or above.units is None:
         return ""
-    return "" if above.units is None else "+" + shown(above.added_by(score))
+    return "+" + shown(sum(points for part, points in list_contributions(above) if part is score))
 
 
 def _amount(score: Score, above: Score | None) -> str:
