@@ -42,14 +42,15 @@ class Overview:
         """The code of the first kind of which something waits."""
         return next((code for code in (RECORDS, *(kind.code for kind in self.kinds)) if self.counts[code]), RECORDS)
 
-    def build_tabs(self, current: str) -> list[dict[str, object]]:
-        """Build the tabs, without those of kinds that have nothing to show."""
+    def build_tabs(self, current: str, is_filtered: bool = False) -> list[dict[str, object]]:
+        """Build the tabs, without those of kinds that have nothing to show. A filtered list is not what they count."""
         query = {} if self.first_code == RECORDS else {"kind": RECORDS}
         tabs = [(RECORDS, gettext("Records"), reverse("reviews:queue", query=query))]
         shown = (kind for kind in self.kinds if self.counts[kind.code] or kind.browse or kind.code == current)
         tabs += [(kind.code, str(kind.label), kind.url) for kind in shown]
+        counts = {code: self.counts[code] for code, _label, _url in tabs if not (is_filtered and code == current)}
         return [
-            {"label": label, "url": url, "count": self.counts[code], "current": code == current}
+            {"label": label, "url": url, "count": counts.get(code), "current": code == current}
             for code, label, url in tabs
         ]
 
