@@ -21,6 +21,8 @@ from taizhang.domain.duties.late_changes import (
 )
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.notices.actions.notifications import withdraw_notices
+from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.names import reviewers_of
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
@@ -360,6 +362,7 @@ def _hand_in_again(activity: Activity, submission: Submission, plan: Plan, by: A
         label=title,
         by=by,
     )
+    withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
     if submission.state == State.WITHDRAWN:
         standing_changed.send(sender=Activity, activity=activity, by=by)
 
@@ -368,6 +371,7 @@ def _hand_in_again(activity: Activity, submission: Submission, plan: Plan, by: A
 def withdraw_record(*, activity: Activity, because: str = "", by: Actor) -> Activity:
     """Withdraw a record that waits or was returned; it can be submitted again."""
     apply_move(submission_id=activity.submission_id, move=Move.WITHDRAW, because=because, by=by)
+    withdraw_notices(kind=Kind.RETURNED, about_ids=[activity.pk])
     report_late_entries((activity.organization_id, activity.held_on))
     standing_changed.send(sender=Activity, activity=activity, by=by)
     note(Note("records.withdraw", activity, by, details={"because": because.strip()}))
