@@ -61,6 +61,7 @@ BADGES = {  # the kind of kit/badge.html for each state; the others are plain
     "open": "warn",
     "soon": "warn",
     "overdue": "wrong",
+    "noted": "wrong",
 }
 # The states that have no look of their own in kit/duty.html.
 DRAWN = {"ahead": "open", "explained": "submitted", "waiver_pending": "submitted", "noted": "waived"}

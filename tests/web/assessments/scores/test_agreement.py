@@ -60,11 +60,15 @@ def test_the_ledger_the_duties_and_the_score_agree_with_the_home_page(schemed, s
 
     settings.TODAY = date(2018, 5, 31)
     gathering(schemed, "L05", held_on=date(2018, 4, 16))
-    gathering(schemed, "L05", title="5月主题党日", topics=())  # The home page lists it under its title.
+    gathering(schemed, "L05", topics=())
     missed = duties.get(institution="L14", occurrence="2018-M04")
     explain_duties(duty=missed, words="党员都在外地，没有收齐", by=actor(schemed.secretary))
     states = read_states(secretary)
     assert states == {"4月支委会": "已逾期", "5月支委会": "待办", "5月党费收缴": "待办", "5月主题党日": "需补充"}
+
+    ledger = open_page(secretary, "/ledger/")
+    assert ledger.xpath(".//li/i[contains(@class, 'tz-square-unanswered')]/@title") == ["4月 待答复"]
+    assert ledger.xpath(".//nav[contains(@class, 'tz-related')]/a/@href") == ["/indicators/"]
 
     # The lines of the score open the same duties, and only the overdue one is a loss.
     score = open_page(secretary, "/scores/")

@@ -15,6 +15,7 @@ class Mark(StrEnum):
     FALSE = "false"
     OWED = "owed"
     OPEN = "open"
+    UNANSWERED = "unanswered"  # only in the year of one organisation; the grid of an office has it as EXPLAINED
     EXPLAINED = "explained"
     WAIVER_PENDING = "pending"
     WAIVED = "waived"

@@ -45,7 +45,7 @@ MEANINGS = {
     **{MARKS[outcome]: label for outcome, label in OUTCOME_LABELS.items() if outcome in MARKS},
     Mark.OWED: pgettext_lazy("meaning of a mark", "overdue, no record"),
     Mark.OPEN: pgettext_lazy("meaning of a mark", "to do, still in time"),
-    Mark.EXPLAINED: pgettext_lazy("meaning of a mark", "cannot be made up, reason given"),
+    Mark.EXPLAINED: pgettext_lazy("meaning of a mark", "not done, reason given"),
     Mark.NOT_APPLICABLE: pgettext_lazy("meaning of a mark", "nothing due"),
     Mark.NOT_YET: pgettext_lazy("meaning of a mark", "not yet"),
 }

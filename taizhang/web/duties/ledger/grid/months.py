@@ -14,6 +14,7 @@ from django.utils.translation import gettext, pgettext_lazy
 from django_stubs_ext import StrOrPromise
 
 from taizhang.core.statements import Statement, prepare_all
+from taizhang.domain.duties.explanations import unanswered
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.duties.shortfalls import falls_short
@@ -46,10 +47,13 @@ SQUARE_SIGNS: Mapping[Mark, tuple[StrOrPromise, StrOrPromise]] = {
     Mark.OWED: (pgettext_lazy("sign in a square", "!"), STATE_LABELS["overdue"]),
     Mark.DOUBTED: (pgettext_lazy("sign in a square", "?"), TO_COMPLETE),
     Mark.FALSE: (pgettext_lazy("sign in a square", "F"), MEANINGS[Mark.FALSE]),
-    Mark.EXPLAINED: (pgettext_lazy("sign in a square", "E"), MEANINGS[Mark.EXPLAINED]),
+    Mark.UNANSWERED: (pgettext_lazy("sign in a square", "E"), STATE_LABELS["explained"]),
+    Mark.EXPLAINED: (pgettext_lazy("sign in a square", "N"), STATE_LABELS["noted"]),
     Mark.WAIVER_PENDING: (pgettext_lazy("sign in a square", "P"), MEANINGS[Mark.WAIVER_PENDING]),
     Mark.WAIVED: (pgettext_lazy("sign in a square", "W"), MEANINGS[Mark.WAIVED]),
 }
+NAMED_AS_IN_KEY = (Mark.DOUBTED, Mark.UNANSWERED, Mark.EXPLAINED)
+URGENCY = {mark: rank for rank, mark in enumerate(BY_URGENCY)} | {Mark.UNANSWERED: BY_URGENCY.index(Mark.WAITING)}
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,6 +83,7 @@ class DutyRow(NamedTuple):
     due_on: date
     held_on: date | None
     falls_short: bool
+    is_unanswered: bool
 
 
 class Square(NamedTuple):
@@ -191,7 +196,7 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
     detail = format_day(day, "short") if day else ""
     if day and mark not in MET:
         detail = gettext("by {day}").format(day=detail)
-    meaning = TO_COMPLETE if mark is Mark.DOUBTED else MEANINGS[mark]
+    meaning = SQUARE_SIGNS[mark][1] if mark in NAMED_AS_IN_KEY else MEANINGS[mark]
     words = f"{'–'.join(map(name_month, sorted({first, last})))} {meaning} {detail}".strip()
     sign = "" if mark in EMPTY else str(SQUARE_SIGNS[mark][0])
     if months < QUARTER or not day:
@@ -203,7 +208,7 @@ def _describe(first: int, last: int, mark: Mark, day: date | None) -> Square:
 
 def _join(earlier: Cell, later: Cell) -> Cell:
     """Join duties that share a month, such as weekly ones; the one that needs attention most gives the mark."""
-    shown = min(later, earlier, key=lambda cell: BY_URGENCY.index(cell.mark))
+    shown = min(later, earlier, key=lambda cell: URGENCY[cell.mark])
     return replace(shown, first=earlier.first, last=max(earlier.last, later.last), duty_id=None)
 
 
@@ -215,7 +220,7 @@ def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
 
 def _select_rows(duties: DutyQuerySet, on: date) -> QuerySet[Any, Any]:
     rows = duties.annotate(state=select_state(on), held_on=select_of_fulfilment(on, "held_on"))
-    return rows.annotate(falls_short=falls_short(on)).values_list(*DutyRow._fields)
+    return rows.annotate(falls_short=falls_short(on), is_unanswered=unanswered(on)).values_list(*DutyRow._fields)
 
 
 def _build_cell(duty: DutyRow, on: date, opens: UUID | None) -> Cell:
@@ -223,6 +228,8 @@ def _build_cell(duty: DutyRow, on: date, opens: UUID | None) -> Cell:
     mark = MARKS[duty.state]
     if mark is Mark.WAITING and duty.falls_short:  # as on the to-do list, the branch acts next
         mark = Mark.DOUBTED
+    if mark is Mark.EXPLAINED and duty.is_unanswered:  # It has cost nothing yet.
+        mark = Mark.UNANSWERED
     first = max(duty.first_on, date(duty.due_on.year, 1, 1))
     last = min(duty.last_on, date(duty.due_on.year, DECEMBER, 31))
     if last - first < SHORTEST_MONTH:

@@ -39,7 +39,7 @@ def render_grid(request: PageRequest, head: Head) -> HttpResponseBase:
         response = workbook_response(_build_table(grid), grid.rows, name, Origin(name, request.path))
         return mark_download(response, request.GET.get("mark", ""))
     if output == "print":
-        legend = "　".join(f"{SIGNS[mark]} {MEANINGS[mark]}" for mark in Mark)
+        legend = "　".join(f"{SIGNS[mark]} {MEANINGS[mark]}" for mark in SIGNS)
         return print_response(request, _build_table(grid), grid.rows, name, (), legend)
     context = {"head": head, "grid": grid, "signs": SIGNS, "locked_on": locked_on, "asked_period": asked_period}
     sources = find_own_subtree(request.account, request.today)
