@@ -5,15 +5,17 @@ from datetime import date
 
 import pytest
 
+from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from tests.support.factories import duties
+from tests.support.scenarios.district import MOMENT, actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HJ1 = "/organizations/HJ1/"
 PAGES = ("", "profile/", "placements/", "history/")
 
 
-def test_whoever_reaches_it_sees_it_and_nobody_else(signed_in):
+def test_whoever_reaches_it_sees_it_and_nobody_else(signed_in, cast):
     secretary, outsider, administrator = map(signed_in, ("secretary", "other_secretary", "audit_admin"))
     pages = {}
     for page in PAGES:
@@ -22,15 +24,23 @@ def test_whoever_reaches_it_sees_it_and_nobody_else(signed_in):
         assert [pages[page].status_code, *others] == [200, 404, 403], page
     assert "周建华" in pages["profile/"].text and "陈玉梅" not in pages["profile/"].text
 
-    # The light, the list and the number are one.
+    # The light, the list and the number are one. The branch has them on its home page only.
     own = pages[""].text
-    owed = len(set(re.findall(r'href="/duties/([0-9a-f-]{36})/"', own)))  # Some stand together in one line.
-    assert owed > 2 and f"剩余{owed}项" in own
+    above = signed_in("street_officer").get(HJ1).text
+    owed = len(set(re.findall(r'href="/duties/([0-9a-f-]{36})/"', above)))  # Some stand together in one line.
+    assert owed > 2 and f"剩余{owed}项" in above
+    assert "tz-light-word" not in own and "今天到期" not in own
 
     # Only an office is offered changes, and it sees the light a day later.
-    above = signed_in("street_officer").get(HJ1).text
     for words in (f"{HJ1}changes/", "截至5月30日"):
         assert (words in own, words in above) == (False, True), words
+
+    # Its list is today's, and yesterday's number does not stand above it once they differ.
+    assert "今天到期" in above
+    duty = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M05")
+    waive_duty(duty=duty, because="全体赴外地抢险", by=actor(cast.street_officer, MOMENT.replace(day=31)))
+    above = signed_in("street_officer").get(HJ1).text
+    assert "此后情况已有变化" in above and f"剩余{owed}项" not in above
 
 
 def test_a_light_counts_unfinished_items_in_a_month_without_duties(signed_in, cast):

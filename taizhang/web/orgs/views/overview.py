@@ -1,6 +1,6 @@
 """Show one organisation, its profile and former places, and the tree."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -44,8 +44,9 @@ from taizhang.kernel import trees
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import organization_page, read_lines
-from taizhang.web.duties.labels import LightDetail, describe_duty, group_backlog
+from taizhang.web.duties.labels import DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.duties.ledger.grid.months import build_year
+from taizhang.web.duties.lookups import describe_current_duties
 from taizhang.web.orgs.acts import build_phone_url, list_acts, offer_finding, select_act_columns
 from taizhang.web.orgs.context import (
     day_context,
@@ -218,7 +219,7 @@ def _below(code: str) -> str:
 
 
 def _status_context(request: PageRequest, place: Placement, day: date, reviews: int) -> dict[str, Any]:
-    """Return the light and its causes, as of the day whose light the user may see; and the year.
+    """Return the light and its causes, as of the day whose light the user may see; and today's duties and year.
 
     `reviews` is what the organisation, an office, has left waiting too long.
     """
@@ -229,9 +230,12 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
     year = Parts({}, {}, {}) if is_branch else count_parts(find_viewer(request), place, Period.of_year(request.on.year))
     duties = list_current_duties(place.organization_id, day)
     listed = [describe_duty(duty, rules, day, place) for duty in duties]
+    current = listed if day == request.on else describe_current_duties(request, place, request.on)
     return {
-        "owed": group_backlog((detail for detail in listed if detail.state != "done"), day),
-        "settled": [detail for detail in listed if detail.state == "done"],
+        "owed": group_backlog((detail for detail in current if detail.state != "done"), request.on),
+        "settled": [detail for detail in current if detail.state == "done"],
+        "is_light_outdated": _find_unfinished(listed) != _find_unfinished(current),
+        "has_own_home": is_branch and holds_grant_at(request, place),
         "lamp": LightDetail(calculate_light(duties, day, reviews=reviews), rules, listed),
         "late_reviews": list_late_reviews(request, place, day, rules) if reviews else [],
         "light_day": day,
@@ -242,6 +246,10 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
         "institutions": [(code, progress) for code, progress in year.by_institution.items() if progress.due],
         "children": list_children(place, request.on, year, request.GET),
     }
+
+
+def _find_unfinished(details: Iterable[DutyDetail]) -> set[UUID]:
+    return {detail.duty.pk for detail in details if not detail.finished}
 
 
 def _summary_context(request: PageRequest, place: Placement, day: date) -> Any:
