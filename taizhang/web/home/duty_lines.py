@@ -66,7 +66,7 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
     # Only the line of a duty says that its record is approved, and what it still lacks.
     incomplete = {detail.awaited.record_id for detail in owed if detail.awaited}
     incomplete |= {detail.rejected for detail in owed if detail.rejected}
-    lines = [line for line in lines if line.about not in incomplete]
+    lines = [_name_after_duties(line, owed, on) for line in lines if line.about not in incomplete]
     left = [detail for detail in owed if _needs_line(detail, lines, on)]
     if not desk.may(Permission.RECORDS_WRITE):
         return [*_take_due_days(lines, owed, on), *_link_to_ledger(desk, len(left))]
@@ -93,6 +93,21 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
 def stands_for(line: ToDo, detail: DutyDetail, on: date) -> bool:
     """Tell whether doing a line deals with a duty: it is about the duty or its record, or it will meet the duty."""
     return line.about == (detail.rejected or detail.mends or detail.duty.pk) or _meets(line, detail.duty, on)
+
+
+def _name_after_duties(line: ToDo, owed: Sequence[DutyDetail], on: date) -> ToDo:
+    """Let the line of a record that must be changed keep the period and the deadline of the duties that it is for."""
+    details = [detail for detail in owed if detail.mends and detail.mends == line.about]
+    if not details:
+        return line
+    return replace(line, what=_join_names(details, on), note=" · ".join(filter(None, (line.when, line.note))), when="")
+
+
+def _join_names(details: Sequence[DutyDetail], on: date) -> str:
+    names = gettext(", ").join(name_with_period(detail, on) for detail in details[:MOST_NAMED])
+    if len(details) > MOST_NAMED:
+        return gettext("{duties} and others, {count} duties in all").format(duties=names, count=len(details))
+    return names
 
 
 def _needs_line(detail: DutyDetail, lines: Sequence[ToDo], on: date) -> bool:
@@ -191,12 +206,9 @@ def _describe_rejected(record_id: UUID, details: Sequence[DutyDetail], code: str
     else:
         when = capfirst(str(TO_COMPLETE))
         note = find_remedy(first.lacks).request if first.lacks else shorten_reason(first.news)
-    names = gettext(", ").join(name_with_period(detail, on) for detail in details[:MOST_NAMED])
-    if len(details) > MOST_NAMED:
-        names = gettext("{duties} and others, {count} duties in all").format(duties=names, count=len(details))
     action, action_url = (first.way(code) if may_act else None) or ("", "")
     return ToDo(
-        names,
+        _join_names(details, on),
         note,
         f"/records/{record_id}/",
         ICON,

@@ -59,6 +59,8 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     of_desks = {desk.code: _read(request, desk) for desk in desks}
     lines = sort_by_day(map(_with_act, drop_repeated(_merge(desks, of_desks))), request.on)
     current = [line for line in lines if line.is_current(request.on)]
+    if any(desk.view is View.OWN for desk in desks):
+        current = put_overdue_first(current, request.on)
     news = [line for line in lines if line.section is Section.NEWS]
     later = [line for line in lines if line.section is not Section.NEWS and not line.is_current(request.on)]
     offices = (desk for desk in desks if desk.may(Permission.RECORDS_REVIEW))
@@ -84,6 +86,16 @@ def sort_by_day(lines: Iterable[ToDo], on: date) -> list[ToDo]:
     def rank(line: ToDo) -> tuple[bool, bool, bool, bool, date]:
         is_alert = line.section is Section.ALERT
         return line.due_on != on, not is_alert, not line.urgent, not line.is_draft, line.due_on or date.max
+
+    return sorted(lines, key=rank)
+
+
+def put_overdue_first(lines: Iterable[ToDo], on: date) -> list[ToDo]:
+    """Order a branch's lines: today's appointments, what came back, what is overdue, and the rest as it stood."""
+
+    def rank(line: ToDo) -> tuple[bool, bool, bool]:
+        is_held_today = line.is_appointment and line.due_on == on
+        return not is_held_today, not (line.urgent or line.section is Section.ALERT), not line.is_late(on)
 
     return sorted(lines, key=rank)
 

@@ -5,6 +5,7 @@ from functools import partial
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.statements import prepare
@@ -13,7 +14,8 @@ from taizhang.domain.duties.explanations import DutySubmission, unanswered
 from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.notices.queries import count_unread
+from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
+from taizhang.domain.notices.queries import count_unread, find_kind_name, write_sentence
 from taizhang.domain.records.models import Activity, Correction
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.period_kind import Kind
@@ -22,23 +24,57 @@ from taizhang.web.additions import ToDo
 from taizhang.web.duties.labels import describe_duty, name_with_period
 from taizhang.web.home.inbox import Inbox
 from taizhang.web.home.verdict import read_verdict
+from taizhang.web.records.calendar.views.next_month import DueDay, list_due_days
 from taizhang.web.ui.desk import Desk, may_record
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+MOST_UNREAD = 8
 
 
 def build_organization_home(request: PageRequest, desk: Desk, inbox: Inbox) -> dict[str, object]:
     """Build everything the page shows, in a fixed number of queries."""
     read = partial(_list_submitted, request, desk)
+    rules = find_pack(request.on)
+    has_next_month = rules is not None and request.on == request.today and desk.may(Permission.DUTIES_VIEW)
     return {
-        "rules": find_pack(request.on),
+        "rules": rules,
         "verdict": read_verdict(request, desk, inbox),
         "submitted": cached_for_user(request, ("own submitted", desk.code), read, (desk.place.path,)),
-        "unread": count_unread(request.account.person_id),
+        **_read_unread(request, inbox),
+        "has_next_month": has_next_month,
+        "next_due": _find_next_due(request, desk) if has_next_month else None,
         "next_month": Period.containing(request.today, Kind.MONTH).next,
         "may_print": desk.may(Permission.PAPER_ENTER),
         "may_record": may_record(request, desk),
     }
+
+
+def _read_unread(request: PageRequest, inbox: Inbox) -> dict[str, object]:
+    """Count the unread messages, and list the newest of those that are not among the news already."""
+    person_id = request.account.person_id
+    notices = prepare(_select_unread, person_id).limit(MOST_UNREAD).fetch()
+    messages = map(_describe_notice, notices)
+    listed = {line.url for line in inbox.news}
+    return {
+        "unread": len(notices) if len(notices) < MOST_UNREAD else count_unread(person_id),
+        "unread_messages": [message for message in messages if message.url not in listed],
+    }
+
+
+def _describe_notice(notice: Notice) -> ToDo:
+    note = f"{format_day(notice.at, 'short')} · {shorten_reason(write_sentence(notice))}"
+    return ToDo(find_kind_name(notice.kind), note, reverse("notices:notice", args=[notice.pk]), "")
+
+
+def _select_unread(person_id: UUID) -> NoticeQuerySet:
+    return Notice.objects.of(person_id).unread().order_by("-at", "-id")
+
+
+def _find_next_due(request: PageRequest, desk: Desk) -> DueDay | None:
+    """Find the first day of next month on which a duty is due."""
+    read = partial(list_due_days, desk.place, request.today)
+    return next(iter(cached_for_user(request, ("own due days", desk.code), read, (desk.place.path,))), None)
 
 
 def _list_submitted(request: PageRequest, desk: Desk) -> list[ToDo]:

@@ -23,7 +23,8 @@ class Verdict:
     """The reader's things to do, which the badge and the inbox count too, and the light of the desk's organisation.
 
     `light` is None if there is none, or if the reader has nothing to do that could change it. The light counts only
-    duties, whereas the list also has such things as drafts. `to_green` therefore counts lines from the top of the list.
+    duties, whereas the list also has such things as drafts. `to_green` is how many lines turn it green, whichever are
+    done; it is 0 if that depends on the choice.
     """
 
     lines: list[ToDo]
@@ -49,7 +50,7 @@ def read_verdict(request: PageRequest, desk: Desk, inbox: Inbox) -> Verdict:
     if not own_lines:
         return verdict
     counted = [detail for detail in duties if not detail.finished and detail.duty.presses(request.on)]
-    to_green = _count_to_green(own_lines, counted, rules.lights.green_up_to - status.reviews, request.on)
+    to_green = _count_to_green(lines, counted, rules.lights.green_up_to - status.reviews, request.on)
     return replace(verdict, light=status.light, to_green=to_green)
 
 
@@ -63,9 +64,8 @@ def _find_status(request: PageRequest, desk: Desk, duties: Sequence[DutyDetail],
 
 
 def _count_to_green(lines: Sequence[ToDo], counted: Sequence[DutyDetail], allowed: int, on: date) -> int:
-    """Count the lines from the top that must be done until at most `allowed` duties remain, and no false record."""
-    for number, line in enumerate(lines, start=1):
-        counted = [detail for detail in counted if not stands_for(line, detail, on)]
-        if len(counted) <= allowed and all(detail.duty.judged_as != JudgementKind.FALSE for detail in counted):
-            return number
-    return len(lines)
+    """Count the lines to be done until `allowed` duties remain, if each line is one duty and all weigh the same."""
+    if allowed < 0 or any(detail.duty.judged_as == JudgementKind.FALSE for detail in counted):
+        return 0
+    is_one_each = all(sum(stands_for(line, detail, on) for detail in counted) == 1 for line in lines)
+    return max(len(lines) - allowed, 0) if is_one_each and len(lines) == len(counted) else 0

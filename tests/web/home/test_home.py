@@ -7,6 +7,7 @@ from io import BytesIO
 
 import openpyxl
 import pytest
+from django.urls import reverse
 from lxml.html import fromstring
 
 from taizhang.domain.access.models import Account
@@ -14,6 +15,8 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights_of, find_current_duties
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.doubts import mark_unshown_records
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
@@ -93,6 +96,7 @@ def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_re
     duty = Duty.objects.get(organization=cast.first, institution="L14", occurrence="2018-M04")
     roll = read(signed_in("secretary"), f"/dues/accounts/HJ1/roll/?duty={duty.pk}")
     assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in roll
+    assert "请先核定" in roll and "应收0.00元" not in roll
 
 
 def test_what_waits_for_the_office_is_no_thing_to_do(signed_in, cast):
@@ -120,11 +124,14 @@ def test_a_record_that_cannot_count_stays_on_the_list_and_promises_nothing(signe
     settings.TODAY = on = date(2018, 5, 31)
     keep_duties(cast, "L02", "L05", "L14")
     secretary = signed_in("secretary")
-    assert read_verdict(read(secretary)) == ("yellow", 3)
+    page = read(secretary)
+    assert read_verdict(page) == ("yellow", 3)
+    assert fromstring(page).find_class("tz-task-day")[0].text == "已逾期"
+    assert "最近一项6月16日" in page
     record = gathering(cast, "L05", topics=())
     page = read(secretary)
     assert read_verdict(page) == ("yellow", 3)
-    assert "需补充</span> · 请补写议题" in page
+    assert "已逾期</span> · 需补充 · 请补写议题" in page
     assert f"/records/{record.pk}/revision/?part=topics" in list_links(page, "waiting")
     assert list_links(page, "submitted") == []
     assert calculate_lights_of([cast.first.pk], on)[cast.first.pk].unfinished == 3
@@ -186,6 +193,13 @@ def test_what_was_sent_back_stands_first_and_leads_into_the_form(signed_in, cast
     assert f'href="/records/{sent.pk}/revision/"' in above
     assert "请补充主持人" not in read(signed_in("other_secretary"))
 
+    # The row of messages opens to the one that it counts, until the record is repaired.
+    address = reverse("notices:notice", args=[Notice.objects.get(kind=Kind.RETURNED).pk])
+    assert address in list_links(page, "news")
+    secretary = signed_in("secretary")
+    assert secretary.post(f"/records/{sent.pk}/revision/", typed(sent.pk)).status_code == 303
+    assert address not in list_links(read(secretary), "news")
+
 
 def test_a_draft_waits_only_for_whoever_typed_it(signed_in, cast):
     begin(cast, "四月党课")
@@ -245,7 +259,7 @@ def test_before_the_first_pack_the_page_says_so(db, settings):
         assert ("下一步工作" in page) == (part == "district_officer"), part  # which names the pack among other things
 
 
-@pytest.mark.parametrize(("part", "most"), [("secretary", 12), ("district_officer", 16)])
+@pytest.mark.parametrize(("part", "most"), [("secretary", 14), ("district_officer", 16)])
 def test_the_page_costs_the_same_however_much_there_is(cast, part, most, django_assert_max_num_queries):
     client = browser_of(Account.objects.get(pk=getattr(cast, part).pk))
     client.get("/")
@@ -272,5 +286,7 @@ def test_the_light_says_what_would_turn_it_green_and_leads_there(signed_in, cast
     left = before - 1
     page = read(signed_in("secretary"))
     assert read_verdict(page) == ("yellow", left)
-    assert f"办完前{left - 2}件即转为绿灯" in page  # up to two unfinished are green
+    assert f"办完任意{left - 2}件即转为绿灯" in page  # up to two unfinished are green
     assert page.split('id="waiting"')[1].count(f'href="/duties/{decided.pk}/#close"') == 1
+    begin(cast, "四月党课")  # No light counts a draft, so not every line would do.
+    assert "即转为绿灯" not in read(signed_in("secretary"))

@@ -105,7 +105,7 @@ def test_nothing_stands_twice(signed_in, cast):
     record = gathering(cast, "L02")
     send_back_record(submission_id=record.submission_id, because="补议题", by=actor(cast.street_officer))
     lines = read_lines(secretary, "/")
-    assert [what for what, _url, _act in lines[:2]] == ["主题党日：重温入党誓词", record.title]
+    assert [what for what, _url, _act in lines[:2]] == ["主题党日：重温入党誓词", "5月支委会"]
     assert len(read_lines(secretary)) == before  # each stands for its duty, and the plan for its draft too
     gathering(cast, "L14")
     assert signed_in("street_officer").get("/").text.count(">1条记录待您审核<") == 1
@@ -143,7 +143,7 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     secretary = signed_in("secretary")
 
     lines = read_lines(secretary, folded=True)
-    kinds = [(returned.title, "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "办结")]
+    kinds = [("5月主题党日", "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "办结")]
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
     with django_assert_max_num_queries(9):
         page = secretary.get("/inbox/").text

@@ -58,12 +58,22 @@ def next_month(request: PageRequest) -> HttpResponse:
     return render_page(request, "records/calendar/next_month.html", context)
 
 
+def list_due_days(place: Placement, today: date) -> list[DueDay]:
+    """List the days of next month on which duties are due, whether or not a gathering is planned."""
+    return _group_by_day(_list_duties(place, today), place)
+
+
+def _list_duties(place: Placement, today: date) -> list[Duty]:
+    month = Period.containing(today, Kind.MONTH).next
+    owed = dict.fromkeys([*find_owed_duties(place, month), *forecast_duties([place.organization_id], month, today)])
+    return sorted(owed, key=attrgetter("due_on", "institution"))
+
+
 def _build_next_month(request: PageRequest, place: Placement) -> NextMonth:
     today = request.today
     month = Period.containing(today, Kind.MONTH).next
     key = place.organization_id
-    owed = dict.fromkeys([*find_owed_duties(place, month), *forecast_duties([key], month, today)])
-    duties = sorted(owed, key=attrgetter("due_on", "institution"))
+    duties = _list_duties(place, today)
     may_see_plans = has_permission_over(request, Permission.RECORDS_VIEW, place)
     plans = prepare(_select_plans, key, today, month.last).fetch() if may_see_plans else []
     unplanned = [duty for duty in duties if not any(plan.is_for(duty) for plan in plans)]
