@@ -46,7 +46,6 @@ from taizhang.kernel.periods import Period
 from taizhang.web.additions import organization_page, read_lines
 from taizhang.web.duties.labels import DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.duties.ledger.grid.months import build_year
-from taizhang.web.duties.lookups import describe_current_duties
 from taizhang.web.orgs.acts import build_phone_url, list_acts, offer_finding, select_act_columns
 from taizhang.web.orgs.context import (
     day_context,
@@ -230,7 +229,10 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
     year = Parts({}, {}, {}) if is_branch else count_parts(find_viewer(request), place, Period.of_year(request.on.year))
     duties = list_current_duties(place.organization_id, day)
     listed = [describe_duty(duty, rules, day, place) for duty in duties]
-    current = listed if day == request.on else describe_current_duties(request, place, request.on)
+    current = listed
+    if day != request.on:
+        todays_duties = list_current_duties(place.organization_id, request.on)
+        current = [describe_duty(duty, rules, request.on, place) for duty in todays_duties]
     return {
         "owed": group_backlog((detail for detail in current if detail.state != "done"), request.on),
         "settled": [detail for detail in current if detail.state == "done"],
