@@ -12,7 +12,7 @@ def go_on(page: Page, screen: str) -> None:
     button = page.locator("[data-next]")
     button.click()
     expect(button).not_to_have_attribute("aria-disabled", "true")
-    expect_screen(page, screen)
+    expect(page.locator("form[data-record]:not([data-settling])")).to_have_attribute("data-shown", screen)
 
 
 def go_to_answers(page: Page) -> None:

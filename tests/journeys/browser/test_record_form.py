@@ -49,6 +49,18 @@ def measure_height(page):
     return page.evaluate("document.documentElement.scrollHeight")
 
 
+def tap_twice(page, screen):
+    """Tap the button that leads on, and the same spot again as soon as the next screen is there."""
+    button = page.locator("[data-next]")
+    button.click(trial=True)
+    box = button.bounding_box()
+    spot = (box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    page.mouse.click(*spot)
+    page.wait_for_function("screen => document.querySelector('[data-record]').dataset.shown === screen", arg=screen)
+    page.mouse.click(*spot)
+    expect(page.locator("form[data-record]:not([data-settling])")).to_have_attribute("data-shown", screen)
+
+
 def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submits(district, live, phone):
     previews = []
     phone.on("request", lambda request: previews.append(request) if "/preview/" in request.url else None)
@@ -59,14 +71,22 @@ def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submi
     phone.get_by_label("议题", exact=True).fill("学习党章")
     expect(submit).to_be_hidden()
     heights = [measure_height(phone)]
-    phone.get_by_label("活动日期").press("Enter")
+    phone.get_by_label("活动日期").focus()
+    phone.keyboard.down("Enter")
+    expect(phone.locator("form[data-record]:not([data-settling])")).to_have_attribute("data-shown", "roll")
+    phone.locator("[data-next]").focus()
+    phone.keyboard.down("Enter")  # The key is still held.
+    phone.keyboard.up("Enter")
     expect_screen(phone, "roll")
+    phone.go_back()
+    tap_twice(phone, "roll")
     on_leave = district.member.person.name
     absent = district.recorder.person.name
     for name in (on_leave, absent, absent):
         phone.locator("#roll").get_by_text(name).click()
     heights.append(measure_height(phone))
-    go_on(phone, "answers")
+    tap_twice(phone, "answers")
+    assert not Activity.objects.exists()
     assert max(*heights, measure_height(phone)) <= phone.viewport_size["height"]
     assert len(previews) == 1
 

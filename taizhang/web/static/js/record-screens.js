@@ -5,6 +5,7 @@ import { Preview } from "./record-preview.js";
 
 const STEPS = ["content", "roll", "answers"];
 const FIELDS = "input:not([type=hidden]), select, textarea";
+const SETTLING = 500; // milliseconds for which a new screen or warning takes no tap
 
 export function enhance(form) {
   new Screens(form).start();
@@ -57,8 +58,7 @@ class Screens {
 
   listen() {
     const { form } = this;
-    // The second tap of a double tap would skip a screen unseen.
-    this.next.addEventListener("click", ({ detail }) => detail > 1 || this.advance());
+    this.next.addEventListener("click", () => this.advance());
     form.querySelector("[data-more]").addEventListener("click", () => {
       this.isChanging = true;
       this.open("more");
@@ -66,6 +66,7 @@ class Screens {
     this.page.addEventListener("click", (event) => this.followLink(event));
     form.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" || event.isComposing || event.defaultPrevented) return;
+      if (event.repeat && !event.target.matches("textarea")) return event.preventDefault();
       if (event.target.matches("input:not([type=file])") && this.screen !== "answers") this.advance();
     });
     form.addEventListener("input", ({ target }) => this.preview.forgetNotes(target.closest("[data-part]")));
@@ -119,7 +120,18 @@ class Screens {
   }
 
   async advance() {
-    if (this.isBusy) return;
+    if (this.isBusy || "settling" in this.form.dataset) return;
+    await this.openNext();
+    this.settle();
+  }
+
+  // The second tap of a double tap would land on what has just appeared, and pass or submit it unseen.
+  settle() {
+    this.form.dataset.settling = "";
+    setTimeout(() => delete this.form.dataset.settling, SETTLING);
+  }
+
+  async openNext() {
     const invalid = [...this.form.querySelectorAll(FIELDS)].find((field) => !field.validity.valid && this.isOnScreen(field));
     if (invalid) return void invalid.reportValidity();
     if (!this.kinds.length) {
@@ -184,7 +196,9 @@ class Screens {
     if (this.isBusy) return;
     const isAnswered = await this.waitForPreview();
     showAnswers(this.form);
-    if (isAnswered && !this.stopAtOpenQuestion()) setTimeout(() => this.submit.click());
+    if (!isAnswered) return;
+    if (this.stopAtOpenQuestion()) this.settle();
+    else setTimeout(() => this.submit.click());
   }
 
   revealInvalid() {
