@@ -137,6 +137,17 @@ def test_a_draft_is_sent_every_half_minute_and_on_leaving(form):
     expect_draft(form, "saved")
     assert saved_topics() == "退出之前"
 
+    form.get_by_label("议题", exact=True).fill("")
+    form.clock.run_for(31_000)
+    expect_draft(form, "saved")
+    form.reload()
+    expect(form.locator("#topics [data-weight=warning]")).to_be_visible()
+    form.evaluate("() => { window.fetch = () => Promise.reject() }")  # The last draft comes too late.
+    form.get_by_label("议题", exact=True).fill("刷新之前")
+    form.reload()
+    expect(form.get_by_label("议题", exact=True)).to_have_value("刷新之前")
+    expect(form.locator("#topics [data-weight=warning]")).to_have_count(0)
+
 
 def test_doubts_and_refusals_stop_at_their_fields_and_the_input_outlasts_a_lost_connection(district, live, page):
     add_members(district.first, 12)  # A roll of 21 has a search field.

@@ -151,6 +151,7 @@ function restore(key, form) {
     else if (field.multiple) for (const option of field.options) option.selected = values.includes(option.value);
     else if (values.length) field.value = values[[...form.elements].filter((one) => one.name === field.name).indexOf(field)] ?? values[0];
   }
+  form.dataset.restored = ""; // for a script that starts after this one
   form.dispatchEvent(new CustomEvent("draft:restored", { bubbles: true }));
   return true;
 }

@@ -47,6 +47,12 @@ export class Preview {
     for (const note of notes) note.remove();
   }
 
+  // The page came with the notes on the server's draft, and the browser's own draft is newer.
+  forgetAllNotes() {
+    this.answered = null;
+    for (const note of this.form.querySelectorAll("[data-notes] > *")) note.remove();
+  }
+
   // A correction lists every change. Otherwise the roll matters only to a vote, to the quorum and to the chair.
   describeInput() {
     const data = new FormData(this.form);

@@ -40,6 +40,7 @@ class Screens {
 
   start() {
     this.listen();
+    if ("restored" in this.form.dataset) this.preview.forgetAllNotes();
     if (this.isChanging) this.acceptWarnings();
     const earlier = history.state?.record;
     const wanted = this.findStart();
@@ -72,6 +73,7 @@ class Screens {
     form.addEventListener("input", ({ target }) => this.preview.forgetNotes(target.closest("[data-part]")));
     form.addEventListener("change", ({ target }) => this.followChange(target));
     form.addEventListener("draft:restored", () => {
+      this.preview.forgetAllNotes();
       this.draw();
       if (this.screen === "answers") this.refreshAnswers();
     });
