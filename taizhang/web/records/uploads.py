@@ -1,11 +1,12 @@
-"""Store the files that come with the record form, whichever of its buttons was pressed."""
+"""Store the files that are chosen in the record form."""
 
 from uuid import UUID
 
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.records.evidence import keep
+from taizhang.domain.records.evidence import Upload, keep
+from taizhang.domain.records.models import Evidence
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.records.lookups import is_of_other_organization
 from taizhang.web.ui.pages import PageRequest
@@ -16,12 +17,7 @@ def store_files(request: PageRequest, place: Placement, key: UUID) -> list[str]:
 
     This takes long, so call it before the draft is locked.
     """
-    if is_of_other_organization(key, place):
-        raise Refused(
-            N_("This form belongs to a record of another organisation."),
-            N_("Open the record page again."),
-            code="records.unknown",
-        )
+    _refuse_other_organization(place, key)
     refusals = []
     for upload in request.FILES.getlist("files"):
         try:
@@ -29,3 +25,18 @@ def store_files(request: PageRequest, place: Placement, key: UUID) -> list[str]:
         except Refused as refusal:
             refusals.append(refusal.sentence(gettext))
     return refusals
+
+
+def store_file(request: PageRequest, place: Placement, key: UUID, upload: Upload) -> Evidence:
+    """Store one file for a draft, or refuse it."""
+    _refuse_other_organization(place, key)
+    return keep(upload=upload, organization=place.organization, draft_id=key, by=request.by)
+
+
+def _refuse_other_organization(place: Placement, key: UUID) -> None:
+    if is_of_other_organization(key, place):
+        raise Refused(
+            N_("This form belongs to a record of another organisation."),
+            N_("Open the record page again."),
+            code="records.unknown",
+        )

@@ -13,6 +13,7 @@ from tests.journeys.browser.record_screens import expect_screen, go_on, go_to_an
 from tests.support.factories.elections import add_members
 from tests.support.plugins.ready_pages import wait_until_ready
 from tests.support.scenarios.district import enter
+from tests.support.servers import wait_until
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 TURNED = 6  # The camera was held upright.
@@ -221,14 +222,22 @@ def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http
     files.set_input_files(others)
     expect(page.locator("#files img")).to_have_count(3)
     original.check()
-    assert files.evaluate("input => input.files[0].size") == len(photo["buffer"])
+    wait_until(lambda: Evidence.objects.filter(sha256=sha256(photo["buffer"]).hexdigest()).exists())
     original.uncheck()
-    expect(page.locator("[data-draft-status]")).to_contain_text("所选文件尚未上传")
+    expect(page.locator("[name=drop]")).to_have_count(2)
+    page.context.set_offline(True)
+    files.set_input_files(picture("断网时.jpg", (40, 30)))
+    expect(page.locator("#files img")).to_have_count(4)
+    page.route("**/records/drafts/**", lambda route: route.abort())
+    page.context.set_offline(False)
+    page.reload()
+    expect(page.locator("#files .tz-record-note")).to_have_text("以下文件未能上传，请重新添加：断网时.jpg")
+    expect(page.locator("#files [name=drop]:not(:checked)")).to_have_count(3)
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator(".tz-states")).to_contain_text("待审核")
 
     expect(page.locator("#files img")).to_have_count(3)
-    stored = {file.name: file for file in Evidence.objects.all()}
+    stored = {file.name: file for file in Activity.objects.get().evidence.all()}
     for other in others:
         assert stored[other["name"]].sha256 == sha256(other["buffer"]).hexdigest()
     with Image.open(store.place(stored["会场.jpg"].served_sha256)) as sent:

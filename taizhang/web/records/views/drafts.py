@@ -4,7 +4,7 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.core.signing import BadSignature, TimestampSigner
-from django.http import HttpResponse
+from django.http import HttpResponse, JsonResponse
 from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from django.utils.translation import gettext
@@ -34,7 +34,7 @@ from taizhang.web.records.lookups import (
     find_record_to_revise,
     record_not_found,
 )
-from taizhang.web.records.uploads import store_files
+from taizhang.web.records.uploads import store_file, store_files
 from taizhang.web.ui.editing import BASELINE, Edit, edits, is_autosave
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
@@ -59,7 +59,13 @@ def drafts(request: PageRequest) -> HttpResponse:
 
 @page(WRITE, methods=("POST",))
 def draft(request: PageRequest, key: UUID) -> HttpResponse:
-    """Save a draft: silently for the script, else with its files, and go back to the form with what would follow."""
+    """Save a draft: silently for the script, else with its files, and go back to the form with what would follow.
+
+    A single `file` is one that has just been chosen. It is only stored, and the answer is its identifier.
+    """
+    if uploads := request.FILES.getlist("file"):
+        place = find_organization(request, request.POST.get("organization", ""))
+        return JsonResponse({"id": store_file(request, place, key, uploads[0]).pk})
     _store_sent_files(request, key)
     return _save_draft(request, key=key)
 
@@ -145,7 +151,7 @@ def _save_for_check_in(request: PageRequest, *, key: UUID) -> HttpResponse:
 
 
 def _store_sent_files(request: PageRequest, key: UUID) -> None:
-    """Store the files that come with a button. The script sends none."""
+    """Store the files that come with a button."""
     if request.FILES:
         place = find_organization(request, request.POST.get("organization", ""))
         for refusal in store_files(request, place, key):

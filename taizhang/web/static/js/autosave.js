@@ -16,8 +16,7 @@ export function enhance(form) {
   const say = (name, values = {}) => {
     if (!status) return;
     const text = (status.dataset[name] ?? "").replace(/\{(\w+)\}/g, (_, word) => values[word]);
-    const hasFiles = [...form.querySelectorAll("[type=file]")].some((input) => input.files.length);
-    status.textContent = hasFiles && SAFE.has(name) ? `${text} · ${status.dataset.files}` : text;
+    status.textContent = SAFE.has(name) && listFiles(form).length ? status.dataset.files : text;
     status.dataset.state = name;
   };
   const draft = { timer: 0, wait: PAUSE, sentAt: -Infinity, isSending: false, isChanged: false };
@@ -55,7 +54,7 @@ export function enhance(form) {
     draft.wait = PAUSE;
     say(state === "saved" && draft.isChanged ? "waiting" : state, { time: clock() });
     if (draft.isChanged) return document.hidden ? save() : schedule();
-    if (state === "saved") forget(key);
+    if (state === "saved" && !listFiles(form).length) forget(key);
   }
 
   const changed = () => {
@@ -108,7 +107,22 @@ async function send(form) {
   return response.ok && !response.redirected ? "saved" : "kept";
 }
 
-// Files are not part of a draft: they are sent with the form itself.
+function listFiles(form) {
+  return [...form.querySelectorAll("[type=file]")].flatMap((input) => [...input.files].map(({ name }) => name));
+}
+
+// A browser cannot put a file back into its input.
+function reportLostFiles(form, names) {
+  const input = form.querySelector("[type=file]");
+  const sentence = form.querySelector("[data-draft-status]")?.dataset.lost;
+  if (!names?.length || !input || !sentence || input.files.length) return;
+  const textContent = sentence.replace("{names}", () => names.join(", "));
+  const note = Object.assign(document.createElement("p"), { className: "tz-record-note", textContent });
+  (input.closest("[data-thumbnails]") ?? input).after(note);
+  input.addEventListener("change", () => note.remove(), { once: true });
+}
+
+// The files in an input are not part of a draft: they are sent with the form itself.
 function content(form) {
   const data = new FormData(form);
   for (const [name, value] of [...data.entries()]) if (value instanceof File) data.delete(name);
@@ -117,8 +131,9 @@ function content(form) {
 
 function keep(key, form) {
   const entries = [...content(form).entries()].filter(([name]) => !SKIPPED.has(name));
+  const kept = { at: Date.now(), account: document.body.dataset.account, entries, files: listFiles(form) };
   try {
-    localStorage.setItem(key, JSON.stringify({ at: Date.now(), account: document.body.dataset.account, entries }));
+    localStorage.setItem(key, JSON.stringify(kept));
     return true;
   } catch {
     return false; // The store is full or forbidden. The server's copy is still made.
@@ -151,6 +166,7 @@ function restore(key, form) {
     else if (field.multiple) for (const option of field.options) option.selected = values.includes(option.value);
     else if (values.length) field.value = values[[...form.elements].filter((one) => one.name === field.name).indexOf(field)] ?? values[0];
   }
+  reportLostFiles(form, kept.files);
   form.dataset.restored = ""; // for a script that starts after this one
   form.dispatchEvent(new CustomEvent("draft:restored", { bubbles: true }));
   return true;

@@ -1,6 +1,8 @@
 // Replaces the large photos in a file input by smaller copies, unless the user asks for the originals.
 // If that fails or has not finished when the form is sent, the originals go; the server checks either.
 // In a list with data-thumbnails the chosen files are shown, each can be removed, and a further choice adds to them.
+// If the form of such a list has a draft on the server, the files go there at once and leave the input.
+import { DraftFiles } from "./draft-files.js";
 import { LONGEST, drawSmaller } from "./drawing.js";
 
 const QUALITY = 0.85;
@@ -10,20 +12,29 @@ export function enhance(input) {
   const list = input.closest("[data-thumbnails]");
   const choice = (list ?? input).parentElement.querySelector("[data-originals]");
   const wantsOriginals = choice.querySelector("input");
+  const draft = list && input.form.dataset.autosave ? new DraftFiles(input.form) : null;
   let chosen = [];
+
+  const pick = ({ original, copy }) => (wantsOriginals.checked ? original : copy);
 
   const fill = () => {
     const transfer = new DataTransfer();
-    for (const { original, copy } of chosen) transfer.items.add(wantsOriginals.checked ? original : copy);
+    for (const file of chosen.map(pick)) if (!draft?.has(file)) transfer.items.add(file);
     input.files = transfer.files;
     choice.hidden = chosen.every(({ original, copy }) => original === copy);
   };
 
+  const update = async () => {
+    fill();
+    if (draft) await draft.update(() => chosen.filter(({ isReady }) => isReady).map(pick));
+    fill();
+    list?.dispatchEvent(new Event("change", { bubbles: true }));
+  };
+
   const remove = (photo) => {
     chosen = chosen.filter((other) => other !== photo);
-    fill();
     input.focus();
-    list.dispatchEvent(new Event("change", { bubbles: true }));
+    update();
   };
 
   input.addEventListener("change", async () => {
@@ -33,11 +44,13 @@ export function enhance(input) {
     // One at a time, for a phone's memory.
     for (const photo of added) {
       photo.copy = await shrink(photo.original).catch(() => photo.original);
+      photo.isReady = true;
       if (list) input.parentElement.before(drawThumbnail(photo.copy, list.dataset.remove, () => remove(photo)));
     }
-    fill();
+    update();
   });
-  wantsOriginals.addEventListener("change", fill);
+  wantsOriginals.addEventListener("change", update);
+  if (draft) window.addEventListener("online", () => input.files.length && update());
   list?.classList.add("tz-photos-scripted");
 }
 

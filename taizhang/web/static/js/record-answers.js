@@ -7,7 +7,7 @@ const FIELDS = "input:not([type=hidden], [type=search]), select, textarea";
 export function showAnswers(form) {
   const list = form.querySelector("[data-answers]");
   const words = list.dataset;
-  const hasFiles = form.elements.files.files.length > 0;
+  const hasFiles = form.elements.files.files.length > 0 || form.querySelector(".tz-photo-remove") !== null;
   for (const note of form.querySelectorAll("[data-unless-files]")) note.hidden = hasFiles;
   for (const row of list.querySelectorAll("[data-answer]")) {
     const code = row.dataset.answer;
