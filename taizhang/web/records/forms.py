@@ -18,6 +18,7 @@ from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry, Headcount, RecordEntry, build_absence
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.quorum import Tally
 from taizhang.kernel.tables.vocabulary import says_nothing
 from taizhang.web.ui.forms import EntryForm
 from taizhang.web.ui.merging import clean_text
@@ -157,6 +158,22 @@ class BallotForm(RowForm, EntryForm):
 
     kind = "ballot"
     entry_class = BallotEntry
+    cast = ("yes", "no", "abstain", "spoilt")
+    written = ("written_yes", "written_no")
+
+    def join_names(self, names: Iterable[str]) -> str:
+        """Join the names that some of its inputs have on the page."""
+        return " ".join(map(self.add_prefix, names))
+
+    def adds_up(self, entitled: int, present: int) -> bool:
+        """Check whether the votes are entered, and agree with the number of voters."""
+        if not (self.filled and self.is_valid()):
+            return False
+        try:
+            Tally(entitled, present, **{name: getattr(self.entry, name) for name in (*self.cast, *self.written)})
+        except Refused:
+            return False
+        return True
 
     @property
     def entry(self) -> BallotEntry:
