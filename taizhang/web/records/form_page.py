@@ -44,7 +44,7 @@ from taizhang.domain.records.attendance import (
 )
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.corrections import Correction
-from taizhang.domain.records.differences import load
+from taizhang.domain.records.differences import BLANKS, load
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, Headcount, RecordEntry, Shares, check_quorums, find_shares
 from taizhang.domain.records.models import STANDING_STATES, Activity, Draft, Evidence
 from taizhang.domain.records.plan import Preview, preview_entry
@@ -225,6 +225,15 @@ class StoredParts(FormChoices):
         """Whether the form requests a correction: its record is approved, and has nothing to complete."""
         record = self.revises
         return record is not None and record.submission.state == State.APPROVED and not is_completable(record)
+
+    @property
+    def only_adds(self) -> bool:
+        """Whether the page shows one part in which the record has nothing yet, so that nothing can be overwritten."""
+        if self.part is None or self.revises is None:
+            return False
+        if self.part.code == "files":
+            return not self.files
+        return all(getattr(self.revises, name, name) in BLANKS for name in self.part.inputs)
 
     @cached_property
     def correction(self) -> Correction | None:

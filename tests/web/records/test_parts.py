@@ -57,7 +57,9 @@ def test_a_correction_is_one_field_and_its_reason(signed_in, cast, record):
     for part in PARTS.keys() - {"dues"}:
         assert "与原记录相同" in open_part(client, record, part).save({"because": "有误"}).text, part
 
+    assert open_part(client, record, "theme").page.xpath("//*[@name='because']") == []  # It is still empty.
     tab = open_part(client, record, "place")
+    assert tab.page.xpath("//*[@required]/@name") == ["because"]
     assert record.title in tab.text
     assert tab.page.xpath("//main//*[@name][not(@type='hidden')]/@name") == ["place", "because"]
     assert tab.save({"place": "二楼", "lecturer": "别人"}).status_code == 422
