@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext, ngettext, pgettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
@@ -90,12 +90,12 @@ def describe_presence(code: str) -> str:
 
 def list_entry_facts(activity: Activity) -> Iterator[dict[str, str]]:
     """Yield when and by whom a record was entered; for an imported one also its source, and which day counts."""
-    by = {"name": activity.recorded_by_name}
-    recorded = {"name": gettext("Recorded"), "value": format_moment(activity.recorded_at)}
+    name = activity.recorded_by_name
+    moment = format_moment(activity.recorded_at)
     if not activity.source:
-        yield {**recorded, "note": gettext("by {name}").format(**by)}
+        yield {"name": pgettext("line of a record", "Recorder"), "value": name, "note": moment}
         return
-    yield {**recorded, "note": gettext("imported by {name}").format(**by)}
+    yield {"name": gettext("Recorded"), "value": moment, "note": gettext("imported by {name}").format(name=name)}
     yield {"name": gettext("Imported from"), "value": activity.source}
     if activity.source_entered_on:
         accepted = gettext("This day counts as the day of recording.")

@@ -4,6 +4,7 @@ import re
 from datetime import UTC, date, datetime
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.archives import storage
 from taizhang.domain.archives.books.composing import compose_book, compose_book_of_kind
@@ -22,6 +23,7 @@ from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import Absence, Headcount, Origin
+from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import FalseRecord
 from taizhang.domain.registers.actions.entries import EntryInput, add_entry
 from taizhang.domain.reports.documents import compose_printout, find_kind
@@ -66,10 +68,12 @@ def approve(cast, activity, answer: DoubtAnswer | None = None, at: datetime = or
 
 def test_a_combined_meeting_is_printed_once_and_referred_to_under_its_other_kinds(cast):
     gathering(cast, "L03", "L04", "L05", title="五月党日", minutes="通读总纲。", lecturer="周建华")
-    gathering(cast, "L02", title="支委例会", held_on=date(2018, 5, 17))
+    key = uuid7()
+    file = keep(upload=SimpleUploadedFile("签到.txt", b"9"), organization=cast.first, draft_id=key, by=orgs.SEED)
+    gathering(cast, "L02", title="支委例会", held_on=date(2018, 5, 17), evidence_ids=(file.pk,), draft_id=key)
     gathering(cast, of=cast.second, by=cast.other_secretary, minutes="通读总纲。")
     lines = read(cast.first, cast.secretary)
-    assert lines.count("内容|通读总纲。") == 1
+    assert lines.count("内容|通读总纲。") == lines.count("附件|签到.txt") == 1
     assert lines.index("第1号　支委例会") < lines.index("（三）党课（1次）") < lines.index("第2号　五月党日")
     assert lines.count("5月16日|五月党日|与党课合并开展，见第2号记录") == 2
 

@@ -97,6 +97,8 @@ def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submi
     go_on(phone, "answers")
     for text in ("2018年5月16日", "学习党章", f"请假：{on_leave}", f"缺席：{absent}"):
         expect(phone.locator("[data-answers]")).to_contain_text(text)
+    expect(phone.locator("[data-answers]")).to_contain_text(f"记录人{district.secretary.person.name}")
+    expect(phone.locator("[data-answer=ballots]")).to_be_hidden()
     phone.get_by_role("link", name="修改地点").click()
     phone.keyboard.type("二楼")
     phone.keyboard.press("Enter")
@@ -200,6 +202,7 @@ def test_doubts_and_refusals_stop_at_their_fields_and_the_input_outlasts_a_lost_
     go_on(page, "answers")
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator("[data-answer=decisions]")).to_contain_text("网络断了也不丢")
+    expect(page.locator("[data-answer=ballots]")).to_contain_text("举手表决")
     page.locator("summary:visible").first.click()  # This sends the draft without waiting half a minute.
     expect_draft(page, "kept")
     address = page.url

@@ -95,3 +95,4 @@ def _list_contents(record: Record) -> Iterator[tuple[str, str]]:
     yield "服务群众", "" if served is None else f"{served}人"
     yield "表决情况", "\n".join(BALLOT.format_map(ballot) for ballot in read_ballots(scope))
     yield "议定事项", "\n".join(DECISION.format_map(decision) for decision in read_decisions(scope))
+    yield "附件", SEPARATOR.join(record.activity.file_names)  # type: ignore[attr-defined]

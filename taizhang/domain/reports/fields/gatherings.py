@@ -6,12 +6,13 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef, QuerySet
 
 from taizhang.core.statements import bind_keys, prepare, prepare_all
 from taizhang.domain.orgs.queries import NAME_COLUMNS
 from taizhang.domain.records.false_records import is_false
-from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, Mention
+from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, Evidence, Mention
 
 BY_NAME = ("person__sort_key", "person_id")
 
@@ -29,7 +30,7 @@ class GatheringRows:
 
 
 def load_gathering_rows(activity_ids: Collection[UUID], on: date | None = None) -> dict[UUID, GatheringRows]:
-    """Load some records, by their identifiers. Each says whether it `is_false`, now or at the end of a day."""
+    """Load some records, by their identifiers. Each has its `file_names`, and whether it `is_false` on a day or now."""
     keys = bind_keys(activity_ids)
     activities = prepare(_select_activities, on).filter(pk__in=keys).select_related("chair").fetch()
     gatherings = {activity.pk: GatheringRows(activity) for activity in activities}
@@ -51,4 +52,5 @@ def load_gathering_rows(activity_ids: Collection[UUID], on: date | None = None) 
 
 
 def _select_activities(on: date | None) -> QuerySet[Activity]:
-    return Activity.objects.annotate(is_false=is_false(on))
+    files = Evidence.objects.filter(activity=OuterRef("pk")).order_by("received_at", "pk")
+    return Activity.objects.annotate(is_false=is_false(on), file_names=ArraySubquery(files.values("name")))

@@ -53,7 +53,11 @@ function readPeople(part, words) {
 }
 
 function readRows(part) {
-  return [...part.querySelectorAll("[data-row]")].map((row) => readFields(row).join(" · "));
+  return [...part.querySelectorAll("[data-row]")].map((row) => {
+    const texts = readFields(row);
+    const unticked = [...row.querySelectorAll("[data-otherwise]:not(:checked)")].map(({ dataset }) => dataset.otherwise);
+    return texts.length ? [...texts, ...unticked].join(" · ") : "";
+  });
 }
 
 function readFields(element) {
