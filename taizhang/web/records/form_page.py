@@ -15,7 +15,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext, override
 
 from taizhang.core.cache import cached
-from taizhang.core.language import active_language, in_words
+from taizhang.core.language import in_words
 from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.duties.models import Duty, met
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
@@ -23,7 +23,6 @@ from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import find_open_duties
 from taizhang.domain.leaves.models import Leave
-from taizhang.domain.orgs.facts import get_placement_facts
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.policies.queries import is_on
@@ -78,7 +77,6 @@ class Card:
     done: Duty | None  # that of these days, when it is done or handed in
     chosen: bool
     first: bool  # recorded all the time, or due soon: in sight from the beginning
-    often: str  # how often organisations of this kind owe it
 
     @property
     def code(self) -> str:
@@ -105,8 +103,7 @@ def build_cards(
     standing = _Standing.of(duties, pack.foremost, request.today)
     needed = {*chosen, *standing.to_do}  # A duty can still be met after its requirement was switched off.
     rules = [rule for rule in pack.in_forms if rule.code in needed or rule.is_for(place.level, place.category)]
-    facts = get_placement_facts(place.kind, place.category) | {"year": request.on.year}
-    return [_card(rule, standing, chosen, request, facts) for rule in rules]
+    return [_card(rule, standing, chosen, request) for rule in rules]
 
 
 def institution_names(pack: PackFile | None, codes: Iterable[str]) -> list[str]:
@@ -149,9 +146,7 @@ def _suggest_title(pack: PackFile | None, codes: Iterable[str]) -> str:
         return gettext(", ").join(institution_names(pack, codes))
 
 
-def _card(
-    rule: InstitutionRule, standing: _Standing, chosen: Sequence[str], request: PageRequest, facts: Mapping[str, object]
-) -> Card:
+def _card(rule: InstitutionRule, standing: _Standing, chosen: Sequence[str], request: PageRequest) -> Card:
     duty = standing.to_do.get(rule.code)
     done = standing.done.get(rule.code)
     return Card(
@@ -161,7 +156,6 @@ def _card(
         done,
         chosen=rule.code in chosen,
         first=rule.code in standing.everyday or (duty is not None and duty.warn_on <= request.today),
-        often=rule.rhythm_by(facts).often(active_language()),
     )
 
 
