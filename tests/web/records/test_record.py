@@ -67,8 +67,11 @@ def test_the_page_tells_the_votes_and_that_points_are_pending_until_approved(sig
     assert "已随审核通过生效" in after
     assert before.count("7人，每人") == after.count("7人，每人") == 2
 
-    for words in ("出差", "更换楼道灯", "应到9人，至少5人，实到7人，有效", "应到9人，至少5票，得6票，通过", "学习报告"):
+    for words in ("出差", "更换楼道灯", "学习报告"):
         assert words in before
+    reviewed = signed_in("street_officer").get(f"/records/{rich.pk}/").text
+    for arithmetic in ("应到9人，至少5人，实到7人，有效", "应到9人，至少5票，得6票，通过"):
+        assert arithmetic in reviewed and arithmetic not in before
 
 
 def test_a_record_is_called_late_only_after_the_recording_deadline_of_its_duty(signed_in, cast):
