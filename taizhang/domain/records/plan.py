@@ -149,7 +149,7 @@ def _find_remarks(plan: Plan, twins: Sequence[Activity], recorded_on: date) -> I
         )
     if is_recorded_late(recorded_on, plan.entry.held_on):
         yield Refused(
-            N_("This gathering is being recorded {days} days after it was held and will be marked as a late entry."),
+            N_("This gathering is being recorded {days} days after it was held."),
             N_("A late entry loses no points if it is submitted by the recording deadline of its duty."),
             code="records.late",
             days=(recorded_on - plan.entry.held_on).days,

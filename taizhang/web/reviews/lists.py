@@ -75,9 +75,9 @@ class QueueFilter(Filter):
 
     q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="")
-    institution: str = condition(_("Requirement"), lambda rows, code: rows.of_institution(code), default="")
+    institution: str = condition(_("Type of activity"), lambda rows, code: rows.of_institution(code), default="")
     days: int = condition(_("Days waiting"), applied_by_view, default=0, options=_days)
-    late: bool = condition(_("Late entries only"), "late", default=False, type="checkbox")
+    late: bool = condition(_("Recorded more than a week after it was held"), "late", default=False, type="checkbox")
     imported: UUID | None = condition(_("Of one import"), "import_id", default=None, type="hidden")
     everyone: bool = condition(_("Include other offices"), applied_by_view, default=False, type="checkbox")
 

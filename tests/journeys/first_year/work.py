@@ -33,7 +33,7 @@ def record_in_grace(user: User, held_on: date, postponed: Collection[str] = ()) 
     """Record the gatherings of the past period, which the list shows as in grace."""
     for task in user.list_tasks():
         if "宽限" in task.text and not any(name in task.find(".//a").text for name in postponed):
-            _submit_record(_open_form(task.find(DUTY_BUTTON)).press("补录", held_on=held_on))
+            _submit_record(_open_form(task.find(DUTY_BUTTON)).press("登记当时的活动", held_on=held_on))
 
 
 def tick_everything(user: User) -> None:
@@ -75,7 +75,7 @@ def try_tasks(user: User) -> None:
         if kind not in tried:
             tried.add(kind)
             page = _open_form(link) if "duty=" in kind else link.follow()
-            assert "duty=" not in kind or page.offers("提交审核") or page.offers("补录"), page
+            assert "duty=" not in kind or page.offers("提交审核") or page.offers("登记当时的活动"), page
 
 
 def _can_be_settled(demand: Page) -> bool:

@@ -41,7 +41,7 @@ def submit_and_read(town, kinds, values, names=PAGES):
 
 def test_each_doubt_is_told_once_to_the_recorder_and_once_to_the_reviewer(town):
     pages = submit_and_read(town, f"{FULL_DAY} L02 L06", SLIP, ["review"])
-    for words in ("未填写具体的议题", "在深夜或凌晨", "时长超过12小时", "同时记为9项制度"):
+    for words in ("未填写具体的议题", "在深夜或凌晨", "时长超过12小时", "同时记为9类活动"):
         assert all(words in page for page in pages), words
     assert [page.count("在深夜或凌晨") for page in pages] == [1, 1]
 

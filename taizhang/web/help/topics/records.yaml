@@ -51,7 +51,7 @@
     zh: "点击“{Record a gathering}”，将日期改为实际召开日期，上个月的会议也可补录。任务按召开日期计算。"
     en: "Press “{Record a gathering}” as usual, and set the day on which it was held, even if that was last month. Duties count by that day."
   steps:
-    - {zh: "从往期任务进入时，当时已召开的，选择日期后点击“{Enter it late}”；现在补开的，点击“{Make up for it now}”。", en: "A duty of a past period asks first. If it was held then, choose the day and press “{Enter it late}”. Otherwise press “{Make up for it now}”."}
+    - {zh: "从往期任务进入时，当时已召开的，选择日期后点击“{Record that gathering}”；现在补开的，点击“{Record one that is held now}”。", en: "A duty of a past period asks first. If it was held then, choose the day and press “{Record that gathering}”. Otherwise press “{Record one that is held now}”."}
     - {zh: "在任务的登记期限内（一般为到期后35天）登记的，不扣分。", en: "A record loses no points until the duty's recording deadline, usually 35 days after its due day."}
     - {zh: "超过登记期限的，任务仍算完成，但记为“逾期补录”，考核得分可能减少。", en: "After that deadline the duty is still met, but it is not on time, and may earn less in an assessment."}
 
