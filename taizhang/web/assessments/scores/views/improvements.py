@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from django.http import HttpResponse, HttpResponseRedirect
+from django.http import HttpResponse, HttpResponsePermanentRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -220,7 +220,7 @@ def score_improvements(request: PageRequest) -> HttpResponse:
     scheme = request.GET.get("scheme", "")
     if is_branch_reader(request, place.organization_id, place.kind):
         url = page_url(organization=place.organization.code, period=period, scheme=scheme)
-        return HttpResponseRedirect(url + keep_day(request, "&"))
+        return HttpResponsePermanentRedirect(url + keep_day(request, "&"))
     version = find_scheme_version(period, scheme)
     score = calculate_live_score(version, place, period, request.on) if version else None
     context: dict[str, Any] = {"place": place, "period": period, "words": labels, "ways": None, "stake": None}
