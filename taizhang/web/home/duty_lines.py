@@ -4,9 +4,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from urllib.parse import quote
 from uuid import UUID
 
+from django.db.models import Exists, OuterRef
 from django.utils.http import urlencode
 from django.utils.text import capfirst
 from django.utils.translation import gettext
@@ -16,7 +18,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import calculate_lights_of
-from taizhang.domain.registers.models import Deadline
+from taizhang.domain.registers.models import Deadline, Turn
 from taizhang.web.additions import Act, Section, ToDo
 from taizhang.web.duties.labels import (
     TO_COMPLETE,
@@ -119,18 +121,28 @@ def _drop_steps(request: PageRequest, desk: Desk, details: list[DutyDetail], lin
     """Leave out the deadlines of registers, whose lines lead to the steps that can be taken now.
 
     If a branch has no such line, the deadlines that its light counts stay, because nothing else would explain it.
+    A step that is somebody's turn is on their list only, since a colleague may not be allowed to take it.
     """
     if not any(detail.duty.source_id for detail in details):
         return details
-    sources = Duty.objects.filter(organization=desk.place.organization_id).values("source_id")
-    deadlines = Deadline.objects.filter(pk__in=sources).values_list("pk", flat=True)
-    keys = cached_for_user(request, ("own deadlines", desk.code), lambda: set(deadlines), (desk.place.path,))
+    read = partial(_read_deadlines, desk.place.organization_id)
+    has_turn = cached_for_user(request, ("own deadlines", desk.code), read, (desk.place.path,))
     is_explained = desk.view is not View.OWN or any(line.affects_light for line in lines)
-    return [
-        detail
-        for detail in details
-        if detail.duty.source_id not in keys or (detail.duty.presses(request.on) and not is_explained)
-    ]
+
+    def is_kept(duty: Duty) -> bool:
+        if duty.source_id not in has_turn:
+            return True
+        is_listed_as_turn = has_turn[duty.source_id] and request.on == request.today
+        return duty.presses(request.on) and not (is_explained or is_listed_as_turn)
+
+    return [detail for detail in details if is_kept(detail.duty)]
+
+
+def _read_deadlines(organization_id: UUID) -> dict[UUID, bool]:
+    """Tell for each deadline that an organisation has in a register whether its step is somebody's turn."""
+    sources = Duty.objects.filter(organization=organization_id).values("source_id")
+    turns = Turn.objects.filter(entry=OuterRef("entry"), code=OuterRef("step"))
+    return dict(Deadline.objects.filter(pk__in=sources).values_list("pk", Exists(turns)))
 
 
 def _mark_if_counted(line: ToDo, owed: Sequence[DutyDetail], on: date) -> ToDo:
