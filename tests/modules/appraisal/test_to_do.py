@@ -5,6 +5,7 @@ from datetime import date, datetime
 
 import pytest
 
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.waiting import find_notices_to_act_on
 from taizhang.domain.orgs.models import Person
@@ -54,7 +55,8 @@ def test_a_talk_is_owed_to_the_members_of_the_own_branch_who_had_none_and_are_no
     branches = with_open_sheets()
     gathering(branches.town, "L08", named={"L08": frozenset(branches.people[name] for name in ("周建华", "王师傅"))})
     Person.objects.filter(name="HJ1党员1").update(registration=Registration.SUSPENDED)
-    [line] = read_home(branches, "heart", MOMENT)
+    duty = Duty.objects.filter(organization=branches.town.first, institution="L08").earliest("due_on")
+    [line] = read_lines(additions.add_to_duty(request_of(branches.town.secretary, MOMENT), duty))
     assert re.findall(r"\d+", line.what) == ["6"]  # of nine
 
     def list_names(**conditions):
