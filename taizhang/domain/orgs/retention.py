@@ -18,10 +18,10 @@ def import_files(at: datetime) -> int:
 
 @retention_sweep("import-faults")
 def import_faults(at: datetime) -> int:
-    """Clear the faults in the rows of files, which may hold personal input; the numbers stay."""
+    """Clear the faults and warnings about the rows of files, which may hold personal input; the numbers stay."""
     runs = ImportRun.objects.filter(ended_at__lt=find_retention_rule("import-faults").before(at))
     failures = runs.filter(state=ImportState.FAILED).exclude(because="").update(because="")  # It may quote a row.
-    return failures + runs.exclude(refused=[]).update(refused=[])
+    return failures + runs.exclude(refused=[], questions=[]).update(refused=[], questions=[])
 
 
 @retention_sweep("import-undo")

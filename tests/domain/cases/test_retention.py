@@ -152,8 +152,9 @@ def test_a_file_that_was_never_applied_goes_after_a_week(settings, tmp_path):
     ImportRun.objects.filter(pk=run.pk).update(stored=digest, sha256=digest, refused=[{"row": 1, "message": "张三"}])
     assert sweep(orgs.NOW + 8 * DAY)["import-files"] == 1
     assert not (tmp_path / "imports" / digest).exists()
+    ImportRun.objects.update(questions=[{"text": "张三"}])
     assert sweep(orgs.NOW + 100 * DAY)["import-faults"] == 1
-    assert ImportRun.objects.get().refused == []
+    assert ImportRun.objects.values_list("refused", "questions").get() == ([], [])
 
 
 def tmp_file(folder):

@@ -1,4 +1,4 @@
-"""Clear what ended imports still quote from their files: the questions, and the answers that no next file recalls."""
+"""Clear the questions and answers that cancelled, failed and undone imports still quote from their files."""
 
 from django.db import migrations
 
@@ -7,9 +7,9 @@ DESTINATION = ("register", "new", "organization")
 
 def clear_questions(apps, schema_editor):
     runs = apps.get_model("orgs", "ImportRun").objects
-    ended = runs.exclude(state__in=("previewed", "applying"))
+    ended = runs.exclude(state__in=("previewed", "applying", "applied"))
     ended.exclude(questions=[]).update(questions=[])
-    not_imported = ended.exclude(state="applied").exclude(kind="blank-form").exclude(answers={})
+    not_imported = ended.exclude(kind="blank-form").exclude(answers={})
     for key, answers in not_imported.values_list("pk", "answers"):
         runs.filter(pk=key).update(answers={name: answers[name] for name in DESTINATION if name in answers})
 

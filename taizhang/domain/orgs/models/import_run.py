@@ -73,11 +73,15 @@ class ImportRun(BaseModel):
     def build_ending(self, state: ImportState, at: datetime | None, because: str) -> dict[str, Any]:
         """Return the columns of this run once it has ended, in whichever way.
 
-        Questions and the keys of answers quote the file, so they end with it. The answers stay only where the next
-        file recalls them: after an import that was applied, and for a blank form.
+        Questions and the keys of answers quote the file, so they end with it. An applied import keeps both: its
+        remaining questions are the warnings that the API reports, and the next file recalls its answers. A blank form
+        keeps its answers for the same reason.
         """
-        columns: dict[str, Any] = {"state": state, "ended_at": at, "because": because, "questions": []}
-        if state != ImportState.APPLIED and self.kind != BLANK_FORM:
+        columns: dict[str, Any] = {"state": state, "ended_at": at, "because": because}
+        if state == ImportState.APPLIED:
+            return columns
+        columns["questions"] = []
+        if self.kind != BLANK_FORM:
             columns["answers"] = {key: self.answers[key] for key in DESTINATION if key in self.answers}
         return columns
 
