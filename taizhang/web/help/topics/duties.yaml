@@ -60,7 +60,6 @@
     zh: "[/ledger/]按党组织和月份列出完成情况，点击格子可查看任务和记录；可切换时段和制度。"
     en: "[/ledger/] shows how far each organisation is in each month, for the period and the requirement that you choose. A cell opens its duties and their records."
   steps:
-    - {zh: "支部的台账每项制度一行，每格一个字，含义见表下说明；上方可查看积分和考核得分。", en: "A branch's ledger has a row for each requirement, with one sign in each cell and a key below. Its points and its score are above."}
     - {zh: "“{Duties}”和“{Records}”可按时间、制度和状态筛选，并可导出、打印；分享网址时，筛选条件一并保留。", en: "“{Duties}” and “{Records}” can be filtered, exported and printed. A shared address keeps the filters."}
     - {zh: "工作手册在页面上方下载；“{More}”中有纸质记录表和各类统计。", en: "Work books are at the top. “{More}” leads to the paper sheets and the statistics."}
     - {zh: "查看历史情况时，先在党组织的页面选择“{As of}”日期并点击“{Show}”，再点击该页的“{Ledger}”。", en: "For a past day, set “{As of}” on the organisation's page, and press “{Show}” and “{Ledger}”."}
