@@ -72,6 +72,8 @@ def test_a_guide_is_two_sheets_of_paper_and_help_is_for_every_eye(served, live, 
         enter(page, live, served.secretary, language)
         for code in choose_fullest_guides(served.secretary, language):
             page.goto(f"{live}/help/guides/{code}/")
+            # Only paper uses the font, and printing without a window does not wait for it.
+            page.evaluate("Promise.all([...document.fonts].map((font) => font.load()))")
             printed = page.pdf(format="A4")
             assert len(LEAF.findall(printed)) == 2, (code, language)
             assert b"Arimo-Regular" in FONT.findall(printed)  # it comes along: the letters of a machine may be wider
