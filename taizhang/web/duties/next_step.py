@@ -47,10 +47,15 @@ def describe_next_step(detail: DutyDetail, rule: InstitutionRule | None, on: dat
 
 def choose_badge(detail: DutyDetail, on: date) -> StateBadge:
     """Choose the word for a duty's state, which is "to do" only while the home page lists it."""
-    is_untouched = detail.outcome is Outcome.UNRECORDED and not (detail.mends or detail.awaited)
-    if is_untouched and detail.state in ("open", "soon") and is_due_later(detail.duty.due_on, on):
+    if can_wait(detail, on):
         return StateBadge(gettext("Due later"), "plain")
     return StateBadge(_name_state(detail), detail.badge)
+
+
+def can_wait(detail: DutyDetail, on: date) -> bool:
+    """Check whether a duty is later work: it can be met already, has no record, and is not on the to-do list yet."""
+    is_untouched = detail.outcome is Outcome.UNRECORDED and not (detail.mends or detail.awaited)
+    return is_untouched and detail.state in ("open", "soon") and is_due_later(detail.duty.due_on, on)
 
 
 def is_due_later(due_on: date, on: date) -> bool:

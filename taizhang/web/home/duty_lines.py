@@ -88,7 +88,7 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
         if isinstance(row, Backlog):
             added.append(_describe_backlog(row, code, may_act))
         else:
-            added.append(_describe(row, code, may_act, on))
+            added.append(describe_duty_line(row, code, may_act, on))
     return [_mark_if_counted(line, owed, on) for line in (*_take_due_days(lines, owed, on), *added)]
 
 
@@ -186,7 +186,8 @@ def _find_last_day(detail: DutyDetail, on: date) -> date:
     return duty.last_day if duty.due_on < on <= duty.last_day else duty.due_on
 
 
-def _describe(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
+def describe_duty_line(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
+    """Describe one duty of the organisation with a code as a line."""
     action, action_url = (detail.way(code) if may_act else None) or ("", "")
     return ToDo(
         name_with_period(detail, on),

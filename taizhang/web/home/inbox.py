@@ -116,7 +116,7 @@ def _merge(desks: Sequence[Desk], of_desks: dict[str, list[ToDo]]) -> Iterable[T
         for line in of_desks[desk.code]:
             if line.section in LISTED:
                 key = line.what, line.url
-                merged[key] = line if len(desks) == 1 or key in merged else _name_desk(line, desk)
+                merged[key] = line if len(desks) == 1 or key in merged else name_desk(line, desk)
     return merged.values()
 
 
@@ -124,5 +124,6 @@ def _with_act(line: ToDo) -> ToDo:
     return line if line.action else replace(line, action=pgettext("inbox", "View"), action_url="")
 
 
-def _name_desk(line: ToDo, desk: Desk) -> ToDo:
+def name_desk(line: ToDo, desk: Desk) -> ToDo:
+    """Say on a line to which of several desks it belongs."""
     return replace(line, note=" · ".join(filter(None, (desk.place.short_name, line.note))))

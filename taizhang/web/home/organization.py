@@ -24,7 +24,6 @@ from taizhang.web.additions import ToDo
 from taizhang.web.duties.labels import describe_duty, name_with_period
 from taizhang.web.home.inbox import Inbox
 from taizhang.web.home.verdict import read_verdict
-from taizhang.web.records.calendar.views.next_month import DueDay, list_due_days
 from taizhang.web.ui.desk import Desk, may_record
 from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, cached_for_user
@@ -43,7 +42,6 @@ def build_organization_home(request: PageRequest, desk: Desk, inbox: Inbox) -> d
         "submitted": cached_for_user(request, ("own submitted", desk.code), read, (desk.place.path,)),
         **_read_unread(request, inbox),
         "has_next_month": has_next_month,
-        "next_due": _find_next_due(request, desk) if has_next_month else None,
         "next_month": Period.containing(request.today, Kind.MONTH).next,
         "may_print": desk.may(Permission.PAPER_ENTER),
         "may_record": may_record(request, desk),
@@ -69,12 +67,6 @@ def _describe_notice(notice: Notice) -> ToDo:
 
 def _select_unread(person_id: UUID) -> NoticeQuerySet:
     return Notice.objects.of(person_id).unread().order_by("-at", "-id")
-
-
-def _find_next_due(request: PageRequest, desk: Desk) -> DueDay | None:
-    """Find the first day of next month on which a duty is due."""
-    read = partial(list_due_days, desk.place, request.today)
-    return next(iter(cached_for_user(request, ("own due days", desk.code), read, (desk.place.path,))), None)
 
 
 def _list_submitted(request: PageRequest, desk: Desk) -> list[ToDo]:

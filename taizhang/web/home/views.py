@@ -13,6 +13,7 @@ from taizhang.web.home.administrator import build_admin_home
 from taizhang.web.home.concerns import find_concerns
 from taizhang.web.home.duty_lines import describe_office_light
 from taizhang.web.home.inbox import read_inbox
+from taizhang.web.home.later import list_later_work
 from taizhang.web.home.offices import build_district_home, build_office_home
 from taizhang.web.home.organization import build_organization_home
 from taizhang.web.home.sources.visits import list_visits
@@ -54,6 +55,7 @@ def home(request: PageRequest) -> HttpResponse:
         response = render_overview(request, current_desk.place, "home/leader.html", base_context)
     elif current_desk.view is View.OWN:
         context = base_context | build_organization_home(request, current_desk, waiting)
+        context["later"] = list_later_work(request, desks, waiting)
         response = render_page(request, "home/own.html", context)
     else:
         template, build = SHOWN[current_desk.view]
@@ -84,12 +86,17 @@ def _build_home(request: PageRequest, current_desk: Desk, build: Callable[[PageR
 @page(signed_in=True)
 def inbox(request: PageRequest) -> HttpResponseBase:
     """Show the whole to-do list beside the latest messages, or give the badge only the list's length."""
-    waiting = read_inbox(request, desk.desks(request))
+    desks = desk.desks(request)
+    waiting = read_inbox(request, desks)
     if "badge" in request.GET:
         headers = {"X-Decisions": waiting.decisions}
         return waiting.update_badge(HttpResponse(str(len(waiting.lines)), content_type="text/plain", headers=headers))
     listed = {line.url for line in (*waiting.lines, *waiting.later, *waiting.news)}
-    context = {"latest": list_latest_messages(request, listed), "unread": count_unread(request.account.person_id)}
+    context = {
+        "later": list_later_work(request, desks, waiting),
+        "latest": list_latest_messages(request, listed),
+        "unread": count_unread(request.account.person_id),
+    }
     return waiting.update_badge(render_page(request, "home/inbox.html", waiting.context | context))
 
 

@@ -85,7 +85,7 @@ def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(cast):
     owed = list(find_current_duties(cast.first.pk, DAY))
     left = [duty for duty in owed if not duty.done]
     assert read_verdict(page) == ("yellow", len(left))
-    listed = page.split('id="waiting"')[1]
+    listed = page.split('id="waiting"')[1].split("tz-drawers")[0]
     for duty in left:
         form = "/dues/accounts/HJ1/roll/?" if duty.institution == "L14" else "/records/new/?organization=HJ1&amp;"
         assert f"{form}duty={duty.pk}" in listed
@@ -127,7 +127,6 @@ def test_a_record_that_cannot_count_stays_on_the_list_and_promises_nothing(signe
     page = read(secretary)
     assert read_verdict(page) == ("yellow", 3)
     assert fromstring(page).find_class("tz-task-day")[0].text == "已逾期"
-    assert "最近一项6月16日" in page
     record = gathering(cast, "L05", topics=())
     page = read(secretary)
     assert read_verdict(page) == ("yellow", 3)
@@ -171,6 +170,16 @@ def test_a_green_light_names_an_overdue_duty_and_an_empty_list_is_green(signed_i
     assert "请在7月5日前登记" in page
     gathering(cast, "L02")
     assert read_verdict(read(secretary)) == ("green", 0)
+
+
+def test_later_work_is_what_the_ledger_calls_so(signed_in, settings):
+    settings.TODAY = date(2018, 5, 31)
+    secretary = signed_in("secretary")
+    ledger = fromstring(read(secretary, "/ledger/?view=duties&period=2018"))
+    later = set(ledger.xpath("//tr[contains(., '稍后办理')]//a[starts-with(@href, '/duties/')]/@href"))
+    assert later
+    assert {link for link in list_links(read(secretary), "later") if link.startswith("/duties/")} == later
+    assert later <= set(list_links(read(secretary, "/inbox/"), "waiting"))
 
 
 def test_the_light_of_a_secretary_of_two_branches_speaks_of_one(cast):

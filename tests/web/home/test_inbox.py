@@ -145,7 +145,7 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     lines = read_lines(secretary, folded=True)
     kinds = [("5月主题党日", "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "办结")]
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
-    with django_assert_max_num_queries(9):
+    with django_assert_max_num_queries(10):
         page = secretary.get("/inbox/").text
     assert "六月提示" in page
     assert "已收回的" not in page.split('id="messages"')[0]

@@ -58,11 +58,6 @@ def next_month(request: PageRequest) -> HttpResponse:
     return render_page(request, "records/calendar/next_month.html", context)
 
 
-def list_due_days(place: Placement, today: date) -> list[DueDay]:
-    """List the days of next month on which duties are due, whether or not a gathering is planned."""
-    return _group_by_day(_list_duties(place, today), place)
-
-
 def _list_duties(place: Placement, today: date) -> list[Duty]:
     month = Period.containing(today, Kind.MONTH).next
     owed = dict.fromkeys([*find_owed_duties(place, month), *forecast_duties([place.organization_id], month, today)])

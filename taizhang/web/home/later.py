@@ -1,0 +1,52 @@
+"""Complete a branch's later work with the duties that the ledger calls due later."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from functools import partial
+from uuid import UUID
+
+from taizhang.core.statements import prepare
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet
+from taizhang.domain.duties.packs import find_pack
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.additions import ToDo
+from taizhang.web.duties.labels import DutyDetail, describe_duty
+from taizhang.web.duties.next_step import can_wait
+from taizhang.web.home.duty_lines import describe_duty_line, stands_for
+from taizhang.web.home.inbox import Inbox, name_desk, sort_by_day
+from taizhang.web.ui.desk import Desk, View, may_record
+from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+
+def list_later_work(request: PageRequest, desks: Sequence[Desk], inbox: Inbox) -> list[ToDo]:
+    """List an inbox's later lines, and the duties of later months that can be met already. No badge counts them."""
+    lines = list(inbox.later)
+    for desk in desks:
+        if desk.view is View.OWN and desk.may(Permission.RECORDS_WRITE) and find_pack(request.on):
+            added = _describe_duties(request, desk, inbox.of_desks[desk.code])
+            lines += [name_desk(line, desk) if len(desks) > 1 else line for line in added]
+    return sort_by_day(lines, request.on)
+
+
+def _describe_duties(request: PageRequest, desk: Desk, listed: Sequence[ToDo]) -> Iterator[ToDo]:
+    on = request.on
+    read = partial(_read_duties, desk.place.organization_id, on)
+    may_act = may_record(request, desk)
+    for detail in cached_for_user(request, ("own later duties", desk.code, on), read, (desk.place.path,)):
+        if not any(stands_for(line, detail, on) for line in listed):
+            yield describe_duty_line(detail, desk.code, may_act, on)
+
+
+def _read_duties(organization_id: UUID, on: date) -> list[DutyDetail]:
+    duties = prepare(_select_duties, organization_id, on).select_related(*STATE_RELATIONS).fetch()
+    details = (describe_duty(duty, find_pack(on), on, has_note=False) for duty in duties)
+    return [detail for detail in details if can_wait(detail, on)]
+
+
+def _select_duties(organization_id: UUID, on: date) -> DutyQuerySet:
+    """Select the duties of requirements that are due after this month; the inbox has those of this month."""
+    month = Period.containing(on, Kind.MONTH)
+    duties = Duty.objects.filter(organization=organization_id, standard__isnull=False, due_on__gt=month.last)
+    return duties.unfinished(on).begun(on).within_reach(on).known(on).order_by("due_on", "institution", "id")
