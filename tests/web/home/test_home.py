@@ -160,13 +160,13 @@ def test_a_record_that_cannot_count_stays_on_the_list_and_promises_nothing(signe
     assert calculate_lights_of([cast.first.pk], on)[cast.first.pk].unfinished == 2
 
 
-def test_a_green_light_names_an_overdue_duty_and_an_empty_list_is_green(signed_in, cast, settings):
+def test_a_green_light_leaves_an_overdue_duty_to_its_line_and_an_empty_list_is_green(signed_in, cast, settings):
     keep_duties(cast, "L02")
     settings.TODAY = date(2018, 6, 20)
     secretary = signed_in("secretary")
     page = read(secretary)
     assert read_verdict(page) == ("green", 1)
-    assert "有1件已逾期" in page
+    assert "逾期" not in fromstring(page).find_class("tz-verdict")[0].text_content()
     assert "请在7月5日前登记" in page
     gathering(cast, "L02")
     assert read_verdict(read(secretary)) == ("green", 0)
@@ -189,7 +189,6 @@ def test_the_light_of_a_secretary_of_two_branches_speaks_of_one(cast):
     colour, count = read_verdict(page)
     assert colour == "green"
     assert f"含您其他岗位的{count - 1}件" in page
-    assert "没有逾期事项" in page and "已逾期" in page
     assert "organization=HJ1" in list_links(page, "waiting")[1]
 
 
