@@ -130,6 +130,12 @@ class DutyDetail:
         """The last day on which it can be recorded in time."""
         return find_recording_deadline(self.duty)
 
+    def find_repair_day(self, on: date) -> date | None:
+        """Find the day by which to correct its returned record; once it is overdue, the recording deadline."""
+        if not self.mends or self.outcome is Outcome.WAITING:
+            return None
+        return next((day for day in (self.duty.last_day, self.recording_deadline) if on <= day), None)
+
     @property
     def url(self) -> str:
         """Its own page."""

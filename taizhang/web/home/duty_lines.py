@@ -102,7 +102,10 @@ def _name_after_duties(line: ToDo, owed: Sequence[DutyDetail], on: date) -> ToDo
     details = [detail for detail in owed if detail.mends and detail.mends == line.about]
     if not details:
         return line
-    return replace(line, what=_join_names(details, on), note=" · ".join(filter(None, (line.when, line.note))), when="")
+    day = min(filter(None, (detail.find_repair_day(on) for detail in details)), default=None)
+    deadline = gettext("correct by %(day)s") % {"day": format_day(day, "short")} if day else ""
+    note = " · ".join(filter(None, (line.when, deadline, line.note)))
+    return replace(line, what=_join_names(details, on), note=note, when="")
 
 
 def _join_names(details: Sequence[DutyDetail], on: date) -> str:
@@ -181,9 +184,10 @@ def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) 
 
 
 def _find_last_day(detail: DutyDetail, on: date) -> date:
-    """Return the day on which a duty is due; within its days of grace the last of them, as it is not late yet."""
+    """Return the day on which a duty is due; within its grace or its time for a correction, the last day of that."""
     duty = detail.duty
-    return duty.last_day if duty.due_on < on <= duty.last_day else duty.due_on
+    is_extended = duty.due_on < on or detail.find_repair_day(on) is not None
+    return duty.last_day if is_extended and on <= duty.last_day else duty.due_on
 
 
 def describe_duty_line(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:

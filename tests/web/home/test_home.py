@@ -172,6 +172,20 @@ def test_a_green_light_leaves_an_overdue_duty_to_its_line_and_an_empty_list_is_g
     assert read_verdict(read(secretary)) == ("green", 0)
 
 
+def test_a_returned_record_names_the_next_day_that_matters(signed_in, cast, settings):
+    keep_duties(cast, "L02")
+    sent = gathering(cast, "L02")
+    send_back_record(submission_id=sent.submission_id, because="请补充主持人", by=actor(cast.street_officer))
+    expected = {
+        date(2018, 5, 31): "尽快 · 6月5日前修改 · ",
+        date(2018, 6, 20): "已逾期 · 7月5日前修改 · ",
+        date(2018, 7, 6): "已逾期 · 退回",
+    }
+    for today, words in expected.items():
+        settings.TODAY = today
+        assert words in fromstring(read(signed_in("secretary"))).get_element_by_id("waiting").text_content()
+
+
 def test_later_work_is_what_the_ledger_calls_so(signed_in, settings):
     settings.TODAY = date(2018, 5, 31)
     secretary = signed_in("secretary")
