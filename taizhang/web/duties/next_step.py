@@ -83,13 +83,17 @@ def _describe_open(detail: DutyDetail, rule: InstitutionRule | None, on: date) -
     if duty.standard_id is None or detail.awaited:
         if detail.state == "overdue":
             return gettext("It was to be done by {day}.").format(day=_write(duty.due_on))
+        if _find_next_day(detail, on) == on:
+            return gettext("It is due today.")
         return gettext("Do it by {day}.").format(day=_write(_find_next_day(detail, on)))
     if detail.state == "ahead":
         sentence = gettext("Do it between {first} and {last}.")
         return sentence.format(first=_write(duty.starts_on), last=_write(duty.due_on))
     if detail.state == "overdue":
         return _describe_overdue(detail, on)
-    if rule is not None and rule.asks == "roll":
+    if _find_next_day(detail, on) == on:
+        sentence = gettext("It is due today. Record it by {deadline}.")
+    elif rule is not None and rule.asks == "roll":
         sentence = pgettext("gathering", "Hold it by {day}, and record it by {deadline}.")
     else:
         sentence = gettext("Do it by {day}, and record it by {deadline}.")
