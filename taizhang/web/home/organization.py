@@ -75,9 +75,10 @@ def _list_submitted(request: PageRequest, desk: Desk) -> list[ToDo]:
     on = request.on
     lines = []
     if desk.may(Permission.RECORDS_VIEW):
-        for record_id, title, held_on in prepare(_select_records, key, on).fetch_tuples():
+        for record_id, title, held_on, is_corrected in prepare(_select_records, key, on).fetch_tuples():
             note = gettext("Held on {day}").format(day=format_day(held_on, "short"))
-            lines.append(ToDo(title, note, f"/records/{record_id}/", ""))
+            what = gettext("Correction: %(item)s") % {"item": title} if is_corrected else title
+            lines.append(ToDo(what, note, f"/records/{record_id}/", ""))
     if desk.may(Permission.DUTIES_VIEW):
         for duty in prepare(_select_duties, key, on).select_related(*STATE_RELATIONS).fetch():
             detail = describe_duty(duty, find_pack(on), on, has_note=False)
@@ -85,13 +86,13 @@ def _list_submitted(request: PageRequest, desk: Desk) -> list[ToDo]:
     return lines
 
 
-def _select_records(organization_id: UUID, on: date) -> QuerySet[Activity, tuple[UUID, str, date]]:
+def _select_records(organization_id: UUID, on: date) -> QuerySet[Activity, tuple[UUID, str, date, bool]]:
     """Select the records that await a decision. One that cannot count is a thing to do instead."""
     waiting = Submission.objects.waiting_on(on).filter(organization=organization_id)
     is_sound = Q(submission__in=waiting, unshown_cause="")
     is_corrected = Exists(Correction.objects.waiting().filter(activity=OuterRef("pk"), at__date__lte=on))
     records = Activity.objects.filter(is_sound | Q(is_corrected), organization=organization_id)
-    return records.order_by("held_on", "id").values_list("pk", "title", "held_on")
+    return records.order_by("held_on", "id").values_list("pk", "title", "held_on", is_corrected)
 
 
 def _select_duties(organization_id: UUID, on: date) -> DutyQuerySet:

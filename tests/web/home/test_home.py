@@ -23,7 +23,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import find_pending_awards, find_pending_awards_of_person
 from taizhang.kernel.ids import uuid7
-from tests.support.factories import duties, inspections
+from tests.support.factories import duties, inspections, records
 from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.support.scenarios.people import assemble
 from tests.support.snapshots import once_built
@@ -118,6 +118,9 @@ def test_what_waits_for_the_office_is_no_thing_to_do(signed_in, cast):
     past = read(secretary, "/?on=2018-05-16")
     assert list_links(past, "submitted") == []
     assert "duty=" not in past
+
+    records.correction(Activity.objects.get(pk=record.pk), by=actor(cast.secretary, by.at))
+    assert f"更正：{record.title}" in fromstring(read(secretary)).get_element_by_id("submitted").text_content()
 
 
 def test_a_record_that_cannot_count_stays_on_the_list_and_promises_nothing(signed_in, cast, settings):
