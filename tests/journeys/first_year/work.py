@@ -30,10 +30,13 @@ def record_duties(user: User) -> None:
 
 
 def record_in_grace(user: User, held_on: date, postponed: Collection[str] = ()) -> None:
-    """Record the gatherings of the past period, which the list shows as in grace."""
+    """Record the gatherings of the past period, which the list does not show as late yet."""
     for task in user.list_tasks():
-        if "宽限" in task.text and not any(name in task.find(".//a").text for name in postponed):
-            _submit_record(_open_form(task.find(DUTY_BUTTON)).press("登记当时的活动", held_on=held_on))
+        if task.list_parts("tz-task-late") or any(name in task.find(".//a").text for name in postponed):
+            continue
+        for page in map(_open_form, task.select(DUTY_BUTTON)):
+            if page.offers("登记当时的活动"):
+                _submit_record(page.press("登记当时的活动", held_on=held_on))
 
 
 def tick_everything(user: User) -> None:
