@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 
 from taizhang.config import overload, waiting
 from taizhang.domain.records.models import Activity
+from tests.journeys.browser.record_screens import go_on, go_to_answers
 from tests.support.scenarios.district import browser_of, district, enter
 from tests.support.servers import wait_until
 
@@ -137,11 +138,13 @@ def test_a_record_that_is_typed_during_an_overload_is_saved_afterwards(live, pag
     queue.waited = 0
     enter(page, live, district().secretary)
     page.goto(f"{live}/records/new/?institution=L05")
+    go_on(page, "content")  # The form warns of the missing topics.
+    go_to_answers(page)
+    page.locator("[data-more]").click()
+    page.locator("#minutes > summary").click()
     queue.waited = 60
-    page.locator("[name=title]").fill("主题党日")
-    page.locator("details", has=page.locator("[name=minutes]")).locator("summary").first.click()
     page.locator("[name=minutes]").fill(TYPED)
-    page.locator("[name=minutes]").blur()
+    go_on(page, "answers")
     expect(page.locator(".tz-messages")).to_contain_text("服务器繁忙")
     page.locator("form.tz-record").evaluate("form => form.requestSubmit()")
     expect(page.locator("h1")).to_have_text("服务器繁忙")

@@ -47,6 +47,9 @@ def test_an_appraisal_on_a_phone(hand):
     page.set_viewport_size(PHONE)
     hand.become("wuyuli", "/appraisals/")
     hand.tap("开始民主评议")
+    hand.tap("下一步")  # The form warns once of the missing topics.
+    hand.tap("下一步")
+    hand.tap("下一步")
     hand.tap("提交审核")
     hand.tap(re.compile("填写评议表"))
     hand.tap("打开评议表")
@@ -60,13 +63,13 @@ def test_an_appraisal_on_a_phone(hand):
     hand.tap(save)
     hand.tap("公布等次")
     hand.expect_text("评议等次已公布")
-    hand.took_at_most(clicks=12)
+    hand.took_at_most(clicks=15)
 
 
 def test_all_six_of_next_months_sheets_are_printed(hand: Hand):
     """Collective study needs no sheet, because the roll of a course has met that duty."""
     hand.become("liuzhen")
-    hand.tap("稍后办理")
+    hand.tap(hand.page.locator("#later > summary"))
     hand.tap("打印下月记录表")
     hand.page.wait_for_url("**/paper/sheets/**")
     hand.page.evaluate("window.print = () => { document.body.dataset.printed = 'yes' }")

@@ -25,7 +25,7 @@ def record_and_report_the_meeting(hand):
     hand.tap("开始体验")
     expect(hand.page.locator(".tz-story")).to_contain_text(TOPIC)
     score = read_score(hand)
-    hand.tap(hand.page.locator("main .tz-button-primary[href*='duty=']"))
+    hand.tap(hand.page.locator(".tz-task", has_text="5月支委会").locator(".tz-button"))
     hand.write("议题", TOPIC)
     hand.tap("下一步")
     hand.tap("下一步")
@@ -76,4 +76,4 @@ def test_the_story_can_be_followed_to_its_end(hand):
 
     go_on(hand, "李佳艳", "填写报表")
     hand.expect_text("示例表格")
-    hand.took_at_most(clicks=25, characters=15)
+    hand.took_at_most(clicks=27, characters=15)
