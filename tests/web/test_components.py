@@ -1,6 +1,5 @@
 """The components in a real browser: what they do while one taps and types, with eyes closed, and with a thumb."""
 
-import re
 from urllib.parse import parse_qs
 
 import pytest
@@ -71,7 +70,7 @@ def test_a_draft_is_saved_as_one_types_and_a_lost_connection_loses_nothing(page:
     shown.serve(page, keep_first)
     shown.visit(page, "forms")
     page.fill("[name=place]", "二楼")
-    expect(page.locator("[data-draft-status]")).to_have_text(re.compile(r"已保存 \d\d:\d\d"))
+    expect(page.locator("[data-draft-status]")).to_have_text("草稿已保存")
     assert [parse_qs(body)["place"] for body in sent] == [["二楼"]]
     assert page.evaluate("localStorage.length") == 0
 

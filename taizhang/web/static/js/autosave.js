@@ -13,10 +13,9 @@ const SKIPPED = new Set(["csrfmiddlewaretoken"]);
 export function enhance(form) {
   const key = `draft:${form.dataset.draftKey ?? location.pathname}`;
   const status = form.querySelector("[data-draft-status]");
-  const say = (name, values = {}) => {
+  const say = (name) => {
     if (!status) return;
-    const text = (status.dataset[name] ?? "").replace(/\{(\w+)\}/g, (_, word) => values[word]);
-    status.textContent = SAFE.has(name) && listFiles(form).length ? status.dataset.files : text;
+    status.textContent = SAFE.has(name) && listFiles(form).length ? status.dataset.files : (status.dataset[name] ?? "");
     status.dataset.state = name;
   };
   const draft = { timer: 0, wait: PAUSE, sentAt: -Infinity, isSending: false, isChanged: false };
@@ -52,7 +51,7 @@ export function enhance(form) {
       return saveIn(draft.wait);
     }
     draft.wait = PAUSE;
-    say(state === "saved" && draft.isChanged ? "waiting" : state, { time: clock() });
+    say(state === "saved" && draft.isChanged ? "waiting" : state);
     if (draft.isChanged) return document.hidden ? save() : schedule();
     if (state === "saved" && !listFiles(form).length) forget(key);
   }
@@ -170,9 +169,4 @@ function restore(key, form) {
   form.dataset.restored = ""; // for a script that starts after this one
   form.dispatchEvent(new CustomEvent("draft:restored", { bubbles: true }));
   return true;
-}
-
-function clock() {
-  const now = new Date();
-  return `${String(now.getHours()).padStart(2, "0")}:${String(now.getMinutes()).padStart(2, "0")}`;
 }
