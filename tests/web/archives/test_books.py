@@ -11,10 +11,12 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.archives.models import Archive
+from taizhang.domain.duties.actions.waivers import answer_explanations, explain_duties
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.registers.actions.looks import LOOK
 from tests.support.factories import applicants, registers
 from tests.support.response_texts import read_text
-from tests.support.scenarios.district import gathering
+from tests.support.scenarios.district import actor, gathering
 from tests.web.archives.helpers import builds as builds
 
 pytestmark = pytest.mark.slow
@@ -28,6 +30,8 @@ def list_links(page, part: str) -> list[str]:
 
 def test_the_ledger_of_a_branch_gives_its_book_in_place_of_the_year_book_whose_address_still_works(cast, signed_in):
     gathering(cast, minutes="先通读总纲。")
+    missed = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M04")
+    explain_duties(duty=missed, words="四月没有开成", by=actor(cast.secretary))
     client = signed_in("secretary")
     ledger = client.get("/ledger/")
     word, pdf = list_links(ledger, "/book.")
@@ -36,6 +40,9 @@ def test_the_ledger_of_a_branch_gives_its_book_in_place_of_the_year_book_whose_a
         text = " ".join(" ".join(page.get_textpage().get_text_range().split()) for page in file)
     assert "先通读总纲。" in text
     assert re.search(r"党员活动日） ?2 0 1 1 ", text)  # owed in April and May, met, waiting, and not recorded
+    assert "记为未开展" not in text
+    answer_explanations(duties=[missed.pk], words="已了解", noted=True, by=actor(cast.street_officer))
+    assert re.search(r"以下1项已说明情况，由上级记为未开展：\S*活动日）（4月\d+日到期）。", read_text(client.get(word)))
     assert list_links(client.get("/ledger/?view=records&period=2018-M04"), "/book.")[0] == f"{BOOK}?period=2018-M04"
     assert "先通读总纲。" not in read_text(client.get(f"{BOOK}?period=2018-M04&institution=L05"))
     assert "year-book" not in ledger.text + client.get("/organizations/HJ1/printouts/").text

@@ -6,6 +6,11 @@ from typing import Any
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.domain.archives.books.records import format_month_day, name_kinds
 from taizhang.domain.archives.books.scope import BookScope
+from taizhang.domain.duties.explanations import explained, unanswered
+from taizhang.domain.duties.measures import find_last_counted_day
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.outcomes import Outcome
+from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.records.models import GatheringPlan
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.starts import STATEMENT
@@ -46,8 +51,22 @@ def _print_duties(book: BookScope) -> Iterator[Block]:
             yield Grid(block.heads, rows, block.widths, left=frozenset({0}))
     if not any(isinstance(block, Table) for block in filled.blocks):
         yield Text("本期没有应完成的制度任务。")
+    elif names := _name_duties_not_done(book):
+        yield Text(f"未登记的任务中，以下{len(names)}项已说明情况，由上级记为未开展：{'、'.join(names)}。")
     if filled.coverage:
         yield Text(filled.coverage)
+
+
+def _name_duties_not_done(book: BookScope) -> list[str]:
+    """Name the unrecorded duties that the office has recorded as not done, in answer to an explanation."""
+    on = book.known_on
+    own = Duty.objects.filter(organization=book.place.organization_id, standard__isnull=False).in_period(book.period)
+    due = own.filter(due_on__lte=find_last_counted_day(book.period, on))
+    duties = due.filter(build_state_filters(on)[Outcome.UNRECORDED] & explained(on) & ~unanswered(on))
+    return [
+        f"{name_kinds(book.printout.pack, [duty.institution])}（{format_month_day(duty.due_on)}到期）"
+        for duty in duties
+    ]
 
 
 def _print_plans(book: BookScope) -> Iterator[Block]:
