@@ -60,6 +60,7 @@ def tap_twice(page, screen):
     page.wait_for_function("screen => document.querySelector('[data-record]').dataset.shown === screen", arg=screen)
     page.mouse.click(*spot)
     expect(page.locator("form[data-record]:not([data-settling])")).to_have_attribute("data-shown", screen)
+    assert not page.evaluate("spot => document.elementFromPoint(...spot).closest('[data-file]')", list(spot))
 
 
 def test_a_theme_day_takes_three_screens_and_one_preview_and_only_the_last_submits(district, live, phone):
@@ -212,6 +213,7 @@ def test_doubts_and_refusals_stop_at_their_fields_and_the_input_outlasts_a_lost_
     another.goto(address)
     expect(another.locator("[name=decision-1-text]")).to_have_value("网络断了也不丢")
     expect_draft(another, "saved")
+    expect(another.locator("#ballots")).to_have_attribute("open", "")
 
 
 def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http(district, live, page):
@@ -240,7 +242,7 @@ def test_a_large_photo_is_sent_smaller_and_the_message_is_copied_over_plain_http
     page.context.set_offline(False)
     page.reload()
     expect(page.locator("#files .tz-record-note")).to_have_text("以下文件未能上传，请重新添加：断网时.jpg")
-    expect(page.locator("#files [name=drop]:not(:checked)")).to_have_count(3)
+    expect(page.locator("#files .tz-photo-remove:visible")).to_have_count(3)
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator(".tz-states")).to_contain_text("待审核")
 

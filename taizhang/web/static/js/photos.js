@@ -52,16 +52,41 @@ export function enhance(input) {
   wantsOriginals.addEventListener("change", update);
   if (draft) window.addEventListener("online", () => input.files.length && update());
   list?.classList.add("tz-photos-scripted");
+  for (const box of list?.querySelectorAll("[data-unfiled]") ?? []) replaceByButton(box, list.dataset.remove, input);
+}
+
+// A draft's file is removed like one that was just chosen. A record's file keeps its box, whose tick can be taken back.
+function replaceByButton(box, label, input) {
+  const item = box.closest("li");
+  const show = () => (item.hidden = box.checked);
+  const photo = item.querySelector(".tz-photo");
+  const button = drawRemoveButton(label, photo.querySelector("img")?.alt ?? photo.textContent, () => {
+    input.focus();
+    box.click();
+  });
+  box.parentElement.hidden = true;
+  item.append(button);
+  box.addEventListener("change", show);
+  box.form.addEventListener("draft:restored", show);
+  show();
+}
+
+function create(tag, properties) {
+  return Object.assign(document.createElement(tag), properties);
+}
+
+function drawRemoveButton(label, name, remove) {
+  const button = create("button", { type: "button", className: "tz-photo-remove", textContent: "×" });
+  button.setAttribute("aria-label", `${label} ${name}`);
+  button.addEventListener("click", remove);
+  return button;
 }
 
 function drawThumbnail(file, label, remove) {
-  const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const frame = create("span", { className: "tz-photo" });
   frame.append(file.type.startsWith("image/") ? create("img", { src: URL.createObjectURL(file), alt: file.name }) : file.name);
-  const button = create("button", { type: "button", className: "tz-photo-remove", textContent: "×" });
-  button.setAttribute("aria-label", `${label} ${file.name}`);
   const item = create("li");
-  button.addEventListener("click", () => {
+  const button = drawRemoveButton(label, file.name, () => {
     item.remove();
     remove();
   });

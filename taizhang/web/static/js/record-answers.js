@@ -7,7 +7,7 @@ const FIELDS = "input:not([type=hidden], [type=search]), select, textarea";
 export function showAnswers(form) {
   const list = form.querySelector("[data-answers]");
   const words = list.dataset;
-  const hasFiles = form.elements.files.files.length > 0 || form.querySelector(".tz-photo-remove") !== null;
+  const hasFiles = form.elements.files.files.length > 0 || form.querySelector("li:not([hidden]) > .tz-photo-remove") !== null;
   for (const note of form.querySelectorAll("[data-unless-files]")) note.hidden = hasFiles;
   for (const row of list.querySelectorAll("[data-answer]")) {
     const code = row.dataset.answer;
@@ -19,6 +19,10 @@ export function showAnswers(form) {
     row.querySelector("dd").replaceChildren(...lines.map(createLine), ...notes);
   }
   labelRoll(list.querySelector("[data-answer=roll]"), form.elements.roll_key.dataset);
+}
+
+export function isFilled(part) {
+  return (READERS[part.id] ?? readFields)(part).some(Boolean);
 }
 
 // A talk and the collection of dues have no attendance.

@@ -1,6 +1,6 @@
 // Shows the record form one screen at a time: the day and content, the roll, and the answers, where alone it can be
 // submitted. The kinds come first if none is known, and further details are a side screen of the answers.
-import { showAnswers } from "./record-answers.js";
+import { isFilled, showAnswers } from "./record-answers.js";
 import { Preview } from "./record-preview.js";
 
 const STEPS = ["content", "roll", "answers"];
@@ -74,6 +74,7 @@ class Screens {
     form.addEventListener("change", ({ target }) => this.followChange(target));
     form.addEventListener("draft:restored", () => {
       this.preview.forgetAllNotes();
+      this.foldEmptyParts();
       this.draw();
       if (this.screen === "answers") this.refreshAnswers();
     });
@@ -240,7 +241,7 @@ class Screens {
     const state = { ...history.state, record: { screen, depth, seenRoll: this.seenRoll } };
     history[isNewEntry ? "pushState" : "replaceState"](state, "");
     this.screen = screen;
-    for (const part of this.form.querySelectorAll("details[data-part]")) part.open = false;
+    this.foldEmptyParts();
     this.draw();
     if (screen === "answers") showAnswers(this.form);
     if (isFirst) return;
@@ -248,6 +249,10 @@ class Screens {
     const first = this.form.querySelector(":scope > :is(h2, section):not([hidden])");
     first.tabIndex = -1;
     first.focus({ preventScroll: true });
+  }
+
+  foldEmptyParts() {
+    for (const part of this.form.querySelectorAll("details[data-part]")) part.open = isFilled(part);
   }
 
   draw() {
