@@ -24,7 +24,7 @@
   question: {zh: "绿灯、黄灯、红灯各表示什么？", en: "What do the green, yellow and red lights mean?"}
   answer:
     zh: 灯色按已逾期和即将到期的任务数确定，默认两项以内为绿灯，三至六项为黄灯，七项及以上为红灯。首页的草稿等其他事项不计入，因此有三件以上的事要办，也可能是绿灯。灯色仅作提醒，不是考核结果；上级比支部晚一天看到。
-    en: "They show how many duties are overdue or due soon. By default, up to two is green, three to six is yellow, and more is red. Other things on the home page, such as drafts, do not count, so a branch with three or more things to do can be green. The colour is a reminder and an offer of help, not an assessment result. The branch sees it first; the office above sees it a day later."
+    en: "They count duties that are overdue or due soon, not everything on the home page. By default, up to two is green, three to six is yellow, and more is red. The colour is a reminder, not an assessment result. The office above sees it a day after the branch."
   steps:
     - {zh: "计入的任务都列在支部首页，已逾期的排在前面。已送审或已说明原因的不计入支部，但缺少议题等无法认定的记录仍计入；审核超时的计入上级。距到期超过两周的任务暂不计入。", en: "A branch's home page lists the items that the light counts, the overdue ones first. Items that you have submitted, or have said can no longer be done, do not count against the branch, unless the record cannot count, as one without topics cannot. If they wait too long, they count against the office above. Duties that are due in more than two weeks do not count yet."}
     - {zh: "连续两天红灯且有任务超过期限的，自动列为上级的帮扶事项，不扣分。", en: "Two red days in a row with a missed due day lead to a support task for the office above. It costs no points."}
