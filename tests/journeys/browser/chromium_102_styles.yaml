@@ -9,7 +9,7 @@ properties: >-
   border-start-end-radius border-start-start-radius border-style border-top border-top-color border-width bottom
   box-shadow break-after break-before break-inside caption-side caret-color clear clip-path color color-scheme
   column-gap column-width columns content counter-increment counter-reset cursor display fill filter flex flex-basis
-  flex-direction flex-flow flex-grow flex-shrink flex-wrap float font font-family font-size font-style
+  flex-direction flex-flow flex-grow flex-shrink flex-wrap float font font-display font-family font-size font-style
   font-variant-numeric font-weight gap grid-area grid-auto-columns grid-auto-flow grid-auto-rows grid-column grid-row
   grid-template grid-template-areas grid-template-columns grid-template-rows height inset inset-block inset-inline
   inset-inline-end inset-inline-start isolation justify-content justify-items justify-self left letter-spacing
