@@ -29,6 +29,7 @@ read but not counted:
     appraisal.Appraisal appraisal.AppraisalLine appraisal.GradeCorrection
   An accepted request is printed from the moment of its decision: records.Correction
   It is written only together with its record: records.Ballot records.Mention
+  A file joins or leaves a record only when that record is written: records.Evidence
   It counts nowhere, and a work book says that it lists its present state: records.GatheringPlan
   A version is never changed, and an entry names its own: registers.Register
 
