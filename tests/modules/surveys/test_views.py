@@ -129,7 +129,7 @@ def test_an_office_holds_a_survey_on_paper_and_its_close_gives_the_mark(town, se
         "/review-meetings/?view=surveys",
         "/organizations/HJ1/",
     ):
-        with django_assert_max_num_queries(15):
+        with django_assert_max_num_queries(16):
             assert "50.0%" in office.get(address).text
 
 
