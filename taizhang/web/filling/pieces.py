@@ -147,7 +147,8 @@ def describe_input(filling: Filling, column: Column, line: Line) -> dict[str, st
         "hx-params": f"{key},csrfmiddlewaretoken",
         "hx-trigger": "change consume",
         "hx-swap": "none",
-        "hx-sync": "this:queue last",
+        # Cells are sent one after the other, so that each answer recalculates with all earlier values.
+        "hx-sync": "#download:queue all",
         "hx-target": "this",
         "hx-indicator": "this",
     }
