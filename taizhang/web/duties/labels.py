@@ -82,7 +82,7 @@ class DutyDetail:
     mends: UUID | None = None  # and once it was sent back, or while it waits although it cannot count
     awaited: AwaitedResult | None = None  # what an approved record still lacks
     rejected: UUID | None = None  # the approved record that is in doubt or false
-    lacks: str = ""  # why that record, or the one to mend, cannot count: a cause of remedies.py
+    lacks: str = ""  # why that record, or the one to correct, cannot count: a cause of remedies.py
 
     @property
     def outcome(self) -> Outcome:

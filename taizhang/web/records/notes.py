@@ -27,7 +27,7 @@ DOUBTED_PARTS = {
     "records.night": "times",
     "records.too-long": "times",
 }
-MENDED_BY_FILES = (NO_CONTENT, "records.picture")  # A preview does not know the files that are only chosen.
+FIXED_BY_FILES = (NO_CONTENT, "records.picture")  # A preview does not know the files that are only chosen.
 
 
 class Weight(StrEnum):
@@ -66,13 +66,13 @@ def _list_refusals(sheet: FormPage, preview: Preview | None) -> Iterator[tuple[s
         name = find_error_field(problem)
         # The same answer unticks a duty that cannot be met, so that refusal does not outlast it.
         weight = Weight.WARNING if name == "duties" else Weight.REFUSAL
-        yield name, Note(problem.sentence(gettext), weight, problem.code in MENDED_BY_FILES)
+        yield name, Note(problem.sentence(gettext), weight, problem.code in FIXED_BY_FILES)
 
 
 def _list_warnings(sheet: FormPage, preview: Preview) -> Iterator[tuple[str, Note]]:
     for doubt in preview.doubts:
         text = join_sentences(describe_doubts([doubt]), _describe_consequence(doubt.code, preview))
-        yield DOUBTED_PARTS.get(doubt.code, ""), Note(text, Weight.WARNING, doubt.code in MENDED_BY_FILES)
+        yield DOUBTED_PARTS.get(doubt.code, ""), Note(text, Weight.WARNING, doubt.code in FIXED_BY_FILES)
     if sheet.revises is None and not preview.problems:
         for text in _describe_missed_duties(sheet, preview):
             yield "held_on", Note(text, Weight.WARNING)
