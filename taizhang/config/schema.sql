@@ -65,6 +65,7 @@
 -- Migration: cases.0005_second_looks 6f38eb304b0e
 -- Migration: cases.0006_quarter_looks_and_objections d35363c899ac
 -- Migration: cases.0007_filers_of_cleared_cases 4324cb6fdc7c
+-- Migration: cases.0008_shared_objections 32c78629ab25
 -- Migration: committees.0001_initial 91278bfca3b6
 -- Migration: committees.0002_numbers_of_held_meetings fcb8d7ac1bbf
 -- Migration: contenttypes.0001_initial 35ed8489a147
@@ -117,6 +118,7 @@
 -- Migration: inspections.0016_false_records 874147a7a501
 -- Migration: inspections.0017_recounts_without_numbers 32a1aff73d76
 -- Migration: inspections.0018_own_numbers 04770845a6a7
+-- Migration: inspections.0019_shared_objections 240a3fd87410
 -- Migration: learning.0001_initial e7b95066b463
 -- Migration: learning.0002_times_of_recording 05ca7d04cf5a
 -- Migration: leaves.0001_initial 637f6057dac9
@@ -1599,18 +1601,21 @@ CREATE TABLE cases_secondlook (
 
 CREATE TABLE cases_verdictobjection (
     id uuid NOT NULL,
-    words character varying(400) NOT NULL,
-    by_person_id uuid,
+    text character varying(2000) NOT NULL,
+    by_id uuid,
     by_name character varying(120) NOT NULL,
     at timestamp with time zone NOT NULL,
-    ended_at timestamp with time zone,
-    ended_by_name character varying(120) NOT NULL,
+    answered_at timestamp with time zone,
+    answered_by_name character varying(120) NOT NULL,
     upheld boolean,
-    answer character varying(400) NOT NULL,
+    answer character varying(2000) NOT NULL,
     organization_id uuid NOT NULL,
     quarter_look_id uuid,
     second_look_id uuid,
-    CONSTRAINT an_objection_is_to_one_verdict CHECK ((((quarter_look_id IS NOT NULL) AND (second_look_id IS NULL)) OR ((quarter_look_id IS NULL) AND (second_look_id IS NOT NULL))))
+    answered_by_id uuid,
+    withdrawn_at timestamp with time zone,
+    CONSTRAINT an_objection_is_to_one_verdict CHECK ((((quarter_look_id IS NOT NULL) AND (second_look_id IS NULL)) OR ((quarter_look_id IS NULL) AND (second_look_id IS NOT NULL)))),
+    CONSTRAINT another_answers_an_objection_to_a_verdict CHECK (((answered_by_id IS NULL) OR (by_id IS NULL) OR (NOT ((answered_by_id = by_id) AND (answered_by_id IS NOT NULL) AND (by_id IS NOT NULL)))))
 );
 
 CREATE TABLE committees_meetingsheet (
@@ -2386,15 +2391,18 @@ CREATE TABLE inspections_finding (
 
 CREATE TABLE inspections_findingobjection (
     id uuid NOT NULL,
-    words character varying(1000) NOT NULL,
+    text character varying(2000) NOT NULL,
     at timestamp with time zone NOT NULL,
     by_name character varying(120) NOT NULL,
     withdrawn_at timestamp with time zone,
     upheld boolean,
-    answer character varying(200) NOT NULL,
+    answer character varying(2000) NOT NULL,
     answered_at timestamp with time zone,
     answered_by_name character varying(120) NOT NULL,
-    finding_id uuid NOT NULL
+    finding_id uuid NOT NULL,
+    by_id uuid,
+    answered_by_id uuid,
+    CONSTRAINT another_answers_an_objection_to_a_finding CHECK (((answered_by_id IS NULL) OR (by_id IS NULL) OR (NOT ((answered_by_id = by_id) AND (answered_by_id IS NOT NULL) AND (by_id IS NOT NULL)))))
 );
 
 CREATE TABLE inspections_inspector (

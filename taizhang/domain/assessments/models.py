@@ -11,6 +11,7 @@ from taizhang.core.language import localized
 from taizhang.core.models import AppendOnly, AppendOnlyQuerySet, BaseModel
 from taizhang.domain.ballots.models import Ballot
 from taizhang.domain.orgs.models import Organization, Person, PlaceColumns, PlacedQuerySet
+from taizhang.domain.reviews.objections import AWAITS_ANSWER, IS_ANSWERED_BY_ANOTHER, BaseObjection
 from taizhang.kernel.ids import uuid7
 
 PlacedReviewMeeting: TypeAlias = "WithAnnotations[ReviewMeeting, PlaceColumns]"
@@ -232,26 +233,16 @@ class ObjectionQuerySet(PlacedQuerySet["Objection"]):
 
     def waiting(self) -> "ObjectionQuerySet":
         """Return the objections that are neither answered nor withdrawn."""
-        return self.filter(upheld__isnull=True, withdrawn_at__isnull=True)
+        return self.filter(AWAITS_ANSWER)
 
 
-class Objection(BaseModel):
+class Objection(BaseObjection):
     """An organisation's objection to its preview, with the answer of a person who did not score it."""
 
     assessment = models.ForeignKey(Assessment, models.PROTECT, related_name="objections")
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="objections")
     node = models.CharField(max_length=60, blank=True)  # the code of the part of the score; empty: the whole
     revision = models.PositiveSmallIntegerField(default=1, db_default=1)  # of the result that it disputes
-    text = models.CharField(max_length=2000)
-    by_id = models.UUIDField(null=True)
-    by_name = models.CharField(max_length=120)
-    at = models.DateTimeField()
-    upheld = models.BooleanField(null=True)  # none until answered
-    answer = models.CharField(max_length=2000, blank=True)
-    answered_by_id = models.UUIDField(null=True)
-    answered_by_name = models.CharField(max_length=120, blank=True)
-    answered_at = models.DateTimeField(null=True)
-    withdrawn_at = models.DateTimeField(null=True)
 
     objects = ObjectionQuerySet.as_manager()
 
@@ -261,14 +252,8 @@ class Objection(BaseModel):
             models.CheckConstraint(
                 condition=Q(upheld__isnull=True) | ~Q(answer=""), name="an_objection_is_answered_in_words"
             ),
-            models.CheckConstraint(
-                condition=Q(answered_by_id__isnull=True) | Q(by_id__isnull=True) | ~Q(answered_by_id=F("by_id")),
-                name="nobody_answers_his_own_objection",
-            ),
+            models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="nobody_answers_his_own_objection"),
         ]
-
-    def __str__(self) -> str:
-        return self.text[:40]
 
 
 class Deviation(models.TextChoices):

@@ -20,6 +20,7 @@ from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.orgs.secrets import SecretField
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.objections import IS_ANSWERED_BY_ANOTHER, BaseObjection
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -459,20 +460,12 @@ class QuarterLook(BaseModel):
         return Period.containing(self.first_on, Kind.QUARTER)
 
 
-class VerdictObjection(BaseModel):
+class VerdictObjection(BaseObjection):
     """An objection of a branch, or of the office that approved, to a verdict or to its withdrawal."""
 
     second_look = models.ForeignKey(SecondLook, models.PROTECT, null=True, related_name="objections")
     quarter_look = models.ForeignKey(QuarterLook, models.PROTECT, null=True, related_name="objections")
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="+")  # that objects
-    words = models.CharField(max_length=400)
-    by_person_id = models.UUIDField(null=True)
-    by_name = models.CharField(max_length=120)
-    at = models.DateTimeField()
-    ended_at = models.DateTimeField(null=True)
-    ended_by_name = models.CharField(max_length=120, blank=True)
-    upheld = models.BooleanField(null=True)  # null while it waits, and if it was withdrawn
-    answer = models.CharField(max_length=400, blank=True)
 
     class Meta:
         ordering = ("at", "id")
@@ -481,20 +474,11 @@ class VerdictObjection(BaseModel):
                 condition=Q(second_look=None, quarter_look__isnull=False)
                 | Q(second_look__isnull=False, quarter_look=None),
                 name="an_objection_is_to_one_verdict",
-            )
+            ),
+            models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="another_answers_an_objection_to_a_verdict"),
         ]
-
-    def __str__(self) -> str:
-        return self.words
 
     @property
     def look(self) -> SecondLook | QuarterLook:
         """The verdict that it is about."""
         return self.second_look or cast(QuarterLook, self.quarter_look)
-
-    @property
-    def label(self) -> str:
-        """Its state in words, not yet translated."""
-        if self.upheld is None:
-            return N_("Objection withdrawn") if self.ended_at else N_("Objection awaiting an answer")
-        return N_("Objection upheld") if self.upheld else N_("Objection dismissed")

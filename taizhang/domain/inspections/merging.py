@@ -8,7 +8,7 @@ from taizhang.domain.inspections import models
 from taizhang.domain.inspections.visits.models import secret
 from taizhang.domain.orgs.endings import find_departure
 from taizhang.domain.orgs.merges.merge import Merge
-from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference
+from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference, TwoActors
 from taizhang.domain.orgs.merges.rules import (
     after_merge,
     declare,
@@ -72,6 +72,7 @@ declare(
     Reference(
         N_("Letters"), models.Letter, "signer", seen_by=holders(Permission.FINDINGS_VIEW), named_by=("year", "serial")
     ),
+    TwoActors(N_("Objections"), models.FindingObjection, "by_id", "answered_by_id"),
     Actors(
         {
             models.Plan: "made_by_id",

@@ -42,7 +42,7 @@ class ShownLook:
     def may_object(self) -> bool:
         """Whether the user can object. A superseded overturning still counts against its office."""
         is_moot = self.is_superseded and (self.look.verdict == Verdict.UPHELD or self.look.withdrawn_at is not None)
-        waiting = [row.organization_id for row in self.look.objections.all() if row.ended_at is None]
+        waiting = [row.organization_id for row in self.look.objections.all() if row.is_open]
         return self.party_id not in (None, *waiting) and not is_moot
 
 

@@ -8,10 +8,10 @@ from django.db.models import F, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.inspections.findings.actions.objections import OWN_NAMING, list_answerers, needs_colleague
 from taizhang.domain.inspections.models import FindingObjection
 from taizhang.domain.records.false_records import FalseRecord
+from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
 from taizhang.web.additions import Act
 from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
 from taizhang.web.ui.pages import PageRequest
@@ -35,14 +35,14 @@ def describe_objections(request: PageRequest, objections: Sequence[Any]) -> Iter
             who=objection.org_name,
             what=str(finding),
             url=reverse("findings:finding", args=[finding.pk]),
-            text=objection.words,
+            text=objection.text,
             effect=gettext(
                 "Upholding withdraws the finding, and restores duties, points and unpublished scores. "
                 "If only some records are true, clear them on the page of the finding, and maintain the rest."
             ),
             since=objection.since,
             form=AnswerForm(
-                reverse("findings:objection_answer", args=[finding.pk]), answers, max_length=GENERAL_REASON.max_length
+                reverse("findings:objection_answer", args=[finding.pk]), answers, max_length=MAX_OBJECTION_LENGTH
             ),
             author=objection.by_name,
             parts=[

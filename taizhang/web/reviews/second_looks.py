@@ -15,6 +15,7 @@ from taizhang.domain.cases.models import Verdict, VerdictObjection
 from taizhang.domain.cases.second_looks import Cause, find_doubted, is_own, is_sealed
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Act
@@ -132,9 +133,10 @@ def select_objections(decider: Decider) -> QuerySet[Any, Any]:
     """Select the objections to verdicts that wait for an answer."""
     end = end_of_day(decider.on)
     below = Placement.objects.under(decider.path).values("organization")
-    rows = VerdictObjection.objects.filter(Q(ended_at=None) | Q(ended_at__gte=end), at__lt=end, organization__in=below)
+    was_open = AWAITS_ANSWER | Q(answered_at__gte=end) | Q(withdrawn_at__gte=end)
+    rows = VerdictObjection.objects.filter(was_open, at__lt=end, organization__in=below)
     return (
-        rows.exclude(by_person_id=decider.person_id)
+        rows.exclude(by_id=decider.person_id)
         .select_related("second_look__activity", "quarter_look")
         .annotate(since=F("at"))
     )
@@ -152,7 +154,7 @@ def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) 
             who=names[row.organization_id],
             what=look.title,
             url=look.get_absolute_url(),
-            text=row.words,
+            text=row.text,
             effect=restores if look.withdrawn_at else gettext("If the objection is upheld, the verdict is withdrawn."),
             since=row.at,
             form=AnswerForm(reverse("verdict_objection_answer", args=[row.pk]), answers),

@@ -11,7 +11,12 @@ from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.inspections.findings.actions.escalation import deduct_points
 from taizhang.domain.inspections.findings.actions.false_records import clear_false_records, name_false_records
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
-from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection, may_object
+from taizhang.domain.inspections.findings.actions.objections import (
+    answer_finding_objection,
+    may_object,
+    object_to_finding,
+    withdraw_finding_objection,
+)
 from taizhang.domain.inspections.findings.false_records import (
     find_false_record_findings,
     find_nameable_records,
@@ -25,6 +30,7 @@ from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
 from tests.domain.inspections.supervision import by
+from tests.domain.refusals import refused
 from tests.support.factories import inspections
 from tests.support.scenarios.district import actor, gathering
 from tests.support.snapshots import built_once
@@ -136,8 +142,20 @@ def test_an_objection_waits_while_its_finding_names_a_record_and_may_be_repeated
     answer_finding_objection(finding=found.finding, upheld=False, because=WHY, by=june)
     assert not FindingObjection.objects.waiting().exists()
     assert not may_object(found.finding)
+    with refused("findings.state"):
+        withdraw_finding_objection(finding=found.finding, by=june)
     name(found.finding, found.waiting, by=by(town.district_officer, date(2018, 6, 2)))
-    assert may_object(found.finding)
+    again = object_to_finding(finding=found.finding, words="议" * 2000, by=june)
+    assert object_to_finding(finding=found.finding, words="议" * 2000, by=june) == again
+    with refused("findings.own-objection"):
+        answer_finding_objection(finding=found.finding, upheld=True, because=WHY, by=june)
+    for _time in range(2):
+        withdraw_finding_objection(finding=found.finding, by=june)
+
+    last = inspections.finding_objection(found.finding)
+    answer_finding_objection(finding=found.finding, upheld=True, because="实" * 2000, by=june)
+    last = FindingObjection.objects.get(pk=last.pk)
+    assert (last.answer, last.finding.withdrawn_because) == ("实" * 2000, "实" * 199 + "…")
 
 
 def test_a_record_counts_for_an_objection_only_if_it_was_cleared_while_the_objection_waited(town, found):

@@ -90,7 +90,7 @@ def quarter_look(of: Organization | None = None) -> QuarterLook:
 def verdict_objection(to: SecondLook | QuarterLook | None = None) -> VerdictObjection:
     """The objection of the organisation that was judged."""
     to = to or second_look()
-    return to.objections.create(organization_id=to.organization_id, words="会议确已召开", by_name="王书记", at=to.at)
+    return to.objections.create(organization_id=to.organization_id, text="会议确已召开", by_name="王书记", at=to.at)
 
 
 def enter_quarter(of: Organization, days=("03-28",) * 3, issued="01-01", quarter="2018-Q1") -> None:

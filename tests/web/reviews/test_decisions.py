@@ -131,7 +131,7 @@ def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_obje
     street.post(f"{address}/objection/", {"because": "点错了"})
     withdrawal = f"/samples/objections/{VerdictObjection.objects.get().pk}/withdrawal/"
     secretary.post(withdrawal)
-    assert VerdictObjection.objects.get().ended_at is None
+    assert VerdictObjection.objects.get().is_open
     street.post(withdrawal)
     secretary.post(f"{address}/objection/", {"because": WORDS})
     [row] = read_rows(district, "?kind=verdict-objections")

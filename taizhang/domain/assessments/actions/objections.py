@@ -1,6 +1,6 @@
 """Raise, withdraw and answer objections to a preview."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
@@ -21,12 +21,21 @@ from taizhang.domain.assessments.rules import (
     name_assessment,
     require_outsider,
     require_stage,
-    require_text,
 )
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.reviews.objections import AWAITS_ANSWER, ObjectionRules
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+
+RULES = ObjectionRules(
+    empty_code="assessments.text",
+    length_code="assessments.text",
+    answer_code=None,
+    waiting_code="assessments.objected",
+    ended_code="assessments.answered",
+    own_code="assessments.own-objection",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,16 +51,17 @@ class ObjectionEntry:
 @action
 def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor) -> Objection:
     """Object to a preview until the last day of its window, or for as many days to a result that was lowered."""
-    text = require_text(entry.text)
+    text = RULES.clean_text(entry.text)
     assessment = lock_assessment(assessment)
     existing: Objection | None = Objection.objects.filter(pk=entry.id).first()
     if existing is not None and existing.assessment_id == assessment.pk:
-        return require_same(existing, entry)
+        return require_same(existing, replace(entry, text=text))
     if not find_objection_day(assessment, entry.organization.pk, by.on):
         _require_window(assessment, by)
     result = find_standing_result(assessment, entry.organization)
     _require_node(result, entry.node)
-    _refuse_waiting(assessment, entry)
+    if waiting := assessment.objections.filter(AWAITS_ANSWER, organization=entry.organization, node=entry.node).first():
+        RULES.require_repetition(waiting, text, entry.id)
     objection = Objection.objects.create(
         id=entry.id,
         assessment=assessment,
@@ -72,18 +82,14 @@ def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor)
 def withdraw_objection(*, objection: Objection, by: Actor) -> Objection:
     """Take an objection back before it is answered; twice is once."""
     objection = lock_objection(objection)
-    if objection.withdrawn_at is not None:
-        return objection
-    _require_open(objection)
-    if not may_withdraw_objection(objection, Authority(by, Permission.SCORES_OBJECT)):
+    if objection.is_open and not may_withdraw_objection(objection, Authority(by, Permission.SCORES_OBJECT)):
         raise Refused(
             N_("Only the person who raised this objection, or the organisation itself, can withdraw it."),
             N_("It stays open until it is answered."),
             code="assessments.others-objection",
         )
-    objection.withdrawn_at = by.at
-    objection.save(update_fields=["withdrawn_at"])
-    note(_note("assessments.withdraw", objection, by))
+    if RULES.store_withdrawal(objection, by):
+        note(_note("assessments.withdraw", objection, by))
     return objection
 
 
@@ -96,17 +102,12 @@ def may_withdraw_objection(objection: Objection, authority: Authority) -> bool:
 @action
 def answer_objection(*, objection: Objection, upheld: bool, answer: str, by: Actor) -> Objection:
     """Answer an objection in writing; the assessment's next step recalculates what is upheld."""
-    text = require_text(answer)
+    text = RULES.clean_answer(answer)
     objection = lock_objection(objection)
-    _require_open(objection)
+    RULES.require_open(objection)
     require_stage(objection.assessment, UNLOCKED)
     scored = require_impartial(objection, by)
-    objection.upheld = upheld
-    objection.answer = text
-    objection.answered_by_id = by.person_id
-    objection.answered_by_name = by.name
-    objection.answered_at = by.at
-    objection.save(update_fields=["upheld", "answer", "answered_by_id", "answered_by_name", "answered_at"])
+    RULES.store_answer(objection, upheld=upheld, answer=text, by=by)
     notify_answer(objection, scored if upheld else (), by)
     note(_note("assessments.answer", objection, by, upheld=upheld))
     return objection
@@ -137,36 +138,10 @@ def _require_node(result: Result, code: str) -> None:
         )
 
 
-def _refuse_waiting(assessment: Assessment, entry: ObjectionEntry) -> None:
-    """Refuse a second open objection to the same part."""
-    rows = Objection.objects.waiting().filter(assessment=assessment, organization=entry.organization)
-    if rows.filter(node=entry.node).exists():
-        raise Refused(
-            N_("An objection to this part is already waiting for an answer."),
-            N_("To reword it, withdraw it first."),
-            code="assessments.objected",
-        )
-
-
-def _require_open(objection: Objection) -> None:
-    if objection.upheld is not None or objection.withdrawn_at is not None:
-        raise Refused(
-            N_("This objection has already been answered or withdrawn."),
-            N_("Open it again."),
-            code="assessments.answered",
-        )
-
-
 def require_impartial(objection: Objection, by: Actor) -> set[UUID]:
     """Refuse an answer from anyone who scored, objected or belongs to the organisation; return who scored."""
     result = find_standing_result(objection.assessment, objection.organization_id)
-    if by.person_id is not None and by.person_id == objection.by_id:
-        raise Refused(
-            N_("{name} raised this objection, so cannot answer it."),
-            N_("Ask a colleague to answer it."),
-            code="assessments.own-objection",
-            name=by.name,
-        )
+    RULES.require_other_person(objection, by)
     require_outsider([objection.organization_id], by)
     scored = find_scorers(objection, result)
     if by.person_id in scored:

@@ -7,14 +7,22 @@ from taizhang.core.actor import Actor
 from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.cases.actions.quarter_looks import judge_quarter, withdraw_quarter_verdict
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, own_record_error, withdraw_verdict
+from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, withdraw_verdict
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.cases.notifications import notify_answer
 from taizhang.domain.cases.second_looks import MAY_OBJECT
-from taizhang.domain.cases.texts import clean_text
+from taizhang.domain.reviews.objections import AWAITS_ANSWER, ObjectionRules
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
+RULES = ObjectionRules(
+    empty_code="cases.empty",
+    length_code="cases.too-long",
+    answer_code=None,
+    waiting_code="second-looks.objected",
+    ended_code="second-looks.objection-ended",
+    own_code="second-looks.own",
+)
 Look = SecondLook | QuarterLook
 
 
@@ -31,15 +39,12 @@ def object_to_verdict(*, look: Look, words: str, id: UUID | None = None, by: Act
     party = find_party(look, Authority(by, MAY_OBJECT))
     if party is None:
         raise _not_party_error()
-    if look.objections.filter(organization=party, ended_at=None).exists():
-        raise Refused(
-            N_("Your organisation's objection to this verdict is still waiting for an answer."),
-            N_("Wait for the answer, or call the office above."),
-            code="second-looks.objected",
-        )
-    words = clean_text(words, N_("Reason"), SECOND_LOOK_REASON.max_length)
+    words = RULES.clean_text(words)
+    if waiting := look.objections.filter(AWAITS_ANSWER, organization=party).first():
+        RULES.require_repetition(waiting, words, id)
+        return waiting
     objection = look.objections.create(
-        id=id or uuid7(), organization_id=party, words=words, by_person_id=by.person_id, by_name=by.name, at=by.at
+        id=id or uuid7(), organization_id=party, text=words, by_id=by.person_id, by_name=by.name, at=by.at
     )
     _note("samples.object", look, words, by)
     return objection
@@ -48,12 +53,12 @@ def object_to_verdict(*, look: Look, words: str, id: UUID | None = None, by: Act
 @action
 def answer_verdict_objection(*, objection: VerdictObjection, upheld: bool, words: str, by: Actor) -> None:
     """Answer an objection. Upholding it withdraws the verdict, or gives a withdrawn verdict again."""
-    if by.person_id and by.person_id == objection.by_person_id:
-        raise own_record_error()
-    words = clean_text(words, N_("Answer"), SECOND_LOOK_REASON.max_length)
-    _end(objection, upheld, words, by)
+    RULES.require_other_person(objection, by)
+    words = RULES.clean_answer(words)
+    _lock_objection(objection)
+    RULES.store_answer(objection, upheld=upheld, answer=words, by=by)
     if upheld and objection.look.withdrawn_at:
-        _restore(objection.look, words, by)
+        _restore(objection.look, SECOND_LOOK_REASON.abridge(words), by)
     elif upheld:
         withdraw_look(objection.look, by)
     notify_answer(objection, by)
@@ -62,11 +67,12 @@ def answer_verdict_objection(*, objection: VerdictObjection, upheld: bool, words
 
 @action
 def withdraw_verdict_objection(*, objection: VerdictObjection, by: Actor) -> None:
-    """Withdraw the objection of one's own organisation before it is answered."""
+    """Withdraw the objection of one's own organisation before it is answered; twice is once."""
     if not Authority(by, MAY_OBJECT).speaks_for(objection.organization_id):
         raise _not_party_error()
-    _end(objection, None, "", by)
-    _note("samples.withdraw-objection", objection.look, "", by)
+    _lock_objection(objection)
+    if RULES.store_withdrawal(objection, by):
+        _note("samples.withdraw-objection", objection.look, "", by)
 
 
 def withdraw_look(look: Look, by: Actor) -> Look:
@@ -84,15 +90,8 @@ def _restore(look: Look, reason: str, by: Actor) -> None:
         judge_quarter(organization_id=look.organization_id, quarter=look.quarter, verdict=verdict, reason=reason, by=by)
 
 
-def _end(objection: VerdictObjection, upheld: bool | None, answer: str, by: Actor) -> None:
-    waiting = VerdictObjection.objects.filter(pk=objection.pk, ended_at=None)
-    if not waiting.update(ended_at=by.at, ended_by_name=by.name, upheld=upheld, answer=answer):
-        raise Refused(
-            N_("This objection is no longer waiting for an answer."),
-            N_("Open the page again."),
-            code="second-looks.objection-ended",
-        )
-    objection.refresh_from_db()
+def _lock_objection(objection: VerdictObjection) -> None:
+    objection.refresh_from_db(from_queryset=VerdictObjection.objects.select_for_update(no_key=True))
 
 
 def _note(verb: str, look: Look, words: str, by: Actor) -> None:

@@ -22,6 +22,7 @@ from taizhang.domain.records.actions.points import follow_outcomes
 from taizhang.domain.records.actions.reviews import recall_record, send_back_record, undo_approvals
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move, State
@@ -105,14 +106,14 @@ def require_standing(look: SecondLook | QuarterLook) -> None:
 
 def announce_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
     """Tell of a verdict or its withdrawal, and settle the objections to what stood before; part of an action."""
-    waiting = VerdictObjection.objects.filter(ended_at=None)
+    waiting = VerdictObjection.objects.filter(AWAITS_ANSWER)
     if isinstance(look, SecondLook):
         waiting = waiting.filter(second_look__activity=look.activity_id, second_look__round=look.round)
     else:
         waiting = waiting.filter(quarter_look__organization=look.organization_id, quarter_look__first_on=look.first_on)
     for objection in waiting:
         is_upheld = objection.look.verdict == look.verdict
-        waiting.filter(pk=objection.pk).update(ended_at=by.at, ended_by_name=by.name, upheld=is_upheld)
+        waiting.filter(pk=objection.pk).update(answered_at=by.at, answered_by_name=by.name, upheld=is_upheld)
     notify_verdict(look, by)
 
 

@@ -37,6 +37,7 @@ from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.reviews.models import Step, Submission
+from taizhang.domain.reviews.objections import AWAITS_ANSWER, IS_ANSWERED_BY_ANOTHER, BaseObjection
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import Move, State
 
@@ -333,29 +334,21 @@ class FindingObjectionQuerySet(PlacedQuerySet["FindingObjection"]):
     def waiting(self) -> Self:
         """Filter those that are neither answered nor withdrawn, and whose finding still names a record."""
         named = FalseRecord.objects.standing().values("finding_id")
-        return self.filter(answered_at=None, withdrawn_at=None, finding__in=named)
+        return self.filter(AWAITS_ANSWER, finding__in=named)
 
 
-class FindingObjection(BaseModel):
+class FindingObjection(BaseObjection):
     """An organisation denies that its records are false. The district's office answers."""
 
     finding = models.ForeignKey(Finding, models.PROTECT, related_name="objections")
-    words = models.CharField(max_length=1000)
-    at = models.DateTimeField()
-    by_name = models.CharField(max_length=120)
-    withdrawn_at = models.DateTimeField(null=True)
-    upheld = models.BooleanField(null=True)
-    answer = models.CharField(max_length=200, blank=True)
-    answered_at = models.DateTimeField(null=True)
-    answered_by_name = models.CharField(max_length=120, blank=True)
 
     objects = FindingObjectionQuerySet.as_manager()
 
     class Meta:
         ordering = ("at", "id")
-
-    def __str__(self) -> str:
-        return self.words
+        constraints = [
+            models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="another_answers_an_objection_to_a_finding")
+        ]
 
     def count_cleared(self) -> int:
         """Count the records that were cleared while it waited. With any, a maintained finding upholds it in part."""

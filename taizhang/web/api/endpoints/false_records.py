@@ -1,6 +1,7 @@
 """False records: named by a finding, objected to, and considered for the veto."""
 
 from functools import partial
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import Field
@@ -13,11 +14,12 @@ from taizhang.domain.inspections.findings.actions.objections import (
     object_to_finding,
     withdraw_finding_objection,
 )
+from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
 from taizhang.kernel.period_words import read_period
 from taizhang.web.api.endpoint import post
-from taizhang.web.api.endpoints.findings import Finding, Records, Words, change_finding
+from taizhang.web.api.endpoints.findings import Finding, Records, change_finding
 from taizhang.web.api.responses import Created
-from taizhang.web.api.schemas import Because, Sent, Word
+from taizhang.web.api.schemas import Because, Limit, Prose, Sent, Word
 from taizhang.web.inspections.findings.lookups import (
     RAISE,
     RECTIFY,
@@ -43,12 +45,13 @@ class ClearedRecordsSent(Because):
 class FindingObjectionSent(Sent):
     """Which records are true, and what shows it."""
 
-    words: Words
+    words: Annotated[Prose, Limit(MAX_OBJECTION_LENGTH)]
 
 
-class FindingAnswerSent(Because):
-    """Whether the objection is upheld, and the reason in at most 200 characters."""
+class FindingAnswerSent(Sent):
+    """Whether the objection is upheld, and why."""
 
+    because: Annotated[Prose, Field(min_length=1), Limit(MAX_OBJECTION_LENGTH)]
     upheld: bool = Field(strict=True)
 
 

@@ -187,7 +187,7 @@ def finding(request: PageRequest, key: UUID) -> Finding:
             for entry in PointEntry.objects.standing().filter(source_id=row.pk)
         ],
         records=[named.activity_id for named in find_named(row)] if row.records_named_at else None,
-        objections=list(row.objections.filter(withdrawn_at=None)) if row.records_named_at else [],
+        objections=_list_objections(row) if row.records_named_at else [],
     )
 
 
@@ -475,3 +475,10 @@ def _decide(request: PageRequest, key: UUID, body: Sent, act: Callable[..., Any]
     found = find_office_finding(request, key)
     data = body.model_dump(exclude={"id"})
     return change_finding(request, found, body, lambda: act(finding=found, **data, by=request.by))
+
+
+def _list_objections(finding: Any) -> list[FindingObjectionLine]:
+    return [
+        FindingObjectionLine(at=objection.at, words=objection.text, upheld=objection.upheld, answer=objection.answer)
+        for objection in finding.objections.filter(withdrawn_at=None)
+    ]

@@ -12,7 +12,7 @@ from taizhang.core.actions import attempt
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.excuses import answer_and_excuse, excuse_lateness
 from taizhang.domain.assessments.remedies import find_excusable, list_effects
-from taizhang.domain.assessments.rules import LONGEST_TEXT
+from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import act_once
 from taizhang.web.api.responses import Created, Page, paginate
@@ -73,7 +73,7 @@ class ObjectionAnswerSent(ExcusesSent):
 
     duties: list[UUID] = Field([], max_length=1000)
     upheld: bool
-    answer: str = Field(max_length=LONGEST_TEXT)
+    answer: str = Field(max_length=MAX_OBJECTION_LENGTH)
 
 
 @get("objections", "objections", VIEW, Page[ScoreObjectionLine])
@@ -142,6 +142,6 @@ def _describe(objection: Any) -> ScoreObjectionLine:
         period=objection.assessment.period,
         text=objection.text,
         at=objection.at,
-        state=labels.answered(objection),
+        state=objection.state,
         answer=objection.answer,
     )

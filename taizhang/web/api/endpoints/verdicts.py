@@ -16,6 +16,7 @@ from taizhang.domain.cases.actions.quarter_looks import judge_quarter, withdraw_
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
@@ -61,12 +62,13 @@ class VerdictObjectionLine(Schema):
 class VerdictReasonSent(Sent):
     """The reason for an objection."""
 
-    because: str = Field(max_length=SECOND_LOOK_REASON.max_length)
+    because: str = Field(max_length=MAX_OBJECTION_LENGTH)
 
 
-class QuarterVerdictSent(VerdictReasonSent):
+class QuarterVerdictSent(Sent):
     """A verdict on a quarter; "upheld" says that its entries were verified."""
 
+    because: str = Field(max_length=SECOND_LOOK_REASON.max_length)
     period: str = Field(description="Such as 2026-Q4")
     verdict: Literal["upheld", "overturned"]
 
@@ -155,8 +157,8 @@ def _describe_objection(objection: Any) -> VerdictObjectionLine:
         id=objection.pk,
         verdict_id=objection.second_look_id or objection.quarter_look_id,
         organization=objection.organization.code,
-        because=objection.words,
-        ended_at=objection.ended_at,
+        because=objection.text,
+        ended_at=objection.answered_at or objection.withdrawn_at,
         upheld=objection.upheld,
         answer=objection.answer,
     )

@@ -124,7 +124,7 @@ def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw an objection."""
     objection = find_objection(request, key)
     objections.withdraw_verdict_objection(objection=objection, by=request.by)
-    show_message(request, gettext(objection.label))
+    show_message(request, gettext("The objection has been withdrawn."))
     return see_other(objection.look.get_absolute_url())
 
 

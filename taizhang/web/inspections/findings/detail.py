@@ -219,7 +219,7 @@ def _list_false_records(finding: Finding) -> Iterator[Event]:
 
 def _list_objections(finding: Finding) -> Iterator[Event]:
     for objection in finding.objections.filter(withdrawn_at=None):
-        yield Event(objection.at, objection.by_name, gettext("objected to a finding"), objection.words)
+        yield Event(objection.at, objection.by_name, gettext("objected to a finding"), objection.text)
         if objection.answered_at:
             what = gettext("Uphold the objection") if objection.upheld else gettext("Maintain the finding")
             if not objection.upheld and objection.count_cleared():

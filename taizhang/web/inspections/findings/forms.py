@@ -26,12 +26,13 @@ class ReasonForm(forms.Form):
     because = build_input_field(GENERAL_REASON)
 
 
-class ObjectionAnswerForm(ReasonForm):
+class ObjectionAnswerForm(forms.Form):
     """Whether an objection is upheld, and why."""
 
     verdict = forms.ChoiceField(
         label=_("Answer"), choices=[("uphold", _("Uphold the objection")), ("maintain", _("Maintain the finding"))]
     )
+    because = forms.CharField(label=_("Reason"))
 
 
 class WordsForm(forms.Form):

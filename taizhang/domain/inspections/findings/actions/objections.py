@@ -6,12 +6,10 @@ from uuid import UUID
 
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
-from taizhang.core.reasons import require_reason
-from taizhang.core.repetition import require_same
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
 from taizhang.domain.inspections.findings.false_records import find_named
 from taizhang.domain.inspections.findings.models import STANDING_STATES
@@ -22,10 +20,18 @@ from taizhang.domain.inspections.findings.responsible_office import (
 )
 from taizhang.domain.inspections.findings.withdrawal import ANSWER_VERB
 from taizhang.domain.inspections.models import Finding, FindingObjection
-from taizhang.domain.inspections.texts import MAX_TEXT_LENGTH
 from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.reviews.objections import ObjectionRules
 from taizhang.kernel.errors import N_, Refused
 
+RULES = ObjectionRules(
+    empty_code="cases.empty",
+    length_code="cases.too-long",
+    answer_code="orgs.reason",
+    waiting_code="entries.saved-already",
+    ended_code="findings.state",
+    own_code="findings.own-objection",
+)
 OWN_NAMING = N_("You named these records as false, so a colleague must answer the objection.")
 
 
@@ -49,9 +55,10 @@ def needs_colleague(person_id: UUID | None, namers: Collection[UUID | None], ans
 def object_to_finding(*, finding: Finding, words: str, by: Actor) -> FindingObjection:
     """Deny that the named records are false. They stay so until the objection is upheld."""
     finding = lock_finding(finding, *STANDING_STATES)
-    words = clean_text(words, N_("Reason"), MAX_TEXT_LENGTH)
+    words = RULES.clean_text(words)
     if waiting := finding.objections.waiting().first():
-        return require_same(waiting, {"words": words})
+        RULES.require_repetition(waiting, words)
+        return waiting
     if not may_object(finding):
         raise Refused(
             N_("This finding names no record, or an objection to it has been decided."),
@@ -59,38 +66,39 @@ def object_to_finding(*, finding: Finding, words: str, by: Actor) -> FindingObje
             code="findings.no-objection",
         )
     note(build_finding_note("findings.object", finding, by, words=words))
-    return FindingObjection.objects.create(finding=finding, words=words, at=by.at, by_name=by.name)
+    return FindingObjection.objects.create(finding=finding, text=words, at=by.at, by_id=by.person_id, by_name=by.name)
 
 
 @action
 def withdraw_finding_objection(*, finding: Finding, by: Actor) -> None:
-    """Withdraw the objection that waits, if there is one."""
+    """Withdraw the latest objection before it is answered; twice is once."""
     finding = lock_finding(finding, *STANDING_STATES)
-    if finding.objections.waiting().update(withdrawn_at=by.at):
+    objection = finding.objections.last()
+    if objection and RULES.store_withdrawal(objection, by):
         note(build_finding_note("findings.withdraw-objection", finding, by))
 
 
 @action
 def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by: Actor) -> None:
     """Decide the objection that waits. Upholding it withdraws the finding."""
-    because = require_reason(because)
+    because = RULES.clean_answer(because)
     finding = lock_finding(finding, *STANDING_STATES)
     Authority(by, Permission.FINDINGS_RAISE).require(finding.organization_id)
     objection = finding.objections.waiting().first()
-    namers = set(find_named(finding).values_list("by_id", flat=True))
-    if objection and needs_colleague(by.person_id, namers, list_answerers(by.on)):
-        raise Refused(OWN_NAMING, N_("Ask a colleague to answer it."), code="findings.own-naming")
-    answer = {"upheld": upheld, "answer": because, "answered_at": by.at, "answered_by_name": by.name}
-    if not finding.objections.waiting().update(**answer):
+    if objection is None:
         raise Refused(
             N_("No objection to this finding is waiting."),
             N_("Open it again. Someone else may have dealt with it."),
             code="findings.state",
         )
+    namers = set(find_named(finding).values_list("by_id", flat=True))
+    if needs_colleague(by.person_id, namers, list_answerers(by.on)):
+        raise Refused(OWN_NAMING, N_("Ask a colleague to answer it."), code="findings.own-naming")
+    RULES.store_answer(objection, upheld=upheld, answer=because, by=by)
     note(build_finding_note(ANSWER_VERB, finding, by, upheld=upheld, because=because))
     if upheld:
-        withdraw_finding(finding=finding, because=because, by=by)
-    elif objection and (count := objection.count_cleared()):
+        withdraw_finding(finding=finding, because=GENERAL_REASON.abridge(because), by=by)
+    elif count := objection.count_cleared():
         notify_organization(finding, Kind.FINDING_REDUCED, by, count=count, because=because)
     else:
         notify_organization(finding, Kind.FINDING_MAINTAINED, by, because=because)

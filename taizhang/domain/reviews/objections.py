@@ -1,0 +1,163 @@
+"""The columns and rules that the objections to scores, to verdicts and to findings share."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+from uuid import UUID
+
+from django.db import models
+from django.db.models import F, Q
+
+from taizhang.core.actor import Actor
+from taizhang.core.models import BaseModel
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import mask_numbers
+
+MAX_OBJECTION_LENGTH = 2000  # of an objection, and of its answer
+AWAITS_ANSWER = Q(upheld__isnull=True, withdrawn_at__isnull=True)
+IS_ANSWERED_BY_ANOTHER = Q(answered_by_id__isnull=True) | Q(by_id__isnull=True) | ~Q(answered_by_id=F("by_id"))
+
+
+class ObjectionState(StrEnum):
+    """How far an objection has come. The API gives these values."""
+
+    WAITS = "waits"
+    UPHELD = "upheld"
+    REJECTED = "rejected"
+    WITHDRAWN = "withdrawn"
+
+
+STATE_LABELS: Mapping[ObjectionState, str] = {
+    ObjectionState.WAITS: N_("Waiting for an answer"),
+    ObjectionState.UPHELD: N_("Objection upheld"),
+    ObjectionState.REJECTED: N_("Objection dismissed"),
+    ObjectionState.WITHDRAWN: N_("Withdrawn"),
+}
+
+
+class BaseObjection(BaseModel):
+    """An organisation's objection to a decision, with its answer. A subclass adds what is objected to."""
+
+    text = models.CharField(max_length=MAX_OBJECTION_LENGTH)
+    by_id = models.UUIDField(null=True)  # Objections to findings have none in stored formats up to 22.
+    by_name = models.CharField(max_length=120)
+    at = models.DateTimeField()
+    upheld = models.BooleanField(null=True)  # none until answered
+    answer = models.CharField(max_length=MAX_OBJECTION_LENGTH, blank=True)
+    answered_by_id = models.UUIDField(null=True)
+    answered_by_name = models.CharField(max_length=120, blank=True)
+    answered_at = models.DateTimeField(null=True)
+    withdrawn_at = models.DateTimeField(null=True)
+
+    class Meta:
+        abstract = True
+
+    def __str__(self) -> str:
+        return self.text[:40]
+
+    @property
+    def state(self) -> ObjectionState:
+        """Whether it waits, was withdrawn, or how it was answered."""
+        if self.withdrawn_at is not None:
+            return ObjectionState.WITHDRAWN
+        if self.upheld is None:
+            return ObjectionState.WAITS
+        return ObjectionState.UPHELD if self.upheld else ObjectionState.REJECTED
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it is neither answered nor withdrawn."""
+        return self.state == ObjectionState.WAITS
+
+    @property
+    def label(self) -> str:
+        """Its state in words, not yet translated."""
+        return STATE_LABELS[self.state]
+
+    def is_raised_by(self, person_id: UUID | None) -> bool:
+        """Check whether a person is known to be its author."""
+        return person_id is not None and person_id == self.by_id
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectionRules:
+    """The checks of every objection, with the codes by which programs know the refusals of one kind.
+
+    An action calls them after it has locked the objection, or what it is about.
+    """
+
+    empty_code: str
+    length_code: str
+    answer_code: str | None  # if an empty or long answer has a code of its own
+    waiting_code: str
+    ended_code: str
+    own_code: str
+
+    def clean_text(self, text: str) -> str:
+        """Return the text of an objection as it is stored; refuse one that is missing or too long."""
+        return self._clean(text, None)
+
+    def clean_answer(self, answer: str) -> str:
+        """Return an answer as it is stored; refuse one that is missing or too long."""
+        return self._clean(answer, self.answer_code)
+
+    def require_repetition(self, waiting: BaseObjection, text: str, id: UUID | None = None) -> None:
+        """Refuse an objection while another waits, unless it is that one sent again."""
+        if text.split() != waiting.text.split() or id not in (None, waiting.pk):
+            raise Refused(
+                N_("An objection to this is already waiting for an answer."),
+                N_("To reword it, withdraw it first."),
+                code=self.waiting_code,
+            )
+
+    def require_open(self, objection: BaseObjection) -> None:
+        """Refuse an objection that has been answered or withdrawn."""
+        if not objection.is_open:
+            raise Refused(
+                N_("This objection has already been answered or withdrawn."),
+                N_("Open it again."),
+                code=self.ended_code,
+            )
+
+    def require_other_person(self, objection: BaseObjection, by: Actor) -> None:
+        """Refuse the author of an objection."""
+        if objection.is_raised_by(by.person_id):
+            raise Refused(
+                N_("{name} raised this objection, so cannot answer it."),
+                N_("Ask a colleague to answer it."),
+                code=self.own_code,
+                name=by.name,
+            )
+
+    def store_answer(self, objection: BaseObjection, *, upheld: bool, answer: str, by: Actor) -> None:
+        """Store a cleaned answer to an open objection of somebody else."""
+        self.require_other_person(objection, by)
+        self.require_open(objection)
+        objection.upheld = upheld
+        objection.answer = answer
+        objection.answered_by_id = by.person_id
+        objection.answered_by_name = by.name
+        objection.answered_at = by.at
+        objection.save(update_fields=["upheld", "answer", "answered_by_id", "answered_by_name", "answered_at"])
+
+    def store_withdrawal(self, objection: BaseObjection, by: Actor) -> bool:
+        """Withdraw an objection that is not answered, and return whether it had not been withdrawn before."""
+        if objection.withdrawn_at is not None:
+            return False
+        self.require_open(objection)
+        objection.withdrawn_at = by.at
+        objection.save(update_fields=["withdrawn_at"])
+        return True
+
+    def _clean(self, text: str, code: str | None) -> str:
+        text = mask_numbers(strip_hidden_characters(text).replace("\r\n", "\n").strip())
+        if not text or len(text) > MAX_OBJECTION_LENGTH:
+            raise Refused(
+                N_("Enter between 1 and {most} characters. You have entered {count}."),
+                N_("Explain in a few sentences."),
+                code=code or (self.length_code if text else self.empty_code),
+                most=MAX_OBJECTION_LENGTH,
+                count=len(text),
+            )
+        return text
