@@ -33,7 +33,7 @@ PAGES = {
         "/points/",
         "/calendar/",
     ),
-    Role.OFFICE: ("/", "/reviews/", "/ledger/", "/ledger/?view=records", "/wall/"),
+    Role.OFFICE: ("/", "/inbox/", "/ledger/", "/ledger/?view=records", "/wall/"),
 }
 FEWEST_USERS = 10  # of one role and depth in the tree; for fewer, the work does not pay
 LONGEST = 10  # seconds for which the first visitors share the worker with it

@@ -30,6 +30,8 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
+from taizhang.web.decisions import Act as Act  # exported to the sources
+from taizhang.web.decisions import Decision
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.discovery import load_extensions
 from taizhang.web.ui.pages import PageRequest, identify_reader
@@ -46,16 +48,9 @@ class Section(Enum):
 
     ALERT = auto()  # the to-do list, directly after today's lines
     WAITING = auto()  # the to-do list
-    NEWS = auto()  # folded below the list, because it only informs or invites
+    OTHERS = auto()  # what the reader waits for, because only others can finish it; it is never counted
+    NEWS = auto()  # among the messages, because it only informs or invites
     SHORTCUT = auto()  # a link below the list
-
-
-@dataclass(frozen=True, slots=True)
-class Act:
-    """A button."""
-
-    label: str
-    url: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +74,16 @@ class ToDo:
     meets: tuple[str, ...] = ()  # requirements for whose duties of its day, or of today, it stands in the list
     affects_light: bool = False
     is_draft: bool = False  # the reader has begun it and not yet sent it
-    decisions: int = 0  # how many of the reader's decisions it stands for; the page of reviews lists such lines
+    decisions: int = 0  # how many matters `split` lists or `decide` settles, if they are several
+    kind: str = ""  # the code of its `DecisionKind`
+    # A cached line may outlast its request, so these two get that of the to-do page (`decisions.py`).
+    decide: Callable[[PageRequest], Decision | None] | None = field(default=None, compare=False, repr=False)
+    split: Callable[[PageRequest, slice], list["ToDo"]] | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def count(self) -> int:
+        """What it adds to the badge: the number of matters that the to-do page shows for it."""
+        return max(self.decisions, 1) if self.split or self.decide else 1
 
     def is_current(self, on: date) -> bool:
         """Check whether it belongs on the to-do list: work that is overdue, begun, or due within two weeks.
@@ -87,7 +91,7 @@ class ToDo:
         Work without a day has been begun, by the reader or by somebody who now waits for them. What the light
         counts is always on the list, even if it is planned for a later day.
         """
-        if self.section is Section.NEWS:
+        if self.section in (Section.OTHERS, Section.NEWS):
             return False
         return self.is_draft or self.affects_light or self.is_pressing(on) or (self.due_on or on) <= on + HORIZON
 
@@ -97,7 +101,7 @@ class ToDo:
 
     def is_pressing(self, on: date) -> bool:
         """Check whether it cannot wait: its day has come, or somebody is held up."""
-        if self.section is Section.NEWS:
+        if self.section in (Section.OTHERS, Section.NEWS):
             return False
         return self.urgent or self.section is Section.ALERT or (self.due_on or date.max) <= on
 

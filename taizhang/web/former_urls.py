@@ -1,12 +1,27 @@
 """The addresses of pages that no longer exist, each with the page that shows its content."""
 
+from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect
+from django.urls import path
+
 from taizhang.web.ui.former_addresses import moved
+
+
+def _redirect_reviews(request: HttpRequest) -> HttpResponse:
+    """Lead a kind of decision to the to-do page, and conditions on records to their list."""
+    query = request.GET.copy()
+    is_of_records = bool(query) and query.get("kind", "") in ("", "records")
+    if is_of_records:
+        query.pop("kind", None)
+    address = "/inbox/records/" if is_of_records else "/inbox/"
+    return HttpResponsePermanentRedirect(f"{address}?{query.urlencode()}" if query else address)
+
 
 urlpatterns = [
     # The overview and the wall screen
     moved("figures/", "/overview/?view=figures"),
     # The home page and the inbox
     moved("notices/", "/inbox/?view=messages"),
+    path("reviews/", _redirect_reviews),
     moved("circulars/", "/assignments/?view=circulars"),
     # The ledger and statistics
     moved("ledger/table/", "/ledger/?view=grid"),

@@ -4,8 +4,8 @@ from django.urls import URLPattern, URLResolver, include, path
 
 # Django tries the patterns in turn, so those of every day come first.
 DAILY = (
-    "home", "records", "reviews", "duties.ledger", "duties", "orgs.people", "records.calendar", "points", "notices",
-    "wall", "figures", "programme",
+    "home", "inbox", "records", "reviews", "duties.ledger", "duties", "orgs.people", "records.calendar", "points",
+    "notices", "wall", "figures", "programme",
 )  # fmt: skip
 OTHERS = (
     "access", "api", "archives", "ballots", "burden", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",

@@ -29,7 +29,7 @@ STEPS = (
         Role.OFFICE,
         _("The street approves it"),
         _("The list is filtered for the secretary's branch. Open its record, read it and approve it."),
-        "/reviews/?q={branch}",
+        "/inbox/records/?q={branch}",
     ),
     Step(
         Role.SECRETARY,

@@ -45,7 +45,7 @@ def _describe_requests(duties: list[Counted]) -> Iterator[ToDo]:
     if duties:
         what = gettext("Waivers that await confirmation: {count}").format(count=format_number(len(duties)))
         note = gettext("These duties count as missed unless their waivers are confirmed before publication.")
-        yield ToDo(what, note, reverse("reviews:queue", query={"kind": "waivers"}), "inspect")
+        yield ToDo(what, note, reverse("inbox", query={"kind": "waivers"}), "inspect")
 
 
 def _describe_waivers(assessed: AssessedPeriod, duties: list[WaivedDuty]) -> Iterator[ToDo]:

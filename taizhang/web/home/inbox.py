@@ -9,7 +9,6 @@ from django.http import HttpResponse
 from django.utils.translation import pgettext
 
 from taizhang.core.cache import is_caching
-from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import FACTS, Section, ToDo, home_page, read_lines
 from taizhang.web.home.administrator import describe_tasks
 from taizhang.web.home.duty_lines import add_duties
@@ -18,7 +17,7 @@ from taizhang.web.ui.badge import read_list_state, remember_badge
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
-LISTED = (Section.ALERT, Section.WAITING, Section.NEWS)
+LISTED = (Section.ALERT, Section.WAITING, Section.OTHERS, Section.NEWS)
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,17 +29,23 @@ class Inbox:
     news: list[ToDo]
     of_desks: dict[str, list[ToDo]]
     state: str = ""  # in which it was read, if the badge may remember its length
-    decisions: int = 0  # that the page of reviews holds
+    others: Sequence[ToDo] = ()
+    desks: Sequence[Desk] = ()
+
+    @property
+    def count(self) -> int:
+        """The number of matters on the list, which the badge, the home page and the to-do page all show."""
+        return sum(line.count for line in self.lines)
 
     @property
     def context(self) -> dict[str, object]:
         """The three lists and that count, under the names that the templates use."""
-        return {"to_do": self.lines, "later": self.later, "news": self.news, "decision_count": self.decisions}
+        return {"to_do": self.lines, "later": self.later, "news": self.news, "to_do_count": self.count}
 
     def update_badge(self, response: HttpResponse) -> HttpResponse:
         """Let the response tell the badge of later pages how long the list is."""
         if self.state:
-            remember_badge(response, len(self.lines), self.decisions, self.state)
+            remember_badge(response, self.count, self.state)
         return response
 
     def select(self, desk: Desk, section: Section) -> list[ToDo]:
@@ -61,11 +66,12 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     current = [line for line in lines if line.is_current(request.on)]
     if any(desk.view is View.OWN for desk in desks):
         current = put_overdue_first(current, request.on)
+    else:
+        current.sort(key=lambda line: not line.is_late(request.on))
     news = [line for line in lines if line.section is Section.NEWS]
-    later = [line for line in lines if line.section is not Section.NEWS and not line.is_current(request.on)]
-    offices = (desk for desk in desks if desk.may(Permission.RECORDS_REVIEW))
-    decisions = sum(line.decisions for desk in offices for line in of_desks[desk.code])
-    return Inbox(current, later, news, of_desks, state, decisions)
+    others = [line for line in lines if line.section is Section.OTHERS]
+    later = [line for line in lines if line.section is Section.WAITING and not line.is_current(request.on)]
+    return Inbox(current, later, news, of_desks, state, others, desks)
 
 
 def drop_repeated(lines: Iterable[ToDo]) -> Iterator[ToDo]:
@@ -111,11 +117,11 @@ def _read(request: PageRequest, desk: Desk) -> list[ToDo]:
 
 def _merge(desks: Sequence[Desk], of_desks: dict[str, list[ToDo]]) -> Iterable[ToDo]:
     """Join the lists of several desks. A line names its own; what is addressed to the person comes from each."""
-    merged: dict[tuple[str, str], ToDo] = {}
+    merged: dict[tuple[str, str, str], ToDo] = {}
     for desk in desks:
         for line in of_desks[desk.code]:
             if line.section in LISTED:
-                key = line.what, line.url
+                key = line.what, line.url, desk.code if line.split else ""
                 merged[key] = line if len(desks) == 1 or key in merged else name_desk(line, desk)
     return merged.values()
 

@@ -149,7 +149,7 @@ STEPS = (
         _("First approval"),
         _("The office above reviews and approves the record. This list is then no longer shown."),
         Permission.RECORDS_REVIEW,
-        "/reviews/",
+        "/inbox/",
     ),
 )
 

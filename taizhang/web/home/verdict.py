@@ -33,6 +33,11 @@ class Verdict:
     light: Light | None = None
     to_green: int = 0
 
+    @property
+    def count(self) -> int:
+        """The number of matters that the lines stand for."""
+        return sum(line.count for line in self.lines)
+
 
 def read_verdict(request: PageRequest, desk: Desk, inbox: Inbox) -> Verdict:
     """Judge the to-do list of a reader. If they have several posts, the lines of this desk come first."""

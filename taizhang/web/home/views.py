@@ -1,12 +1,11 @@
-"""Show the home page of the chosen post, and the inbox."""
+"""Show the home page of the chosen post."""
 
 from collections.abc import Callable
 
-from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.http import HttpResponse, HttpResponseRedirect
 
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.duties.months import is_choice_due
-from taizhang.domain.notices.queries import count_unread
 from taizhang.web.additions import Section, read_lines
 from taizhang.web.help.views import get_offered_tour
 from taizhang.web.home.administrator import build_admin_home
@@ -18,7 +17,6 @@ from taizhang.web.home.offices import build_district_home, build_office_home
 from taizhang.web.home.organization import build_organization_home
 from taizhang.web.home.sources.visits import list_visits
 from taizhang.web.indicators.insights import is_only_part_asked
-from taizhang.web.notices.views.notices import list_latest_messages
 from taizhang.web.programme.views import render_overview
 from taizhang.web.ui import desk
 from taizhang.web.ui.desk import Desk, View
@@ -81,23 +79,6 @@ def _build_home(request: PageRequest, current_desk: Desk, build: Callable[[PageR
             "is_choice_due": is_due,
             **build(request, current_desk),
         }
-
-
-@page(signed_in=True)
-def inbox(request: PageRequest) -> HttpResponseBase:
-    """Show the whole to-do list beside the latest messages, or give the badge only the list's length."""
-    desks = desk.desks(request)
-    waiting = read_inbox(request, desks)
-    if "badge" in request.GET:
-        headers = {"X-Decisions": waiting.decisions}
-        return waiting.update_badge(HttpResponse(str(len(waiting.lines)), content_type="text/plain", headers=headers))
-    listed = {line.url for line in (*waiting.lines, *waiting.later, *waiting.news)}
-    context = {
-        "later": list_later_work(request, desks, waiting),
-        "latest": list_latest_messages(request, listed),
-        "unread": count_unread(request.account.person_id),
-    }
-    return waiting.update_badge(render_page(request, "home/inbox.html", waiting.context | context))
 
 
 @page(Permission.VISITS_VIEW)

@@ -84,7 +84,7 @@ def count_reviews(circle: DigestReaders) -> Iterator[tuple[UUID, DigestLine]]:
             N_("{organization}: records waiting for review: {count}; longest wait in days: {days}"), values
         )
         for person in people[key]:
-            yield person, DigestLine(line.sentence, values, "/reviews/")
+            yield person, DigestLine(line.sentence, values, "/inbox/")
 
 
 def find_missing_reports(circle: DigestReaders) -> Iterator[tuple[UUID, DigestLine]]:

@@ -92,4 +92,4 @@ def offer_review(request: PageRequest, place: Any) -> list[Act]:
         return []
     label = ngettext("Review its %(count)s record", "Review its %(count)s records", place.to_review)
     query = urlencode({"organization": place.organization.code})
-    return [Act(label % {"count": place.to_review}, f"/reviews/?{query}&everyone=1")]
+    return [Act(label % {"count": place.to_review}, f"/inbox/records/?{query}&everyone=1")]

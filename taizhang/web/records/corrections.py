@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
+from taizhang.core.reasons import CORRECTION_ANSWER
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.past_scopes import covered
@@ -27,7 +28,7 @@ from taizhang.domain.records.doubts import STORED_CLAUSES, describe_doubts
 from taizhang.domain.records.models import Activity, Presence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import Act
+from taizhang.web.decisions import Act, Answer, AnswerForm, Decision, Part
 from taizhang.web.records import labels
 from taizhang.web.records.changes import (
     RECORD_FIELD_LABELS,
@@ -59,21 +60,25 @@ class DifferenceDetail:
     doubt: str  # that the reviewer has to answer
     strangers: str  # the kinds that cannot be combined
 
-    def list_answers(self) -> list[tuple[str, str, bool]]:
-        """List the reviewer's buttons: the label, the value, and whether it needs a text."""
-        answers = [(gettext("Accept the correction"), ACCEPT, bool(self.doubt))]
+    def describe_decision(self, correction: Correction, record: Any) -> Decision:
+        """Describe the request to make this difference to a placed record, as its reviewer decides on it."""
+        answers = [Answer.approve(ACCEPT, needs_reason=bool(self.doubt)), Answer.send_back(RETURN)]
         if self.strangers:
-            answers.append(
-                (gettext("Accept it, also for {kinds}").format(kinds=self.strangers), ACCEPT_ALL_KINDS, True)
-            )
-        return [*answers, (gettext("Send back"), RETURN, True)]
-
-    @property
-    def instruction(self) -> str:
-        """What the reviewer has to write."""
-        if self.doubt:
-            return gettext("Write what you found, or why you return it. Until you accept, the approved version counts.")
-        return gettext("Only a return needs a reason. Until you accept, the approved version counts.")
+            answers.append(Answer(gettext("Approve, also for {kinds}").format(kinds=self.strangers), ACCEPT_ALL_KINDS))
+        url = reverse("reviews:correction_decision", args=[correction.pk])
+        return Decision(
+            who=record.org_name,
+            what=gettext("Change to the record of {day}: {title}").format(
+                day=format_day(record.held_on, "short"), title=record.title
+            ),
+            url=reverse("records:record", args=[record.pk]),
+            effect=gettext("Approval puts this version in the place of the approved one, which counts until then."),
+            since=correction.at,
+            form=AnswerForm(url, answers, max_length=CORRECTION_ANSWER.max_length),
+            text=correction.because,
+            author=correction.by_name,
+            content=Part("records/difference.html", {"difference": self}),
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -127,7 +127,7 @@ def _describe_branches(rows: list[Named]) -> Iterator[ToDo]:
     if names := list({row.key: row.name for row in rows}.values()):
         what = gettext("Branches whose exempt members are not confirmed: {count}").format(count=len(names))
         named = gettext("They include {names}.").format(names=gettext(", ").join(names[:MOST_NAMED]))
-        url = reverse("reviews:queue", query={"kind": "exemptions"})
+        url = reverse("inbox", query={"kind": "exemptions"})
         yield ToDo(what, join_sentences(named, gettext(EFFECT)), url, "people")
 
 

@@ -8,10 +8,8 @@ from django.contrib import messages
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.lookups import StartsWith
 from django.http import HttpResponse
-from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.reasons import CORRECTION_ANSWER
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import find_reviewer_grants, has_reviewer
 from taizhang.domain.orgs.models import Placement
@@ -22,10 +20,10 @@ from taizhang.domain.records.corrections import Correction, CorrectionState
 from taizhang.domain.records.differences import Difference, load
 from taizhang.domain.records.exemptions import find_latest_places
 from taizhang.domain.records.models import Activity
+from taizhang.web.decision_kinds import Decider, build_kind_url
+from taizhang.web.decisions import Decision
 from taizhang.web.records.corrections import ACCEPT, ACCEPT_ALL_KINDS, describe_differences
 from taizhang.web.records.lookups import find_corrections, record_not_found
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
-from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import first_or_refuse
@@ -50,7 +48,7 @@ def correction_decision(request: PageRequest, key: UUID) -> HttpResponse:
         show_message(request, gettext("Corrected: %(title)s.") % {"title": correction.activity.title})
     else:
         show_message(request, gettext("The request has been sent back. The approved version still counts."))
-    return redirect_back(request, reverse("reviews:queue", query={"kind": "corrections"}))
+    return redirect_back(request, build_kind_url("corrections"))
 
 
 def select_waiting(decider: Decider) -> QuerySet[Any]:
@@ -79,17 +77,4 @@ def describe_waiting(request: PageRequest, corrections: Sequence[Any]) -> Iterat
     records = Activity.objects.placed(F("held_on")).in_bulk([correction.activity_id for correction in corrections])
     pairs = [(records[correction.activity_id], load(Difference, correction.difference)) for correction in corrections]
     for correction, detail in zip(corrections, describe_differences(request, pairs), strict=True):
-        record = records[correction.activity_id]
-        answers = [Answer(label, value, needs_reason=needs) for label, value, needs in detail.list_answers()]
-        url = reverse("reviews:correction_decision", args=[correction.pk])
-        yield Decision(
-            who=record.org_name,
-            what=f"{format_day(record.held_on, 'short')} {record.title}",
-            url=reverse("records:record", args=[record.pk]),
-            text=correction.because,
-            effect=detail.instruction,
-            since=correction.since,
-            form=AnswerForm(url, answers, max_length=CORRECTION_ANSWER.max_length),
-            author=correction.by_name,
-            difference=detail,
-        )
+        yield detail.describe_decision(correction, records[correction.activity_id])

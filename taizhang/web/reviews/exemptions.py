@@ -30,8 +30,8 @@ from taizhang.domain.records.exemptions import (
 from taizhang.domain.reviews.models import LATE_AFTER
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, full_years
-from taizhang.web.additions import Act
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.decision_kinds import Decider, build_kind_url
+from taizhang.web.decisions import Act, Answer, AnswerForm, Decision
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, find_organization, page
@@ -55,7 +55,7 @@ def exemption_decision(request: PageRequest, code: str) -> HttpResponse:
     confirmed = gettext("Confirmed. These members do not lower the branch's attendance.")
     refused = gettext("Not confirmed. The branch's attendance counts these members as expected.")
     show_message(request, confirmed if decision.confirmed else refused, undo=undo)
-    return redirect_back(request, reverse("reviews:queue", query={"kind": "exemptions"}))
+    return redirect_back(request, build_kind_url("exemptions"))
 
 
 @page(REVIEW, methods=("POST",))
@@ -65,7 +65,7 @@ def exemption_withdrawal(request: PageRequest, code: str) -> HttpResponse:
     key = next(iter(read_identifiers(request.GET.getlist("decision"))), None)
     withdraw_exemption_decision(organization_id=branch.organization_id, decision_id=key, by=request.by)
     show_message(request, gettext("The decision about the exempt members has been withdrawn."))
-    return redirect_back(request, reverse("reviews:queue", query={"kind": "exemptions"}))
+    return redirect_back(request, build_kind_url("exemptions"))
 
 
 def find_branches(request: PageRequest) -> QuerySet[Placement]:
@@ -110,7 +110,7 @@ def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Deci
     """Describe each with the ages and grounds of its exempt members."""
     today = request.today
     rosters = Rosters.load((row.organization_id for row in rows), today, today)
-    answers = (Answer(gettext("Confirm"), CONFIRM, needs_reason=False), Answer(gettext("Do not confirm"), "refuse"))
+    answers = (Answer.approve(CONFIRM), Answer.send_back("refuse"))
     for row in rows:
         members = list(_list_members(rosters, row, today))
         remarks = {
@@ -124,7 +124,6 @@ def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Deci
             who=row.name,
             what=gettext("{count} of {members} members need not attend").format(count=row.exempt, members=row.members),
             url=f"/organizations/{row.organization.code}/",
-            text="",
             effect=gettext(
                 "Until you confirm, the branch's attendance counts them as expected. The members themselves lose "
                 "nothing. Do not ask for a diagnosis."

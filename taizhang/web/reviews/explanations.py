@@ -12,9 +12,9 @@ from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.waiting import find_explanations_to_answer
-from taizhang.web.additions import Act
+from taizhang.web.decision_kinds import Decider, find_full_names
+from taizhang.web.decisions import Act, Answer, AnswerForm, Decision
 from taizhang.web.duties.views.explanations import name_with_period
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.pages import PageRequest
 
 

@@ -12,8 +12,8 @@ from taizhang.domain.inspections.findings.actions.objections import OWN_NAMING, 
 from taizhang.domain.inspections.models import FindingObjection
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
-from taizhang.web.additions import Act
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision
+from taizhang.web.decision_kinds import Decider
+from taizhang.web.decisions import Act, Answer, AnswerForm, Decision
 from taizhang.web.ui.pages import PageRequest
 
 

@@ -99,4 +99,4 @@ def _approve_group(request: PageRequest, queue: QueueFilter, groups: dict[Doubts
     show_message(request, join_sentences(message, *reasons), undo=undoing if result.count else "")
     if result.count < sum(map(len, groups.values())):
         return see_other(request.get_full_path())
-    return see_other(reverse("reviews:queue"))
+    return see_other(reverse("inbox"))

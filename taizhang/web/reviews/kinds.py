@@ -1,9 +1,10 @@
-"""The kinds of decision that are taken on the page of reviews besides records, in the order of their tabs."""
+"""The kinds of decision that reviewers take besides records, in the order of the to-do list."""
 
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.web.cases.samples.lists import find_quarters
+from taizhang.web.decision_kinds import DecisionKind, register_kind
 from taizhang.web.reviews import (
     corrections,
     exemptions,
@@ -13,23 +14,16 @@ from taizhang.web.reviews import (
     second_looks,
     waivers,
 )
-from taizhang.web.reviews.decisions import DecisionKind
+from taizhang.web.reviews.lists import REVIEW
 
-KINDS: tuple[DecisionKind, ...] = (
-    DecisionKind(
-        "corrections",
-        _("Requests for correction"),
-        _("Requests to correct records, waiting for your review: {count}"),
-        Permission.RECORDS_REVIEW,
-        corrections.select_waiting,
-        corrections.describe_waiting,
-        is_cached=False,
-    ),
+CORRECTIONS = DecisionKind(
+    "corrections", _("Requests for correction"), (REVIEW,), corrections.select_waiting, corrections.describe_waiting
+)
+OTHER_KINDS = (
     DecisionKind(
         "explanations",
         _("Explanations of duties"),
-        _("Explanations waiting for your answer: {count}"),
-        Permission.DUTIES_WAIVE,
+        (REVIEW, Permission.DUTIES_WAIVE),
         explanations.select_explanations,
         explanations.describe_explanations,
         action=_("Answer"),
@@ -37,24 +31,21 @@ KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
         "waivers",
         _("Waivers"),
-        _("Requests for waivers to confirm: {count}"),
-        Permission.DUTIES_ISSUE,
+        (REVIEW, Permission.DUTIES_ISSUE),
         waivers.select_waiting,
         waivers.describe_waiting,
     ),
     DecisionKind(
         "exemptions",
         _("Exempt members"),
-        _("Branches whose exempt members await confirmation: {count}"),
-        Permission.RECORDS_REVIEW,
+        (REVIEW,),
         exemptions.select_waiting,
         exemptions.describe_waiting,
     ),
     DecisionKind(
         "second-looks",
         _("Second looks at records"),
-        _("Doubtful approvals waiting for your second look: {count}"),
-        Permission.SAMPLES_DRAW,
+        (REVIEW, Permission.SAMPLES_DRAW),
         second_looks.select_doubted,
         second_looks.describe_approvals,
         action=_("Second look"),
@@ -64,8 +55,7 @@ KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
         "quarters",
         _("Quarters entered late"),
-        _("Quarters entered in their last days, waiting for your second look: {count}"),
-        Permission.SAMPLES_DRAW,
+        (REVIEW, Permission.SAMPLES_DRAW),
         second_looks.select_quarters,
         second_looks.describe_quarters,
         action=_("Second look"),
@@ -74,8 +64,7 @@ KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
         "verdict-objections",
         _("Objections to verdicts"),
-        _("Objections to verdicts waiting for your answer: {count}"),
-        Permission.SAMPLES_DRAW,
+        (REVIEW, Permission.SAMPLES_DRAW),
         second_looks.select_objections,
         second_looks.describe_objections,
         action=_("Answer"),
@@ -83,8 +72,7 @@ KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
         "objections",
         _("Objections to scores"),
-        _("Objections to scores waiting for your answer: {count}"),
-        Permission.SCORES_ANSWER,
+        (REVIEW, Permission.SCORES_ANSWER),
         scores.select_objections,
         scores.describe_requests,
         action=_("Answer"),
@@ -92,18 +80,23 @@ KINDS: tuple[DecisionKind, ...] = (
     DecisionKind(
         "overrides",
         _("Changes of results"),
-        _("Changes of results waiting for your confirmation: {count}"),
-        Permission.SCORES_DECIDE,
+        (REVIEW, Permission.SCORES_DECIDE),
         scores.select_overrides,
         scores.describe_requests,
     ),
     DecisionKind(
         "finding-objections",
         _("Objections to findings"),
-        _("Objections to findings that await a decision: {count}"),
-        Permission.SCORES_ANSWER,
+        (REVIEW, Permission.SCORES_ANSWER),
         finding_objections.select_objections,
         finding_objections.describe_objections,
         action=_("Answer"),
     ),
 )
+
+
+def register_kinds() -> None:
+    """Put these kinds on the to-do list."""
+    register_kind(CORRECTIONS, reads=())  # Its query reads who has an account, which the cache does not follow.
+    for kind in OTHER_KINDS:
+        register_kind(kind)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from functools import cache
+from functools import cache, partial
 from typing import Any
 from uuid import UUID
 
@@ -11,6 +11,7 @@ from django.db.models import BooleanField, Case, Exists, Expression, F, Func, Ou
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
+from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
 from taizhang.domain.access import policy
@@ -62,7 +63,7 @@ def _build_table() -> Table:
 @cache
 def build_listing() -> Listing:
     """Build the list of what waits for review."""
-    return Listing(_("Reviews"), _build_table(), "reviews/queue.html", chips=("late",))
+    return Listing(_("Reviews"), _build_table(), "inbox/records.html", chips=("late",), former_address="/reviews/")
 
 
 def _days() -> Options:
@@ -118,6 +119,20 @@ def find_addressed(request: PageRequest, queue: QueueFilter) -> Statement:
     office_ids = {grant.organization_id for grant in grants if REVIEW in ROLES[grant.role].permissions}
     came = tuple(key for key, reviewer in _find_strays(request).items() if reviewer in office_ids)
     return rows.then(_keep_own, bind_keys([*office_ids, *list_unstaffed_offices(request.today)]), came)
+
+
+def find_for_desk(request: PageRequest, office_id: UUID, path: str) -> Statement:
+    """Return what the user can review at one office: its own records, and those of offices below that have no staff."""
+    strays = cached_for_user(request, ("strays",), partial(_find_strays, request))
+    came = tuple(key for key, reviewer in strays.items() if reviewer == office_id)
+    rows = prepare(_select_reviewable, request, path).select_related(*RELATED)
+    return rows.then(_keep_own, bind_keys([office_id, *list_unstaffed_offices(request.today)]), came)
+
+
+def _select_reviewable(request: PageRequest, path: str) -> ActivityQuerySet:
+    waiting = Q(submission__state=State.SUBMITTED, submission__submitted_at__lt=end_of_day(request.on))
+    rows = find_within_reach(request).filter(waiting).under(path)
+    return rows.exclude(submission__submitted_by_id=request.account.person_id)
 
 
 def _select_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:

@@ -10,7 +10,8 @@ from taizhang.domain.assessments.models import Objection, Override
 from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
-from taizhang.web.reviews.decisions import Decider, Decision, find_full_names
+from taizhang.web.decision_kinds import Decider, find_full_names
+from taizhang.web.decisions import Decision
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 

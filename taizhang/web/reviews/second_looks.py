@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import F, Q, QuerySet, Value
 from django.db.models.functions import Coalesce
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
@@ -18,10 +18,10 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.additions import Act
 from taizhang.web.cases.samples.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
+from taizhang.web.decision_kinds import Decider, find_full_names
+from taizhang.web.decisions import Act, Answer, AnswerForm, Decision
 from taizhang.web.records.summaries import summarize_records
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -76,12 +76,12 @@ def _offer_verdicts(record: Any, *, needs_reason: bool) -> tuple[AnswerForm | No
             "Upholding it does not change those results."
         )
     answers = (
-        Answer(gettext("Uphold the approval"), Verdict.UPHELD, needs_reason=needs_reason),
-        Answer(gettext("Overturn the approval"), Verdict.OVERTURNED),
+        Answer.approve(Verdict.UPHELD, needs_reason=needs_reason),
+        Answer.send_back(Verdict.OVERTURNED),
     )
     form = AnswerForm(reverse("second_look_verdict", args=[record.pk]), answers, {"round": record.submission.round})
     return form, gettext(
-        "If upheld, its duties are met. If overturned, it goes back to its branch and counts against its approver."
+        "If you approve, its duties are met. If you send it back to its branch, that counts against its approver."
     )
 
 
@@ -100,8 +100,8 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
     earliest = min(row["quarter_on"] for row in rows)
     records = list(Activity.objects.approved().filter(organization__in=keys, held_on__gte=earliest).reverse())
     answers = (
-        Answer(gettext("Entries verified"), Verdict.UPHELD),
-        Answer(gettext("Entries not verified"), Verdict.OVERTURNED),
+        Answer.approve(Verdict.UPHELD, needs_reason=True),
+        Answer(pgettext("decision", "Do not approve"), Verdict.OVERTURNED),
     )
     for row in rows:
         key = row["organization"]
@@ -112,7 +112,6 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
             who=names[key],
             what=in_words(quarter),
             url=reverse("ledger:ledger", query={"view": "records", "organization": codes[key], "period": str(quarter)}),
-            text="",
             effect=gettext(
                 "Compare the records with the minutes book. The default schemes deduct points until the "
                 "quarter is verified. If records are false, raise a finding."

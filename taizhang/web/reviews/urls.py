@@ -6,7 +6,6 @@ from taizhang.web.reviews import corrections, exemptions, views, waivers
 
 app_name = "reviews"
 urlpatterns = [
-    path("reviews/", views.reviews, name="queue"),
     path("reviews/approvals/", views.approvals, name="approvals"),
     path("reviews/approvals/<int:number>/reversal/", views.reversal, name="reversal"),
     path("reviews/waivers/decision/", waivers.waiver_decision, name="waiver_decision"),

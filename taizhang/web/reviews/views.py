@@ -1,21 +1,15 @@
 """Review records, one or many at once."""
 
 from collections import Counter
-from datetime import datetime
-from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
-from taizhang.core.cache import watch_tables
 from taizhang.core.language import in_site_language, join_sentences
-from taizhang.core.statements import prepare
-from taizhang.domain.access.authority import Authority
 from taizhang.domain.assessments.member_points import counts_activity_points
-from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.reviews import (
     approve_records,
@@ -25,100 +19,56 @@ from taizhang.domain.records.actions.reviews import (
     undo_approvals,
 )
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
-from taizhang.domain.records.models import Activity, ActivityQuerySet
-from taizhang.domain.records.plan import find_stored_remarks
-from taizhang.domain.records.queries import find_duplicates, preview_approvals
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import preview_approvals
 from taizhang.domain.reviews.models import Submission
-from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.workflow import Move, State
-from taizhang.web.records import labels
-from taizhang.web.records.detail import RecordDetail
+from taizhang.kernel.workflow import State
 from taizhang.web.records.lookups import record_not_found
-from taizhang.web.records.returns import build_reason, list_part_choices
+from taizhang.web.records.returns import build_reason
 from taizhang.web.records.summaries import summarize_records
-from taizhang.web.registers.log_lookups import find_waiting_rows
-from taizhang.web.registers.lookups import find_waiting_entries
-from taizhang.web.reviews.imports import list_waiting_imports, review_import
+from taizhang.web.reviews.imports import review_import
 from taizhang.web.reviews.lists import (
-    RELATED,
     REVIEW,
     QueueFilter,
-    build_listing,
-    filter_choices,
-    find_addressed,
-    find_approved_lately,
     find_following,
     find_waiting,
     find_within_reach,
 )
-from taizhang.web.reviews.overview import RECORDS, read_overview, render_decisions
+from taizhang.web.reviews.record_decisions import ALL_KINDS, describe_record, find_record
 from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
-from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page
+from taizhang.web.ui.pages import PageRequest, page, render_page
 
 MOST_NAMED_SKIPS = 5  # More records that are skipped for one reason are only counted.
-LOG_TABLES = watch_tables(*TREE_TABLES, "registers_register", "registers_entry", "registers_logrow")
-
-
-@page(REVIEW)
-def reviews(request: PageRequest) -> HttpResponseBase:
-    """List what waits for the office by kind, longest first; several records may be selected at once."""
-    queue = QueueFilter.from_query(request.GET)
-    rows = find_addressed(request, queue)
-    overview = read_overview(request)
-    code = request.GET.get("kind") or RECORDS
-    if not request.GET and overview.first_code != RECORDS and not rows.exists():
-        code = overview.first_code
-    if code != RECORDS:
-        return render_decisions(request, overview, code)
-    offered = filter_choices(request, queue)
-    context = {
-        "queue": queue,
-        "overview": overview,
-        "summarize": summarize_records,
-        "steps": _count_waiting_steps(request) if overview.others else 0,
-        "list_imports": partial(list_waiting_imports, request, queue),
-        "find_approved": partial(find_approved_lately, request),
-    }
-    return render_list(request, build_listing(), queue, rows, options=offered, context=context)
-
-
-def _count_waiting_steps(request: PageRequest) -> int:
-    steps = cached_for_user(request, ("waiting steps",), prepare(find_waiting_entries, request).count)
-    return steps + cached_for_user(request, ("waiting rows",), lambda: len(find_waiting_rows(request)), LOG_TABLES)
 
 
 @page(REVIEW)
 def review(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show a record beside its evidence and duties, with the changes since the last review marked."""
-    activity = _find(request, key)
-    detail = RecordDetail(request, activity)
+    """Show a record with its decision, its duties and its history."""
+    activity = find_record(request, key)
     queue = QueueFilter.from_query(request.GET)
-    last = next((step.at for step in detail.steps if step.move in (Move.RETURN, Move.REOPEN)), None)
-    context: dict[str, Any] = {"told": detail, "activity": activity, "words": labels, "parts": list_part_choices()}
-    context |= {"changed": _since(detail, last), "last": last, "query": queue.query_string()}
-    state = State(activity.submission.state)
-    waits = state == State.SUBMITTED  # settled records are opened outside the queue
-    context |= {"next": find_following(request, queue, activity) if waits else None, "state": state}
-    context |= {"own": activity.submission.submitted_by_id == request.account.person_id, "on": request.on}
-    context["obstacle"] = find_review_obstacle(activity.submission, Authority(request.by, REVIEW, request.account))
-    context["twins"] = find_duplicates([activity])[activity.pk] if waits else ()
-    context["remarks"] = list(find_stored_remarks(activity, detail.asked)) if waits and detail.named else ()
+    conditions = QueueFilter.carried(request.GET)
+    is_waiting = activity.submission.state == State.SUBMITTED
+    context = {
+        "decision": describe_record(request, activity, conditions),
+        "next": find_following(request, queue, activity) if is_waiting else None,
+        "back": _build_list_url(request),
+    }
     return render_page(request, "reviews/review.html", context)
 
 
 @page(REVIEW, methods=("POST",))
 def approval(request: PageRequest, key: UUID) -> HttpResponse:
     """Approve one record, a doubtful one only with an answer, and go on to the next."""
-    activity = _find(request, key)
-    answer = DoubtAnswer(request.POST.get("answer", ""), accepts_all_kinds=request.POST.get("kinds") == "all")
+    activity = find_record(request, key)
+    text = request.POST.get("answer") or request.POST.get("because", "")
+    answer = DoubtAnswer(text, accepts_all_kinds=request.POST.get("kinds") == ALL_KINDS)
     approve_records(submission_ids=[key], answer=answer, by=request.by)
     undoing = reverse("reviews:reversal", args=[batch_number(request.by.at)])
     message = gettext("Approved: %(title)s.") % {"title": activity.title}
-    if request.POST.get("answer") and (count := activity.claims.filter(IN_DOUBT, MAY_COUNT, declined=False).count()):
+    if text and (count := activity.claims.filter(IN_DOUBT, MAY_COUNT, declined=False).count()):
         doubted = gettext("Duties that stay in doubt, and do not count as met: {count}.")
         message = join_sentences(message, doubted.format(count=count))
     show_message(request, message, undo=undoing)
@@ -128,7 +78,7 @@ def approval(request: PageRequest, key: UUID) -> HttpResponse:
 @page(REVIEW, methods=("POST",))
 def sent_back(request: PageRequest, key: UUID) -> HttpResponse:
     """Send one record back with the reason and go on to the next."""
-    activity = _find(request, key)
+    activity = find_record(request, key)
     because = build_reason(request.POST.get("part", ""), request.POST.get("because", ""))
     send_back_record(submission_id=key, because=because, by=request.by)
     undoing = reverse("reviews:recall", args=[key])
@@ -139,7 +89,7 @@ def sent_back(request: PageRequest, key: UUID) -> HttpResponse:
 @page(REVIEW, methods=("POST",))
 def recalled(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a return back while the recorder has not acted on it; the record waits again."""
-    activity = _find(request, key)
+    activity = find_record(request, key)
     recall_record(submission_id=key, by=request.by)
     show_message(
         request,
@@ -151,7 +101,7 @@ def recalled(request: PageRequest, key: UUID) -> HttpResponse:
 @page(REVIEW, methods=("POST",))
 def reopened(request: PageRequest, key: UUID) -> HttpResponse:
     """Undo an approval with a reason: its duties are open again, its points are reversed, and it waits again."""
-    activity = _find(request, key)
+    activity = find_record(request, key)
     undo_approvals(submission_ids=[key], because=request.POST.get("because", ""), by=request.by)
     show_message(
         request,
@@ -161,27 +111,13 @@ def reopened(request: PageRequest, key: UUID) -> HttpResponse:
     return see_other(reverse("reviews:review", args=[key]))
 
 
-def _find(request: PageRequest, key: UUID) -> Activity:
-    rows = prepare(find_within_reach, request).then(ActivityQuerySet.with_parts).filter(submission_id=key)
-    activity: Activity | None = rows.select_related(*RELATED, "chair", "submission__reviewer").fetch_first()
-    if activity is None:
-        raise record_not_found()
-    return activity
-
-
 def _onward(request: PageRequest, activity: Activity) -> HttpResponse:
     """Redirect to the next record of the queue, or to the queue when nothing is left."""
     queue = QueueFilter.from_query(request.GET)
     following = find_following(request, queue, activity)
-    page_ = reverse("reviews:review", args=[following]) if following else reverse("reviews:queue")
-    return see_other(page_ + queue.query_string())
-
-
-def _since(detail: RecordDetail, last: datetime | None) -> list[Any]:
-    """List what was changed after the last review, latest revision first."""
-    if last is None:
-        return []
-    return [(at, by, differences) for at, by, differences in detail.revisions if at > last and differences]
+    if following is None:
+        return _to_queue(request)
+    return see_other(reverse("reviews:review", args=[following]) + queue.query_string())
 
 
 def keep_within_reach(request: PageRequest, keys: list[UUID]) -> list[UUID]:
@@ -256,9 +192,15 @@ def _chosen(request: PageRequest) -> list[UUID]:
     chosen = ticked.rows(reach, "submission_id") if ticked else Activity.objects.none()
     keys = list(chosen.order_by("pk").values_list("submission_id", flat=True))
     if not keys:
-        raise Refused(N_("No record was selected."), N_("Tick records in the review queue."), code="reviews.none")
+        raise Refused(N_("No record was selected."), N_("Tick at least one record."), code="reviews.none")
     return keys
 
 
 def _to_queue(request: PageRequest) -> HttpResponse:
-    return see_other(reverse("reviews:queue") + QueueFilter.carried(request.GET))
+    return see_other(_build_list_url(request))
+
+
+def _build_list_url(request: PageRequest) -> str:
+    """Build the address of the filtered list from which the reader has come, or else that of the to-do page."""
+    conditions = QueueFilter.carried(request.GET)
+    return reverse("waiting_records") + conditions if conditions else reverse("inbox")

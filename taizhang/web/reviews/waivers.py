@@ -17,8 +17,9 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.waiver_requests import find_open_requests, find_refusals, get_branch_quarter
+from taizhang.web.decision_kinds import Decider, build_kind_url, find_full_names
+from taizhang.web.decisions import Answer, AnswerForm, Decision
 from taizhang.web.duties.labels import duty_name
-from taizhang.web.reviews.decisions import Answer, AnswerForm, Decider, Decision, find_full_names
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
@@ -40,7 +41,7 @@ def waiver_decision(request: PageRequest) -> HttpResponse:
         count = refuse_waivers(duty_ids=keys, because=because, by=request.by)
         message = gettext("Waivers refused: {count}. The duties are still to be done.")
     show_message(request, message.format(count=count))
-    return redirect_back(request, reverse("reviews:queue", query={"kind": "waivers"}))
+    return redirect_back(request, build_kind_url("waivers"))
 
 
 def select_waiting(decider: Decider) -> QuerySet[Any, Any]:
@@ -111,8 +112,5 @@ def _name_organizations(names: Sequence[str]) -> str:
 
 
 def _build_form(choices: Sequence[tuple[str, str]]) -> AnswerForm:
-    answers = (
-        Answer(gettext("Confirm the waiver"), CONFIRM, needs_reason=False),
-        Answer(gettext("Refuse the waiver"), "refuse"),
-    )
+    answers = (Answer.approve(CONFIRM), Answer.send_back("refuse"))
     return AnswerForm(reverse("reviews:waiver_decision"), answers, choices=choices)

@@ -70,6 +70,7 @@ STYLE_SHEETS = (
     "dues",
     "home",
     "to-do",
+    "queue",
     "year",
     "year-end",
     "office",

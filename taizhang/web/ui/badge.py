@@ -24,7 +24,6 @@ from taizhang.web.ui import clock
 from taizhang.web.ui.readers import find_own_subtree
 
 COOKIE_NAME = "todo"
-DECISIONS_COOKIE = "decisions"  # the count beside the reviews in the menu, valid as long as the other
 COOKIE_VALUE = re.compile(r"(?P<count>[0-9]{1,6})-(?P<state>[0-9a-f]+)")
 STATE_LENGTH = 20  # hexadecimal digits
 PROGRAM = version("taizhang"), settings.INSTALLED_APPS  # The cookie outlasts an upgrade, and a change of the modules.
@@ -36,12 +35,6 @@ def find_badge_count(request: HttpRequest, account: Account) -> int | None:
         vars(request)["_badge_count"] = _read_badge_count(request, account)
     count: int | None = vars(request)["_badge_count"]
     return count
-
-
-def find_decision_count(request: HttpRequest, account: Account) -> int:
-    """Return how many decisions await a user, or zero if the list must be read again; no further query."""
-    stored = request.COOKIES.get(DECISIONS_COOKIE, "")
-    return int(stored) if re.fullmatch("[1-9][0-9]{0,6}", stored) and find_badge_count(request, account) else 0
 
 
 def _read_badge_count(request: HttpRequest, account: Account) -> int | None:
@@ -62,11 +55,10 @@ def read_list_state(account: Account, now: datetime) -> str:
     return hash_states(key, find_own_subtree(account, today))[:STATE_LENGTH]
 
 
-def remember_badge(response: HttpResponseBase, count: int, decisions: int, state: str) -> None:
+def remember_badge(response: HttpResponseBase, count: int, state: str) -> None:
     """Let the browser keep the length of a list that was read in some state."""
     secure = settings.SESSION_COOKIE_SECURE
     response.set_cookie(COOKIE_NAME, f"{count}-{state}", httponly=True, samesite="Lax", secure=secure)
-    response.set_cookie(DECISIONS_COOKIE, str(decisions), httponly=True, samesite="Lax", secure=secure)
 
 
 def _list_personal_rows(person_id: UUID, now: datetime) -> list[list[tuple[UUID]]]:

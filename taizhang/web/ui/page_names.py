@@ -7,13 +7,12 @@ from django_stubs_ext import StrPromise
 
 NAMES: Mapping[str, StrPromise] = {
     "/": pgettext_lazy("page name", "Home"),
-    "/inbox/": pgettext_lazy("page name", "Inbox"),
+    "/inbox/": pgettext_lazy("page name", "To-do"),
     "/me/": pgettext_lazy("page name", "Me"),
     "/me/attendances/": pgettext_lazy("page name", "My attendance"),
     "/me/points/": pgettext_lazy("page name", "My points"),
     "/help/": pgettext_lazy("page name", "Help"),
     "/overview/": pgettext_lazy("page name", "Overview"),
-    "/reviews/": pgettext_lazy("page name", "Reviews"),
     "/ledger/": pgettext_lazy("page name", "Ledger"),
     "/indicators/": pgettext_lazy("page name", "Statistics"),
     "/calendar/": pgettext_lazy("page name", "Calendar"),

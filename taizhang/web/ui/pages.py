@@ -36,6 +36,7 @@ from taizhang.domain.orgs.past_places import choose_nearest, ended_before
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui import clock, navigation
 from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, refusal_response
+from taizhang.web.ui.onward import lead_onward
 from taizhang.web.ui.page_request import PageRequest as PageRequest  # exported to the views
 from taizhang.web.ui.page_views import get_view_query
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
@@ -153,6 +154,7 @@ def page(
             try:
                 with request_cache(states) if request.method in READING_METHODS else nullcontext():
                     response = handle(_read_typed_filters(prepare_request(request, gate)), *args, **values)
+                response = lead_onward(request, response)
             except Refused as refusal:
                 response = refusal_response(request, refusal)
             if not public:

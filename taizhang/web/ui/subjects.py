@@ -10,7 +10,8 @@ from taizhang.web.ui.menu_item import Item, Offer, Subject
 REVIEW_SEASON = (11, 12, 1, 2, 3)  # the months in which secretaries report on their year
 
 HOME = Item.at("/")
-IN_THE_TOP_BAR = (Item.at("/inbox/"), Item.at("/help/"))
+TO_DO = Item.at("/inbox/", also_under=("/reviews/",))
+HELP = Item.at("/help/")
 OVERVIEW = Item.at("/overview/", Permission.DUTIES_VIEW, also_under=("/figures/",))
 
 LEDGER = Item.at("/ledger/", Permission.RECORDS_VIEW, also_under=("/duties/", "/records/", "/paper/"))
@@ -90,7 +91,6 @@ SETTINGS = Subject.of(
     "settings",
 )
 
-START = Subject(HOME.label, "home", (HOME,), linked=IN_THE_TOP_BAR, phone=True)
 MEMBERS = Subject(
     pgettext_lazy("menu entry", "Members"),
     "people",
@@ -100,7 +100,8 @@ MEMBERS = Subject(
 ME = Subject.of(Item.at("/me/"), "person", phone=True, desk=False)
 
 BRANCH_MENU = (
-    START,
+    # The home page of a branch is its to-do list, so the top bar leads to the other tabs.
+    Subject(HOME.label, "home", (HOME,), linked=(TO_DO, HELP), phone=True),
     Subject(
         LEDGER.label,
         "ledger",
@@ -126,9 +127,9 @@ BRANCH_MENU = (
     ME,
 )
 OFFICE_MENU = (
-    START,
+    Subject(HOME.label, "home", (HOME,), linked=(HELP,), phone=True),
+    Subject.of(TO_DO, "inbox", phone=True),
     Subject(OVERVIEW.label, "pack", (OVERVIEW, WALL)),
-    Subject.of(Item.at("/reviews/", Permission.RECORDS_REVIEW), "review", phone=True),
     Subject(LEDGER.label, "ledger", (LEDGER, CALENDAR), phone=True, starts_group=True),
     Subject.of(STATISTICS, "chart"),
     Subject(ORGANIZATIONS.label, "org", (ORGANIZATIONS, ELECTIONS)),
@@ -154,9 +155,10 @@ LEADER_MENU = (
         OVERVIEW.label,
         "home",
         (replace(HOME, label=OVERVIEW.label),),
-        linked=(OVERVIEW, *IN_THE_TOP_BAR, *ME.items),
+        linked=(OVERVIEW, HELP, *ME.items),
         phone=True,
     ),
+    Subject.of(TO_DO, "inbox", phone=True),
     Subject(
         LEDGER.label,
         "ledger",
@@ -169,7 +171,6 @@ LEADER_MENU = (
         "org",
         (ORGANIZATIONS,),
         related=(ROSTER, ELECTIONS, DUES, LEARNING, APPRAISALS),
-        phone=True,
     ),
     Subject(
         pgettext_lazy("menu entry", "Inspections and scores"),

@@ -21,7 +21,7 @@ from taizhang.kernel.identity import mask_numbers
 from taizhang.web.access.outside.registry import list_services
 from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES
-from taizhang.web.ui.badge import find_badge_count, find_decision_count
+from taizhang.web.ui.badge import find_badge_count
 from taizhang.web.ui.browsers import OLDEST, identify_browser
 from taizhang.web.ui.compiled_templates import CompiledTemplates
 from taizhang.web.ui.formats import (
@@ -177,7 +177,6 @@ def _add_globals(env: Environment) -> None:
         draw_icon=markup.icon,
         draw_option=markup.option,
         find_badge_count=find_badge_count,
-        find_decision_count=find_decision_count,
         identify_browser=identify_browser,
         keep_day=keep_day,
         keep_place_day=keep_place_day,

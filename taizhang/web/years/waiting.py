@@ -37,7 +37,7 @@ def list_waiting(request: PageRequest, closing: OfficeYear) -> Iterator[Addition
     days = closing.period
     records = prepare(_select_records, request, closing.desk.code, place.kind, place.path, days)
     url = reverse("ledger:ledger", query={"view": "records", **closing.query, "state": State.SUBMITTED.value})
-    queue = reverse("reviews:queue", query={"everyone": "on"})
+    queue = reverse("waiting_records", query={"everyone": "on"})
     yield _count(records, gettext("Records: {count}"), url, queue=queue)
 
     duties = prepare(find_within_reach, request, DutyFilter(state="explained", period=days), place.path)

@@ -167,7 +167,7 @@ def _describe_unchecked(assessed: AssessedPeriod, quarter: str, waiting: list[Co
     if UNCHECKED in assessed.scheme.measures:
         note = gettext("They lose points until a second look upholds their records.")
     if count := len(waiting):
-        url = reverse("reviews:queue", query={"kind": "quarters", "period": quarter})
+        url = reverse("inbox", query={"kind": "quarters", "period": quarter})
         yield ToDo(words.format(period=format_period(quarter), count=format_number(count)), note, url, "inspect")
 
 

@@ -40,10 +40,10 @@ from taizhang.web.ui.templating import organization_options
 
 @page(JUDGE)
 def waiting_list(request: PageRequest) -> HttpResponseBase:
-    """Export the approvals that wait for a second look, or lead to them on the page of reviews."""
+    """Export the approvals that wait for a second look, or lead to them on the to-do page."""
     if request.GET.get("format") not in FILE_FORMATS:
         query = {**request.GET.dict(), "kind": "second-looks", "all": "1"}
-        return HttpResponseRedirect(reverse("reviews:queue", query=query))
+        return HttpResponseRedirect(reverse("inbox", query=query))
     asked = WaitingFilter.from_query(request.GET)
     options = {"period": list_period_options(asked.period, request.today)}
     return render_list(request, WAITING_LISTING, asked, find_waiting_approvals(request, asked.period), options=options)
@@ -77,7 +77,7 @@ def verdict(request: PageRequest, key: UUID) -> HttpResponse:
     else:
         show_message(request, gettext("Overturned and sent back: %(title)s.") % {"title": activity.title})
     origin = find_origin(request)
-    queue = reverse("reviews:queue")
+    queue = reverse("inbox")
     return see_other(origin if origin.startswith(queue) else f"{queue}?kind=second-looks")
 
 

@@ -1,7 +1,5 @@
 """What the core puts on the to-do list and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
-from functools import partial
-
 from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, gathering_page, home_page, organization_page
 from taizhang.web.assignments import additions as assignments
 from taizhang.web.duties.additions import list_waivers
@@ -12,7 +10,6 @@ from taizhang.web.home.sources import (
     findings,
     notices,
     records,
-    reviews,
     shortcuts,
     visits,
 )
@@ -24,7 +21,8 @@ from taizhang.web.records.calendar.lines import list_plans
 from taizhang.web.registers import inbox as registers
 from taizhang.web.registers.matches import list_match_work
 from taizhang.web.reports.additions import list_reports
-from taizhang.web.reviews.kinds import KINDS
+from taizhang.web.reviews import kinds as review_kinds
+from taizhang.web.reviews.records import count_waiting_records
 from taizhang.web.tours import additions as tours
 from taizhang.web.years import additions as years
 
@@ -41,12 +39,10 @@ def register_sources() -> None:
     gathering_page.register("exemptions", exemptions.add_to_gathering, order=5)
     organization_page.register("exemptions", exemptions.add_to_organization, order=5)
     home_page.register("returned", records.list_unfinished_records, order=1, reads=OWN_FACTS)
-    home_page.register("reviews", reviews.list_own_queue, order=1)
+    home_page.register("reviews", count_waiting_records, order=1)
     home_page.register("plans", list_plans, order=2)
     home_page.register("help", cases.list_offers_of_help, order=2)
-    for kind in KINDS:
-        reads = FACTS if kind.is_cached else ()
-        home_page.register(kind.code.replace("-", " "), partial(reviews.list_decisions, kind), order=4, reads=reads)
+    review_kinds.register_kinds()
     home_page.register("findings", findings.list_findings, order=5, reads=OWN_FACTS)
     home_page.register("cases", cases.list_cases, order=6)
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)

@@ -1,7 +1,8 @@
 """Pages of a person's notices."""
 
-from collections.abc import Collection
+from collections.abc import Mapping
 from datetime import datetime
+from typing import Any
 from urllib.parse import urlencode
 from uuid import UUID
 
@@ -20,7 +21,6 @@ from taizhang.domain.notices.queries import (
     mark_all_read,
     mark_unread,
     open_notice,
-    write_sentence,
 )
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.notices.wording import RULES
@@ -29,25 +29,15 @@ from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
-MOST_LATEST = 8
 
-
-@page(signed_in=True)
-def message_list(request: PageRequest) -> HttpResponseBase:
+def render_messages(request: PageRequest, context: Mapping[str, Any]) -> HttpResponseBase:
     """List the user's own notices, newest first; read ones too, as long as they are kept."""
     rows = prepare_all(Notice).then(NoticeQuerySet.of, request.account.person_id)
     chosen = InboxFilter.from_query(request.GET)
     unread = count_unread_by_kind(request.account.person_id)
     kinds = [(kind.value, find_kind_name(kind)) for kind in Kind if kind.value in unread or kind is chosen.kind]
-    context = {"unread": sum(unread.values())}
+    context = {**context, "unread": sum(unread.values())}
     return render_list(request, INBOX_LISTING, chosen, rows, options={"kind": kinds}, context=context)
-
-
-def list_latest_messages(request: PageRequest, listed: Collection[str]) -> list[tuple[Notice, str]]:
-    """List the newest notices with their sentences, except those whose addresses are `listed` on the same page."""
-    rows = prepare_all(Notice).then(NoticeQuerySet.of, request.account.person_id).order_by("-at", "-id")
-    latest = rows.limit(MOST_LATEST).fetch()
-    return [(row, write_sentence(row)) for row in latest if reverse("notices:notice", args=[row.pk]) not in listed]
 
 
 @page(signed_in=True)
@@ -65,7 +55,7 @@ def mark_read_page(request: PageRequest) -> HttpResponse:
         undo = reverse("notices:unreading") + "?" + urlencode({"at": request.by.at.isoformat()})
         message = ngettext("%(n)s notice marked as read.", "%(n)s notices marked as read.", count) % {"n": count}
         show_message(request, message, undo=undo)
-    return HttpResponseRedirect(reverse("inbox"))
+    return HttpResponseRedirect(reverse("inbox", query={"view": "messages"}))
 
 
 @page(signed_in=True, methods=("POST",))
@@ -74,7 +64,7 @@ def mark_unread_page(request: PageRequest) -> HttpResponse:
     moment = _parse_moment(request.GET.get("at", ""))
     if moment is not None:
         mark_unread(person_id=request.account.person_id, read_at=moment)
-    return HttpResponseRedirect(reverse("inbox"))
+    return HttpResponseRedirect(reverse("inbox", query={"view": "messages"}))
 
 
 @page(signed_in=True)

@@ -116,7 +116,7 @@ def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
 def answer_queue(asked: Asked) -> Reply:
     """Count the records that wait for the user's office."""
     requirement = next(iter(asked.question.items), "")
-    page, url = asked.open(reverse("reviews:queue"), organization=asked.code, institution=requirement)
+    page, url = asked.open(reverse("waiting_records"), organization=asked.code, institution=requirement)
     rows = find_waiting(page, QueueFilter.from_query(page.GET)).order_by("submission__submitted_at", "id")
     count = rows.count()
 

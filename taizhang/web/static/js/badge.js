@@ -1,10 +1,15 @@
 // Fetches the length of the to-do list where the server no longer had it. If that fails, the badge has no number.
+let length;
+
 export async function enhance(badge) {
-  // A redirect leads to a step of signing in. Opening that again would replace the secret of an authenticator app.
-  const response = await fetch(badge.dataset.badge, { redirect: "manual" }).catch(() => null);
-  const count = Number(await response?.text().catch(() => ""));
+  // The side menu and the phone's bar share one request.
+  length = length || fetchLength(badge.dataset.badge);
+  const count = await length;
   badge.textContent = count > 99 ? "99+" : count || "";
-  const decisions = response?.headers.get("X-Decisions");
-  if (!decisions) return;
-  for (const link of document.querySelectorAll("[data-decisions]")) link.dataset.decisions = decisions;
+}
+
+async function fetchLength(address) {
+  // A redirect leads to a step of signing in. Opening that again would replace the secret of an authenticator app.
+  const response = await fetch(address, { redirect: "manual" }).catch(() => null);
+  return Number(await response?.text().catch(() => ""));
 }

@@ -1,0 +1,1 @@
+"""The to-do page: what the reader can finish now, with the open decision beside it, and the other four tabs."""

@@ -1,0 +1,82 @@
+"""Show what the reader can finish now, and what comes later."""
+
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.core.paginator import Page, Paginator
+from django.http import Http404, HttpResponse, HttpResponseBase
+from django.utils.http import url_has_allowed_host_and_scheme
+
+from taizhang.domain.access.roles import Permission
+from taizhang.web.additions import ToDo
+from taizhang.web.decision_kinds import KINDS, DecisionKind
+from taizhang.web.home.inbox import Inbox, read_inbox
+from taizhang.web.home.later import list_later_work
+from taizhang.web.inbox.rows import Row, find_following, find_marked, number_rows, split_lines, split_page
+from taizhang.web.inbox.tabs import render_tab
+from taizhang.web.ui.desk import desks
+from taizhang.web.ui.http import see_other
+from taizhang.web.ui.onward import MARK, NEXT
+from taizhang.web.ui.pages import PageRequest, page
+
+PAGE_SIZE = 20
+
+
+@page(signed_in=True)
+def own_work(request: PageRequest) -> HttpResponseBase:
+    """List what the reader can finish now, with one matter open beside it; or give the badge only their number."""
+    inbox = read_inbox(request, desks(request))
+    if "badge" in request.GET:
+        return inbox.update_badge(HttpResponse(str(inbox.count), content_type="text/plain"))
+    lines, context = _choose_lines(request, inbox)
+    rows = number_rows(request, lines)
+    mark = request.GET.get(MARK, "")
+    marked = find_marked(rows, mark)
+    if marked and (destination := _find_destination(request, marked)):
+        return see_other(destination)
+    row = marked or find_following(rows, mark)
+    decision = row.line.decide(request) if row and row.line.decide else None
+    context |= {"rows": rows, "open_row": row, "decision": decision, "is_chosen": bool(mark)}
+    context["may_review"] = any(desk.may(Permission.RECORDS_REVIEW) for desk in inbox.desks)
+    context["has_moved_on"] = bool(mark) and marked is None
+    return render_tab(request, inbox, "inbox/own_work.html", context)
+
+
+@page(signed_in=True)
+def later_work(request: PageRequest) -> HttpResponse:
+    """List the work that is not yet due."""
+    inbox = read_inbox(request, desks(request))
+    return render_tab(request, inbox, "inbox/later.html", {"later": list_later_work(request, inbox.desks, inbox)})
+
+
+def _choose_lines(request: PageRequest, inbox: Inbox) -> tuple[list[ToDo], dict[str, Any]]:
+    """Choose one page of the kind that the address names. Once that kind is finished, all other work follows."""
+    code = request.GET.get("kind", "")
+    if code and code not in KINDS:
+        raise Http404
+    kind = KINDS.get(code)
+    if kind and kind.browse and {"all", "period"} & request.GET.keys() and any(map(kind.is_for, inbox.desks)):
+        part = _get_page(request, kind.browse(request))
+        return kind.list_lines(request, list(part)), _describe_choice(kind, part, is_all=True)
+    of_kind = [line for line in inbox.lines if kind and line.kind == code]
+    if kind is None or not of_kind:
+        is_named = kind is not None and MARK not in request.GET
+        return list(split_lines(request, inbox.lines)), {"finished_kind": kind if is_named else None}
+    part = _get_page(request, range(sum(line.count for line in of_kind)))
+    lines = split_page(request, of_kind, slice(part.start_index() - 1, part.end_index()))
+    return list(lines), _describe_choice(kind, part, is_all=False)
+
+
+def _get_page(request: PageRequest, rows: Any) -> Page[Any]:
+    return Paginator(rows, PAGE_SIZE).get_page(request.GET.get("page"))
+
+
+def _describe_choice(kind: DecisionKind, part: Page[Any], *, is_all: bool) -> dict[str, Any]:
+    return {"kind": kind, "part": part, "is_all": is_all}
+
+
+def _find_destination(request: PageRequest, row: Row) -> str:
+    """Find the page on which the work on an unfinished matter goes on, after one of its forms (`ui/onward.py`)."""
+    address = request.GET.get(NEXT, "")
+    is_own = url_has_allowed_host_and_scheme(address, {request.get_host()}, require_https=request.is_secure())
+    return row.add_mark(address) if is_own and urlsplit(address).path != request.path else ""

@@ -1,0 +1,123 @@
+"""Describe one record as a decision, for the to-do page and for the record's page of review."""
+
+from typing import Any
+from uuid import UUID
+
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.reasons import REVIEW_REASON
+from taizhang.core.statements import prepare
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.records.models import Activity, ActivityQuerySet
+from taizhang.domain.records.plan import find_stored_remarks
+from taizhang.domain.records.queries import BatchPreview, find_duplicates, preview_approvals
+from taizhang.domain.reviews.rules import find_review_obstacle
+from taizhang.kernel.workflow import Move, State
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.records import labels
+from taizhang.web.records.detail import RecordDetail
+from taizhang.web.records.lookups import record_not_found
+from taizhang.web.records.returns import list_part_choices
+from taizhang.web.reviews.lists import RELATED, REVIEW, find_within_reach
+from taizhang.web.ui.doubts import CONSENT
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+
+ALL_KINDS = "all"
+ANSWER_LENGTH = 400  # characters of the answer to a doubt
+PART_NAME_LENGTH = 50  # characters of a reason that are reserved for the name of the part in question
+
+
+def find_record(request: PageRequest, submission_id: UUID) -> Activity:
+    """Find a record that the user may review, with its parts."""
+    rows = prepare(find_within_reach, request).then(ActivityQuerySet.with_parts).filter(submission_id=submission_id)
+    activity: Activity | None = rows.select_related(*RELATED, "chair", "submission__reviewer").fetch_first()
+    if activity is None:
+        raise record_not_found()
+    return activity
+
+
+def describe_record(request: PageRequest, activity: Any, conditions: str = "") -> Decision:
+    """Describe a record in any state. `conditions` are those of the list in which the next record is sought."""
+    submission = activity.submission
+    detail = RecordDetail(request, activity)
+    context = _build_context(detail, conditions)
+    obstacle = find_review_obstacle(submission, Authority(request.by, REVIEW, request.account))
+    form = None
+    if submission.submitted_by_id == request.account.person_id and submission.state == State.SUBMITTED:
+        effect = gettext("You submitted this record yourself; another reviewer must review it.")
+    elif obstacle or submission.state != State.SUBMITTED:
+        effect = obstacle.sentence(gettext) if obstacle else ""
+    else:
+        effect = _describe_effect(request, detail, has_twins=bool(context["twins"]))
+        form = _build_form(detail, conditions, is_locked=bool(context["lock"]))
+    return Decision(
+        who=activity.org_name,
+        what=activity.title,
+        url=reverse("reviews:review", args=[submission.pk]),
+        effect=effect,
+        since=submission.submitted_at,
+        form=form,
+        author=submission.submitted_by_name,
+        content=Part("reviews/record.html", context | {"obstacle": obstacle}),
+    )
+
+
+def describe_approval(preview: BatchPreview) -> str:
+    """Say what the approval of records brings."""
+    if not preview.meets and not preview.organization_points:
+        return gettext("Approval meets no further duty, and brings the organisation no points.")
+    sentence = gettext("Duties met by the approval: {duties}. Points for the organisations: {points}.")
+    return sentence.format(duties=format_number(len(preview.meets)), points=format_number(preview.organization_points))
+
+
+def _describe_effect(request: PageRequest, detail: RecordDetail, *, has_twins: bool) -> str:
+    doubt = detail.doubt
+    if has_twins:
+        return gettext("Approve both only if there really were two gatherings; otherwise points are counted twice.")
+    if doubt and doubt.consequences:
+        return gettext(
+            "What the record does not show stays unmet, even if you approve it. Return it to have it corrected."
+        )
+    if doubt and doubt.strangers:
+        sentence = gettext("It does not count for {kinds}; these need a record of their own.")
+        return sentence.format(kinds=doubt.strangers)
+    return describe_approval(preview_approvals([detail.activity.submission_id], request.by))
+
+
+def _build_context(detail: RecordDetail, conditions: str) -> dict[str, Any]:
+    activity: Any = detail.activity
+    is_waiting = activity.submission.state == State.SUBMITTED
+    last_look = next((step.at for step in detail.steps if step.move in (Move.RETURN, Move.REOPEN)), None)
+    revisions = detail.revisions if last_look else []
+    return {
+        "told": detail,
+        "activity": activity,
+        "words": labels,
+        "conditions": conditions,
+        "lock": activity.may_be_locked and labels.describe_lock(activity.org_path, activity.held_on, detail.duties),
+        "changes": [change for at, _by, changes in revisions if last_look and at > last_look for change in changes],
+        "twins": find_duplicates([activity])[activity.pk] if is_waiting else (),
+        "remarks": list(find_stored_remarks(activity, detail.asked)) if is_waiting and detail.named else (),
+    }
+
+
+def _build_form(detail: RecordDetail, conditions: str, *, is_locked: bool) -> AnswerForm:
+    key = detail.activity.submission_id
+    doubt = detail.doubt
+    answers = [
+        Answer.approve("approve", needs_reason=bool(doubt)),
+        Answer.send_back("return", reverse("reviews:return", args=[key]) + conditions),
+    ]
+    if doubt and doubt.strangers:
+        answers.append(Answer(gettext("Approve, also for {kinds}").format(kinds=doubt.strangers), ALL_KINDS))
+    return AnswerForm(
+        reverse("reviews:approval", args=[key]) + conditions,
+        answers,
+        {CONSENT: "on"} if is_locked else {},
+        max_length=ANSWER_LENGTH if doubt else REVIEW_REASON.max_length - PART_NAME_LENGTH,
+        answer_name="kinds",
+        reason_help=gettext("Write one sentence. It is saved with your name and shown to the organisation."),
+        reason_fields=Part("reviews/part_choice.html", {"parts": list_part_choices()}),
+    )
