@@ -31,9 +31,12 @@ def list_remarks(state: EntryState, taken: StepTaken) -> list[Refused]:
     refusals = (
         [Refused(N_("Recorded by the branch on the office's behalf."))] if is_recorded_for_owner(step, taken) else []
     )
-    if entered_on := find_day_of_entry(taken):
+    due = state.due_on(step)
+    entered_on = find_day_of_entry(taken)
+    # The day of entry matters while a step awaits review, and where only the stated day meets the deadline.
+    if entered_on and (state.waiting or (due and taken.on <= due < entered_on)):
         refusals.append(Refused(N_("Entered afterwards, on {day}."), day=entered_on))
-    if (due := state.due_on(step)) and find_reception_day(state, step, taken.on) > due:
+    if due and find_reception_day(state, step, taken.on) > due:
         refusals.append(Refused(N_("It was due by {day}."), day=due))
     if (first := find_end(state, step.earliest)) and taken.on < first:
         refusals.append(Refused(N_("It was not expected before {day}."), day=first))

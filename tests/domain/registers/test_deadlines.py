@@ -57,6 +57,19 @@ def test_working_days_count_as_the_holidays_have_them_also_when_these_come_later
     assert owed() == [("路灯不亮 · 答复", date(2018, 4, 11))]
 
 
+def test_a_step_is_marked_as_entered_afterwards_only_where_that_matters():
+    matter = problem()
+    found = take_step(entry=matter, step="found", on=date(2018, 1, 2), by=at(date(2018, 3, 1)))
+    answered = take_step(entry=matter, step="answered", on=date(2018, 1, 5), by=at(date(2018, 3, 1)))
+
+    def is_marked(taken) -> bool:
+        return any("Entered afterwards" in str(remark) for remark in list_remarks(state(matter), taken))
+
+    assert (is_marked(found), is_marked(answered)) == (False, True)  # Only the answer had a deadline.
+    take_step(entry=matter, step="mended", on=date(2018, 3, 1), by=at(date(2018, 3, 1)))
+    assert is_marked(found)  # The entry now awaits a review.
+
+
 def test_the_day_in_the_row_is_a_duty_until_the_step_waits_for_the_office_above():
     found = problem(deadline="2018-06-30")
     assert owed() == [("路灯不亮 · 整改", date(2018, 6, 30))]
