@@ -82,10 +82,10 @@ class EntryFilter(Filter):
     task: str = condition(_("Task"), applied_by_view, default="")
     stage: str = condition("", applied_by_view, default="", type="carried")
     step: str = condition(_("Step"), _at_step, default="")
-    taken: str = condition(_("Step already taken"), applied_by_view, default="")
+    taken: str = condition(_("Step already taken"), applied_by_view, default="", type="hidden")
     taken_since: date | None = condition(_("Step taken since"), applied_by_view, default=None, type="hidden")
     admitted_in: int = condition(_("Year of admission as a probationer"), applied_by_view, default=0, type="hidden")
-    not_taken: str = condition(_("Step not yet taken"), applied_by_view, default="")
+    not_taken: str = condition(_("Step not yet taken"), applied_by_view, default="", type="hidden")
     light: str = condition("", applied_by_view, default="", type="carried")
     due: str = condition("", applied_by_view, default="", type="carried")
     view: str = condition("", applied_by_view, default="", type="carried")
@@ -110,7 +110,8 @@ def build_filter(
     if has_deadlines(definition):
         label = gettext("Next deadline")
         conditions.append(("due", str, condition(label, by_deadline, default="", options=list_due_options(definition))))
-    conditions.append(("turn", str, condition(gettext(TURN), by_turn, default="", options=list_turns(definition))))
+    turn = condition(gettext(TURN), by_turn, default="", type="hidden", options=list_turns(definition))
+    conditions.append(("turn", str, turn))
     if definition.stages:
         conditions.append(("stage", str, _at_stage(definition)))
     years = [(f"{YEAR_PREFIX}{step.code}", int, _taken_in_year(step)) for step in definition.steps.values()]

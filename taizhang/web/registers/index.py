@@ -9,6 +9,7 @@ from uuid import UUID
 from django.db.models import Count
 
 from taizhang.domain.access import policy
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register
@@ -18,10 +19,10 @@ from taizhang.domain.registers.supplied import REPLACED, find_newer_supplied
 from taizhang.domain.registers.year_end import EndingRegister
 from taizhang.web.registers.endings import load_year_ends
 from taizhang.web.registers.homes import find_home, find_home_url
-from taizhang.web.registers.lookups import PUBLISH, REVEAL, find_readable_entries
+from taizhang.web.registers.lookups import PUBLISH, REVEAL, WRITE, find_readable_entries
 from taizhang.web.registers.numbers import NAME_OF_A_PERSON
 from taizhang.web.ui.desk import View, desks
-from taizhang.web.ui.pages import PageRequest, cached_for_user
+from taizhang.web.ui.pages import PageRequest, cached_for_user, within
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +74,8 @@ def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLin
     """Return the registers that the reader's organisations keep or have entries in, and the others.
 
     One that has ended stays among the first until an office has chosen what becomes of it. The users of a branch
-    cannot act in the others, and get only those that have entries for them.
+    cannot act in the others, and get only those that have entries for them. Nobody gets an empty register that they
+    can neither add to nor set up.
     """
     registers = [register for register in Register.objects.begun(request.on) if not _is_gone(register)]
     standings = cached_for_user(request, ("registers",), lambda: _find_standings(request, registers))
@@ -84,6 +86,7 @@ def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLin
     endings = load_year_ends(request, registers).endings
     titles = Counter(register.title_zh for register in registers)
     may_publish = policy.may(request.account, PUBLISH, on=request.today)
+    writable_kinds = _find_writable_kinds(request)
     own = list[IndexLine]()
     others = list[IndexLine]()
     for register in _drop_replaced(request, registers, endings):
@@ -91,6 +94,9 @@ def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLin
         ending = endings.get(register.code)
         home_url = find_home_url(register.code)
         line = IndexLine(register, standing, register.pk in closed, ending, titles[register.title_zh] > 1, home_url)
+        may_add = register.readable is not None and not writable_kinds.isdisjoint(register.definition.kept_by)
+        if not (standing.count or line.closed or may_add or may_publish):
+            continue
         is_unsettled = ending is not None and ending.is_unsettled
         is_kept = register.readable is not None and not kinds.isdisjoint(register.definition.kept_by)
         is_open = not line.closed and register.withdrawn_at is None and (request.on <= register.ends_on or is_unsettled)
@@ -122,6 +128,12 @@ def _drop_replaced(
     candidates = (register.code for register in registers if register.code in REPLACED)
     replaced = {code for code in candidates if code not in unsettled and find_home(code, request.on)}
     return [register for register in registers if register.code not in replaced]
+
+
+def _find_writable_kinds(request: PageRequest) -> set[str]:
+    """Return the kinds of the organisations for which the user may add entries."""
+    places = within(request, Placement.objects.all(), WRITE)
+    return set(places.order_by().values_list("kind", flat=True).distinct())
 
 
 def _is_gone(register: Register) -> bool:

@@ -54,6 +54,7 @@ from taizhang.web.ui.lists.views import FILE_FORMATS, Listing
 MOST_CHIPS = 6  # for the steps of a register, or the options of a field
 MOST_COLUMNS = 8  # on the screen, beyond which further summaries of logs are only offered
 STAGE_COLUMN = "present-stage"
+TURN_COLUMN = "whose-turn"
 OWN_COLUMNS = frozenset({"number", "org_short", "step", "due", "light"})
 
 
@@ -117,12 +118,17 @@ def _find_sorting(selection: EntrySelection) -> EntrySorting | None:
 
 
 def _build_table(selection: EntrySelection, order: tuple[str, ...], output_format: str) -> Table:
-    """Build the table. The column by which it is sorted is shown, on a phone too."""
+    """Build the table. The column by which it is sorted is shown, on a phone too.
+
+    The screen says below the name whose turn it is, so it has that column only if the address asks for it.
+    """
     definition = selection.definition
+    has_turn = bool(output_format) or TURN_COLUMN in selection.filter.columns.split(",")
     sorted_by = "" if output_format == "xlsx" else selection.filter.sort.removeprefix("-")
     columns = tuple(
         replace(column, shown=ALWAYS) if column.key == sorted_by else column
         for column in _list_columns(definition, output_format)
+        if has_turn or column.key != TURN_COLUMN
     )
     head = name_column(definition.key, definition)
     state = "light" if definition.lights else "step" if definition.steps else ""
@@ -187,7 +193,7 @@ def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[C
     if definition.lights:
         yield Column("light-reason", gettext(ALERTS), "notes.alerts", shown=shown)
     if definition.steps:
-        yield Column("whose-turn", gettext(TURN), "notes.progress", shown=shown)
+        yield Column(TURN_COLUMN, gettext(TURN), "notes.progress", shown=shown)
     if stages := name_stages(definition):
         names = {step: stages[code] for step, code in map_stages(definition).items()}
         yield Column(STAGE_COLUMN, gettext(STAGE), lambda row: names.get(row.step_then, ""), shown=FILE)

@@ -59,6 +59,17 @@ def sees(account, goal, query="") -> bool:
     return browser_of(account).get(at("entry", goal.pk) + query).status_code == 200
 
 
+def test_an_empty_register_is_listed_only_for_users_who_can_act_in_it(town):
+    goals = register(text=TEXT)
+
+    def is_listed(account) -> bool:
+        return "目标台账" in read_text(browser_of(account).get(at("registers")))
+
+    assert (is_listed(town.street_officer), is_listed(town.leader)) == (True, False)
+    entry(goals, town.street, name="整治楼院", lead="HJ2")
+    assert is_listed(town.leader)
+
+
 def test_a_party_and_its_street_find_the_entry_and_count_it_once(town, goal):
     entry(goal.register, town.street, name="整治楼院", lead="HJ2", partner="HJ2")
     entry(goal.register, town.district, name="整治校园", lead="JYJ")
@@ -69,7 +80,9 @@ def test_a_party_and_its_street_find_the_entry_and_count_it_once(town, goal):
     listed = program_of(town.street_officer).get("registers/goals/entries").text
     assert (listed.count('"number"'), "整治校园" in listed) == (2, False)
     street = browser_of(town.street_officer)
-    assert "2目标总数" in read_text(street.get(at("entries", "goals")))
+    statistics = street.get(at("entries", "goals") + "?view=chart")
+    assert "2目标总数" in read_text(statistics)
+    assert 'href="/registers/goals/?measure=goals"' in statistics.text
     assert "2项" in read_text(street.get(at("registers")))
     assert "“牵头单位”指" in client.get(at("entries", "goals") + "?view=about").text
 

@@ -77,7 +77,7 @@ def register_list(request: PageRequest) -> HttpResponse:
 
 @page(VIEW)
 def entries(request: PageRequest, code: str) -> HttpResponseBase:
-    """List the entries of a register, with totals; ?view= shows a board, a timeline, charts or its description."""
+    """List the entries of a register, with totals; ?view= shows a board, a timeline, statistics or its description."""
     register = get_register(request, code)
     definition = register.readable
     if definition is None:
@@ -88,7 +88,7 @@ def entries(request: PageRequest, code: str) -> HttpResponseBase:
     context |= {"demo_document": find_demo_document(definition), "may_publish": _may_publish(request)}
     context |= describe_tabs(request, register)
     context["adoption"] = find_newer_supplied(definition, request.today) and find_adoption(code, request.today)
-    if shown := _build_view(selection):
+    if shown := _build_view(selection, register):
         keepers = find_keepers(request, definition, VIEW) if view != "about" else []
         options = list_options(definition, keepers, selection.periods, selection.filter.task)
         context |= {"view": view, "filters": selection.filter.fields(**options)}
@@ -159,7 +159,6 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "admissions": summarize_admissions(selection),
         "matches": list_matches(request, register.code) if is_about_applicants(definition) else [],
         "probationers": offer_probationers(request, register),
-        "measures": list_figures(request, register, selection.path),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "is_named_by_key": is_named_by_key(definition),
         "quantities": {code: find_quantity(field, definition) for code, field in definition.fields.items()},
@@ -209,7 +208,7 @@ def _may_publish(request: PageRequest) -> bool:
     return policy.may(request.account, PUBLISH, on=request.today)
 
 
-def _build_view(selection: EntrySelection) -> dict[str, Any] | None:
+def _build_view(selection: EntrySelection, register: Register) -> dict[str, Any] | None:
     """Build the context of a view other than the list; nothing if the register has no such view."""
     definition = selection.definition
     match selection.filter.view:
@@ -217,8 +216,12 @@ def _build_view(selection: EntrySelection) -> dict[str, Any] | None:
             return {"stages": load_stages(selection)}
         case "timeline" if definition.steps:
             return {"timeline": build_timeline(definition, load_stages(selection), selection.request.on)}
-        case "chart" if definition.steps or definition.logs:
-            return {"stages": count_stages(selection) if definition.steps else [], **build_charts(selection)}
+        case "chart" if definition.steps or definition.logs or definition.measures:
+            return {
+                "measures": list_figures(selection.request, register, selection.path),
+                "stages": count_stages(selection) if definition.steps else [],
+                **build_charts(selection),
+            }
         case "about":
             return describe_register(definition)
         case _:
