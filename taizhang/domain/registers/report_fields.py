@@ -95,7 +95,9 @@ def write_number(value: Any) -> str:
 @cache
 def build_register_fields() -> FieldGroup:
     """Build the group of fields that documents name as `register`."""
-    return FieldGroup("专项台账", "registers", RegisterParts(), RegisterNumbers, find_guard=_find_guard)
+    return FieldGroup(
+        "专项台账", "registers", RegisterParts(), RegisterNumbers, find_guard=_find_guard, is_offered=False
+    )
 
 
 def _find_guard(scope: Scope, part: str) -> Term | None:

@@ -159,7 +159,8 @@ class EditorBuilder:
         lines = [slots.get(item.label + item.text) or self._build_line(item) for item in read_headings(typed)]
         groups: dict[str, list[Chip]] = {}
         for chip in self.chips.values():
-            groups.setdefault(chip.group, []).append(chip)
+            if FIELD_GROUPS[chip.group].is_offered:
+                groups.setdefault(chip.group, []).append(chip)
         last = self.paragraphs[-1].text if self.paragraphs else ""
         coverage = last if last.startswith(NOTE_START) and last not in text else ""
         heading = Line(self._split(name_fields(title, self.catalogue)))

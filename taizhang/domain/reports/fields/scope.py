@@ -150,6 +150,7 @@ class FieldGroup:
     shown_if: tuple[str, ...] = ()  # the parts of which one must count something for a line to be printed
     is_kept: Callable[[Scope], bool] | None = None  # whether its rates mean enough for a conditional paragraph
     find_guard: Callable[[Scope, str], Term | None] | None = None  # the term that a user must see to get a part
+    is_offered: bool = True  # in the editor; not where its fields are among the indicators too
 
 
 def build_counted_group(
