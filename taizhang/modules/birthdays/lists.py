@@ -31,7 +31,7 @@ CHOICES = {
     UNKNOWN: _("Day of admission not entered"),
     PROBATION: _("Still on probation"),
 }
-HELD = {"yes": _("Birthday held"), "no": _("Not held yet")}
+HELD = {"yes": _("Birthday held"), "no": _("No record yet")}
 TABLE = Table(
     (
         Column("name", pgettext_lazy("person", "Name"), "person.name", by=("person__sort_key",)),

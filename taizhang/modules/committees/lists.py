@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Count, OuterRef, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.duties.models import Duty
@@ -19,7 +20,8 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
 
-HELD = {"yes": _("Already held"), "no": _("Still planned")}
+HELD = {"yes": pgettext_lazy("meeting", "held"), "no": _("planned")}
+EXPORTED_HELD = {"yes": _("Already held"), "no": _("Still planned")}
 STATES = {"open": _("Not done yet"), "overdue": _("overdue"), "done": _("done")}
 MEETINGS = Listing(
     _("Committee meetings"),
@@ -29,7 +31,13 @@ MEETINGS = Listing(
             Column("name", _("Subject of the meeting"), width="wide"),
             Column("org_short", _("Organisation"), by=("org_path",)),
             Column("day", _("Day"), by=("day",)),
-            Column("state", _("State"), lambda row: str(HELD["yes" if row.held_on else "no"]), shown=FILE),
+            Column(
+                "state",
+                _("State"),
+                lambda row: str(HELD["yes" if row.held_on else "no"]),
+                shown=FILE,
+                exported=lambda row: str(EXPORTED_HELD["yes" if row.held_on else "no"]),
+            ),
             Column("decided", _("Decisions"), align="end"),
             Column("open", _("Not done yet"), align="end"),
         ),

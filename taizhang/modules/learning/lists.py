@@ -53,7 +53,7 @@ PLACE_TABLE = Table(
     (
         Column("name", _("Organisation"), "place.short_name", width="wide"),
         Column("expected", _("Members who owe hours"), "totals.expected", align="end"),
-        Column("met", _("Have reached them"), "totals.met", align="end"),
+        Column("met", _("Reached the target"), "totals.met", align="end", heading=_("Have reached them")),
         Column("average", _("Average hours"), "totals.average", align="end"),
         Column("not_applicable", _("Members exempt"), "totals.not_applicable", align="end"),
     ),

@@ -4,18 +4,20 @@ from datetime import date
 from typing import Any
 
 from django.utils.translation import get_language, gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.inspections.models import Conclusion, Seen
 from taizhang.domain.inspections.visits.observations import ItemScore
 from taizhang.kernel.measures import Measure
 
-STATES: dict[str, StrPromise] = {
+EXPORTED_STATES: dict[str, StrPromise] = {
     "coming": pgettext_lazy("visit", "to come"),
     "made": pgettext_lazy("visit", "made"),
     "missing": pgettext_lazy("visit", "not reported yet"),
     "cancelled": pgettext_lazy("visit", "cancelled"),
 }
+STATES = EXPORTED_STATES | {"coming": _("planned"), "made": _("done")}
 
 
 def state_of(visit: Any, on: date) -> str:

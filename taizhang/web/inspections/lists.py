@@ -18,7 +18,7 @@ from taizhang.domain.inspections.visits.observations import has_offline_visits
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.periods import Period
-from taizhang.web.inspections.labels import STATES, outcome, state_of
+from taizhang.web.inspections.labels import EXPORTED_STATES, STATES, outcome, state_of
 from taizhang.web.inspections.lookups import (
     PLAN,
     VIEW,
@@ -35,6 +35,7 @@ from taizhang.web.ui.lists.views import Listing, read_conditions, render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page
 
 FIRST_VISITS = 8  # until the reader filters or sorts
+COUNTED_STATES = ("coming", "missing", "made")  # above the list
 LAST_RANK = 1_000_000
 VISIT_LISTING = Listing(
     _("Visits"),
@@ -51,7 +52,12 @@ VISIT_LISTING = Listing(
             Column("office", pgettext_lazy("visit", "By"), "office_name"),
             Column("purpose", _("What for"), "purpose"),
             Column("visitors", _("Who comes"), "visitors"),
-            Column("state", _("State"), lambda visit: str(STATES[state_of(visit, clock.today())])),
+            Column(
+                "state",
+                _("State"),
+                lambda visit: str(STATES[state_of(visit, clock.today())]),
+                exported=lambda visit: str(EXPORTED_STATES[state_of(visit, clock.today())]),
+            ),
             Column("result", pgettext_lazy("visit", "Result"), outcome, align="end", shown=ASKED),
         ),
         order=("-visits_on", "id"),
@@ -175,7 +181,7 @@ def _rank_visits(today: date) -> Case:
 def _build_context(request: PageRequest, scope: VisitFilter, rows: VisitQuerySet) -> dict[str, Any]:
     def summarize() -> dict[str, Any]:
         return {
-            "keys": count_key_numbers(request, rows, {state: replace(scope, state=state) for state in STATES}),
+            "keys": count_key_numbers(request, rows, {state: replace(scope, state=state) for state in COUNTED_STATES}),
             "next_visit": scope.apply(rows).coming(request.today).order_by("visits_on", "id").first(),
         }
 

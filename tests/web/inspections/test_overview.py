@@ -25,9 +25,9 @@ def list_visits(page: html.HtmlElement) -> list[str]:
 
 def test_the_next_visits_come_first_and_each_key_number_opens_its_rows(town, settings):
     plan = inspections.plan(town.district)
-    branches = [orgs.organization(Kind.BRANCH, town.street) for _ in range(6)]
-    days = (20, 5, 14, 4, 6, 12)
-    last, missing, following, made, cancelled, coming = (
+    branches = [orgs.organization(Kind.BRANCH, town.street) for _ in range(7)]
+    days = (25, 20, 5, 14, 4, 6, 12)
+    last, later, missing, following, made, cancelled, coming = (
         inspections.visit(branch, date(2018, 6, day), plan) for branch, day in zip(branches, days, strict=True)
     )
     inspections.conclusion(made)
@@ -36,11 +36,11 @@ def test_the_next_visits_come_first_and_each_key_number_opens_its_rows(town, set
 
     page = open_page(town.district_officer)
     assert page.findtext(".//h1") == "督查 · 下次在6月12日"
-    expected = (missing, coming, following, last, cancelled, made)
+    expected = (missing, coming, following, later, last, cancelled, made)
     assert list_visits(page) == [f"/visits/{visit.pk}/" for visit in expected]
     keys = page.xpath(".//*[@class='tz-keys']//a")
-    assert [key.text for key in keys] == ["3", "1", "1", "1"]
-    assert [len(list_visits(open_page(town.district_officer, key.get("href")))) for key in keys] == [3, 1, 1, 1]
+    assert [key.text for key in keys] == ["4", "1", "1"]
+    assert [len(list_visits(open_page(town.district_officer, key.get("href")))) for key in keys] == [4, 1, 1]
     assert open_page(town.secretary).findtext(".//h1") == "督查"
 
 

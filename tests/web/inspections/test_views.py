@@ -1,9 +1,11 @@
 """Offices plan visits below them; who is visited sees it; nobody else does."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
 from django.urls import reverse
+from openpyxl import load_workbook
 
 from taizhang.domain.inspections.models import Plan, Visit, Widening
 from taizhang.domain.inspections.visits.actions.plans import create_plan
@@ -162,7 +164,9 @@ def test_the_list_is_filtered_by_state_day_and_organisation(town):
     assert rows("?organization=HJ1") == (True, False)
     assert rows("?state=over") == (False, False)
     assert browser.get(at("visits") + "?organization=JYJ").status_code == 404
-    assert browser.get(at("visits") + "?format=xlsx").status_code == 200
+    sheet = load_workbook(BytesIO(browser.get(at("visits") + "?format=xlsx").getvalue())).active
+    assert "待督查" in {cell for row in sheet.values for cell in row}  # Programs still find the former word.
+    assert "待督查" not in browser.get(at("visits")).text
 
 
 def test_who_is_visited_reads_it_at_home(town):

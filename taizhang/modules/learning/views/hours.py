@@ -169,8 +169,9 @@ def _render_table(
     request: PageRequest, template: str, table: Table, rows: Sequence[Any], context: dict[str, Any], status: int = 200
 ) -> HttpResponseBase:
     """Render calculated rows as a page, or with ?format=xlsx as a workbook."""
-    table = table.chosen("")
-    if request.GET.get("format") == "xlsx":
+    is_file = request.GET.get("format") == "xlsx"
+    table = table.chosen("", file=is_file)
+    if is_file:
         return workbook_response(table, rows, context["title"], note=get_lock_note(request))
     return render_page(
         request, template, {**context, "columns": table.columns, "lines": Layout(table, rows)}, status=status

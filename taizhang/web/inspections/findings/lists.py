@@ -161,19 +161,17 @@ class FindingFilter(Filter):
         _("Overdue"), lambda rows, _on: rows.overdue(clock.today()), default=False, type="checkbox"
     )
     open: bool = condition(
-        _("Still to be corrected"), lambda rows, _on: rows.filter(IS_OPEN), default=False, type="checkbox"
+        _("Still to be corrected"), lambda rows, _on: rows.filter(IS_OPEN), default=False, type="hidden"
     )
     since: date | None = condition(_("Found from"), "seen_on__gte", default=None, type="hidden")
     through: date | None = condition(_("Found until"), "seen_on__lte", default=None, type="hidden")
     recheck: bool = condition(
-        _("To be re-checked"), lambda rows, _on: rows.to_recheck(clock.today()), default=False, type="checkbox"
+        _("To be re-checked"), lambda rows, _on: rows.to_recheck(clock.today()), default=False, type="hidden"
     )
     back: bool = condition(
         _("Recurred"), lambda rows, _on: rows.filter(came_back_of__isnull=False), default=False, type="checkbox"
     )
-    letter: bool = condition(
-        _("With a letter sent"), lambda rows, _on: rows.escalated(), default=False, type="checkbox"
-    )
+    letter: bool = condition(_("With a letter sent"), lambda rows, _on: rows.escalated(), default=False, type="hidden")
 
 
 @dataclass(frozen=True)

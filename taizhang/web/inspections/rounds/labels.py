@@ -4,15 +4,17 @@ from datetime import date, datetime
 from typing import Any
 
 from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.inspections.models import Draw, Round, RoundKind
 
-STAGES: dict[str, StrPromise] = {
+EXPORTED_STAGES: dict[str, StrPromise] = {
     "ahead": pgettext_lazy("round", "to come"),
     "running": pgettext_lazy("round", "going on"),
     "over": pgettext_lazy("round", "over"),
 }
+STAGES = EXPORTED_STAGES | {"ahead": _("planned")}
 STATES: dict[str, StrPromise] = {
     "waiting": pgettext_lazy("draw", "draw list published"),
     "due": pgettext_lazy("draw", "value to be entered"),

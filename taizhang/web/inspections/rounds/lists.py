@@ -13,7 +13,7 @@ from taizhang.domain.inspections.models import RoundKind
 from taizhang.domain.inspections.offices import office_name
 from taizhang.web.inspections.lookups import find_visible_rounds, find_visible_visits
 from taizhang.web.inspections.rounds import labels
-from taizhang.web.inspections.rounds.labels import STAGES, stage_of
+from taizhang.web.inspections.rounds.labels import EXPORTED_STAGES, STAGES, stage_of
 from taizhang.web.inspections.rounds.lookups import (
     VIEW,
 )
@@ -38,7 +38,12 @@ ROUND_LISTING = Listing(
             Column("office", pgettext_lazy("visit", "Office"), "office_name"),
             Column("first_on", pgettext_lazy("round", "From"), by=("first_on",)),
             Column("last_on", pgettext_lazy("round", "To"), by=("last_on",)),
-            Column("state", _("State"), lambda round: str(STAGES[stage_of(round, clock.today())])),
+            Column(
+                "state",
+                _("State"),
+                lambda round: str(STAGES[stage_of(round, clock.today())]),
+                exported=lambda round: str(EXPORTED_STAGES[stage_of(round, clock.today())]),
+            ),
             Column(
                 "draws",
                 pgettext_lazy("visit", "Draws"),

@@ -3,7 +3,7 @@
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.web.orgs.imports.labels import kind_label, state_badge
-from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
 
 RUNS = Table(
@@ -13,7 +13,7 @@ RUNS = Table(
         Column("state", _("State"), lambda run: str(state_badge(run, run.faults)[0])),
         Column("added", _("Rows added"), align="end"),
         Column("changed", _("Rows changed"), align="end"),
-        Column("unchanged", _("Rows unchanged"), align="end"),
+        Column("unchanged", _("Rows unchanged"), align="end", shown=FILE),
         Column("faults", _("Faults found"), align="end"),
         Column("offered_by_name", _("Offered by")),
         Column("offered_at", _("Offered on"), by=("offered_at",)),

@@ -131,7 +131,7 @@ def _build_gathering_entry(activity: Any, at: str = "") -> CalendarEntry:
     """Build a gathering's entry: its title, and its organisation among several."""
     approved = activity.submission.state == State.APPROVED
     hour = activity.starts_at.strftime("%H:%M") if activity.starts_at else ""
-    note = " · ".join(part for part in (at, hour, gettext("approved") if approved else gettext("waits")) if part)
+    note = " · ".join(part for part in (at, hour, "" if approved else gettext("waits")) if part)
     return CalendarEntry(
         "meetings", activity.title, f"/records/{activity.pk}/", "done" if approved else "open", "record", note
     )

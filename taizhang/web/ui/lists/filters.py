@@ -149,7 +149,8 @@ class Filter:
             "value": shown,
             "options": list(choices),
             "front": declared.front,
-            "is_opaque": declared.type == "hidden" and isinstance(value, UUID) and not choices,  # It has no words.
+            # Such a value has no words.
+            "is_opaque": declared.type == "hidden" and isinstance(value, UUID | bool) and not choices,
         }
 
 

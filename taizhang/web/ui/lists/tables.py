@@ -30,8 +30,9 @@ class Column:
     fields come first, whichever way the column is sorted. A workbook writes the value by its type; `kind` "text"
     always writes text, "percent" a share as a percentage. Without a choice of columns, those `shown` always are
     shown, those of the file in a workbook only; the others on request. `heading` is the name in a workbook, where
-    programs look for another name than the page shows. With a `unit` the page shows amounts in one size, such as
-    millions, and names it in the head. One that `is_kept` stays in the table even if all its cells are alike.
+    programs look for another name than the page shows, and `exported` likewise the value. With a `unit` the page shows
+    amounts in one size, such as millions, and names it in the head. One that `is_kept` stays in the table even if all
+    its cells are alike.
     """
 
     key: str
@@ -46,6 +47,7 @@ class Column:
     heading: StrPromise | str = ""
     unit: StrPromise | str = ""
     is_kept: bool = False
+    exported: Callable[[Any], Any] | None = None
 
     @property
     def sort(self) -> str:
@@ -117,7 +119,12 @@ class Table:
 
     def _of(self, columns: Iterable[Column], *, file: bool) -> "Table":
         translated = tuple(
-            replace(column, label=gettext(str((file and column.heading) or column.label))) for column in columns
+            replace(
+                column,
+                label=gettext(str((file and column.heading) or column.label)),
+                value=column.exported if file and column.exported else column.value,
+            )
+            for column in columns
         )
         return replace(self, columns=translated, head=self.naming)
 

@@ -69,7 +69,7 @@ def _describe_unrecorded(counts: Counter[Mark], build_url: Callable[..., str]) -
     parts = [
         Part(pgettext("unrecorded duties", "overdue"), counts[Mark.OWED], build_url(state="overdue"), Mark.OWED),
         Part(pgettext("unrecorded duties", "explained"), counts[Mark.EXPLAINED], explained_url),
-        Part(pgettext("unrecorded duties", "still in time"), in_time, build_url(state="open")),
+        Part(gettext("to do"), in_time, build_url(state="open")),
     ]
     number = sum(part.number for part in parts)
     details = [part for part in parts if part.number]
