@@ -46,6 +46,7 @@ RELEASES = (
     "980ae507",
     "44b4a501",
     "2227cd85",
+    "9672c66a",
 )
 ALWAYS_OPENED = (RELEASES[0], RELEASES[-1])  # The oldest passes through every later migration.
 CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
