@@ -1,13 +1,15 @@
-"""Notify those who answer for organisations of what happens to their assignments."""
+"""Notify those who answer for organisations of what happens to their assignments, and the office of the answers."""
 
 from collections.abc import Sequence
+
+from django.db.models import Count
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.models import Assignment
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
+from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.kernel import trees
 
@@ -27,6 +29,28 @@ def notify_recipients(kind: Kind, assignment: Assignment, duties: Sequence[Duty]
         for duty in duties
     ]
     notify_many(kind=kind, tellings=notifications, by=by)
+
+
+def notify_giver(assignment: Assignment, by: Actor) -> None:
+    """Tell the office how many have answered. It has one unread notice for each assignment, however many answer."""
+    duties = Duty.objects.filter(recipient__assignment=assignment, waiver=None)
+    counts = duties.aggregate(done=Count("fulfilment"), owed=Count("pk"))
+    office_id = assignment.organization_id
+    people = holders_below(Permission.ASSIGNMENTS_GIVE, path=trees.ROOT, on=by.on, among=[office_id])
+    notify(
+        people=people.get(office_id, ()),
+        kind=Kind.ASSIGNMENT_ANSWERED,
+        about=About(Assignment.audit_kind, assignment.pk, assignment.shorten(LABEL_LENGTH)),
+        link=f"/assignments/{assignment.pk}/",
+        values=counts,
+        by=by,
+    )
+
+
+def withdraw_answer_notice(assignment: Assignment) -> None:
+    """Withdraw the office's unread notice if no answer is left for it to read."""
+    if not Duty.objects.filter(recipient__assignment=assignment, fulfilment__isnull=False).exists():
+        withdraw_notices(kind=Kind.ASSIGNMENT_ANSWERED, about_ids=[assignment.pk])
 
 
 def withdraw_unread(duties: Sequence[Duty]) -> None:

@@ -47,6 +47,7 @@ class Kind(StrEnum):
     FORM_SENT = "form-sent"
     FORM_WITHDRAWN = "form-withdrawn"
     ASSIGNED = "assigned"
+    ASSIGNMENT_ANSWERED = "assignment-answered"
     ASSIGNMENT_EXTENDED = "assignment-extended"
     ASSIGNMENT_RETURNED = "assignment-returned"
     ASSIGNMENT_WITHDRAWN = "assignment-withdrawn"

@@ -119,6 +119,9 @@ RULES: Mapping[Kind, Rule] = {
         N_("Form withdrawn"), N_("The form “{about}” has been withdrawn. You do not need to fill it in.")
     ),
     Kind.ASSIGNED: Rule(N_("New assignment"), N_("To be done by {due_on}: {about}")),
+    Kind.ASSIGNMENT_ANSWERED: Rule(
+        N_("Assignment answered"), N_("{done} of {owed} organisations have answered “{about}”.")
+    ),
     Kind.ASSIGNMENT_EXTENDED: Rule(N_("Assignment extended"), N_("“{about}” is now due by {due_on}.")),
     Kind.ASSIGNMENT_RETURNED: Rule(N_("Answer sent back"), N_("The answer to “{about}” was sent back: {because}")),
     Kind.ASSIGNMENT_WITHDRAWN: Rule(N_("Assignment withdrawn"), N_("“{about}” is no longer to be done: {because}")),

@@ -101,6 +101,9 @@ def test_a_wanted_file_is_needed_and_another_one_is_never_dropped_silently(town)
 def test_an_answer_that_is_sent_back_is_owed_by_the_extended_day(town):
     given = assignment(town.street, town.first, town.second)
     answer_assignment(duty=duty_of(given, town.first), by=SEED)
+    [notice] = Notice.objects.filter(kind="assignment-answered", person=town.street_officer.person)
+    assert (notice.values, notice.link) == ({"done": 1, "owed": 2}, f"/assignments/{given.pk}/")
+    assert list_notices(town.district_officer) == []
     assert attempt(extend_assignment, assignment=given, due_on=date(2018, 6, 9), by=SEED) == "assignments.due"
     extend_assignment(assignment=given, due_on=LATER, by=SEED)
     assert [duty_of(given, branch).due_on for branch in (town.first, town.second)] == [DUE, LATER]
@@ -108,6 +111,7 @@ def test_an_answer_that_is_sent_back_is_owed_by_the_extended_day(town):
     duty = duty_of(given, town.first)
     assert (duty.due_on, duty.recipient.returned_because) == (LATER, "还有两户未走访")
     assert list_notices(town.secretary) == ["assignment-returned"]
+    assert list_notices(town.street_officer) == []
     answer_assignment(duty=duty, by=SEED)
     assert duty_of(given, town.first).recipient.returned_because == ""
 

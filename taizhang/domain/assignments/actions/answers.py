@@ -9,7 +9,12 @@ from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.assignments import require_standing
 from taizhang.domain.assignments.models import Assignment, Recipient
-from taizhang.domain.assignments.notifications import notify_recipients, withdraw_unread
+from taizhang.domain.assignments.notifications import (
+    notify_giver,
+    notify_recipients,
+    withdraw_answer_notice,
+    withdraw_unread,
+)
 from taizhang.domain.duties.actions.decisions import postpone_duties
 from taizhang.domain.duties.givers import require_giver
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -32,9 +37,12 @@ def answer_assignment(
     assignment = _lock_assignment(duty)
     if assignment.wants_file and not upload:
         raise Refused(N_("This assignment asks for a file."), N_("Choose a file."), code="assignments.file")
+    is_first = not Fulfilment.objects.filter(duty=duty).exists()
     closing = close_decision(duty=duty, done_on=done_on or by.on, words=words, upload=upload, needs_words=False, by=by)
     Recipient.objects.filter(duty=duty).exclude(returned_because="").update(returned_because="")
     withdraw_unread([duty])
+    if is_first and duty.organization_id != assignment.organization_id:
+        notify_giver(assignment, by)
     return closing
 
 
@@ -76,6 +84,7 @@ def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
 
 def _reopen(duty: Duty, assignment: Assignment, by: Actor) -> None:
     reopen_decision(duty=duty, by=by)
+    withdraw_answer_notice(assignment)
     if duty.due_on < assignment.due_on:
         postpone_duties(duties=[duty], due_on=assignment.due_on, by=by)
 
