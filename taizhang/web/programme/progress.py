@@ -11,7 +11,7 @@ from uuid import UUID
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext, ngettext, pgettext
 
 from taizhang.core.cache import cached
 from taizhang.core.language import active_language, in_words
@@ -26,9 +26,10 @@ from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import BY_NAME
 from taizhang.kernel import trees
-from taizhang.kernel.measures import Light, Measure
+from taizhang.kernel.measures import Light
 from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.indicators.addresses import ROWS_PATH, TABLE_PATH
+from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer
 from taizhang.web.ui.templating import keep_day
@@ -84,7 +85,7 @@ class MonthProgress:
 
     @property
     def heading(self) -> str:
-        """Where the month stands."""
+        """Where the month stands. It states no rate, because the first key number does."""
         total = self.parts.total
         gap = self.find_main_gap()
         if not total.owed:
@@ -95,12 +96,17 @@ class MonthProgress:
             text = gettext("All duties of {month} are recorded")
         elif total.unrecorded == total.owed:
             text = gettext("No duty of {month} is recorded yet")
+        elif not total.unrecorded:
+            text = gettext("Some duties of {month} do not count yet")
         elif self.days_left <= LAST_DAYS and gap:
-            text = gettext("{month}: {share} recorded; “{name}” lags")
+            text = ngettext(
+                "{month}: {count} duty to record; “{name}” lags",
+                "{month}: {count} duties to record; “{name}” lags",
+                total.unrecorded,
+            )
         else:
-            text = gettext("{month} is {share} recorded")
-        share = Measure(total.recorded, total.owed).percent(active_language(), 0)
-        return text.format(month=self.name, share=share, name=gap and gap[0])
+            text = ngettext("{month}: {count} duty to record", "{month}: {count} duties to record", total.unrecorded)
+        return text.format(month=self.name, count=format_number(total.unrecorded), name=gap and gap[0])
 
     def find_main_gap(self) -> tuple[str, int, str] | None:
         """Find the requirement that has most of the unrecorded duties: its name, their number and their address."""
@@ -109,15 +115,6 @@ class MonthProgress:
         for rule in self.rules.institutions:
             if rule.code == code:
                 return in_words(rule.short), counts[code], self.build_url(state="undone", institution=code)
-        return None
-
-    def find_main_backlog(self) -> tuple[str, int, str] | None:
-        """Find the same for the unit that has most of the duties that await review."""
-        path = find_main({path: tally.waiting for path, tally in self.parts.by_child.items()})
-        for unit in self.units:
-            if unit.path == path:
-                url = self.build_url(state="submitted", organization=unit.code)
-                return unit.name, self.parts.by_child[path].waiting, url
         return None
 
     def build_url(self, path: str = "", **conditions: object) -> str:

@@ -197,7 +197,7 @@ def test_the_month_counts_duties_that_are_not_due_yet(town, settings):
     at = actor(town.secretary).at.replace(day=early.day)
     record = gathering(town, held_on=early, at=at)
     officer = browser_of(town.street_officer)
-    [link] = re.findall(r'class="tz-figure-value" href="([^"]+state=submitted)">1<', officer.get("/").text)
+    [link] = re.findall(r'href="([^"]+state=submitted)">1<', officer.get("/").text)
     assert "汇金" in officer.get(link.replace("&amp;", "&")).text.partition("<tbody")[2]
     approve_records(submission_ids=[record.submission_id], by=actor(town.street_officer, at))
     assert "100.0%" not in officer.get("/").text + browser_of(town.district_officer).get("/").text
