@@ -42,6 +42,7 @@ from taizhang.web.additions import (
 )
 from taizhang.web.assignments.lists import is_awaited
 from taizhang.web.assignments.lookups import ANSWER, GIVE, find_visible_duties
+from taizhang.web.duties.reminders import asks_for_duties_below
 from taizhang.web.reports.lookups import visible_reports
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day, shorten_reason
@@ -188,7 +189,7 @@ def list_assignments(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
     """Yield the rows that a demand still asks for, as far as the user may see them."""
     is_demand = duty.source_id and hasattr(duty, "recipient") and duty.recipient.assignment.watch
-    if is_demand and request.on == request.today:
+    if is_demand and request.on == request.today and not asks_for_duties_below(request, duty):
         kind = RowKind(*ROW_KINDS[WATCHES[duty.recipient.assignment.watch].noun])
         keys = WatchedRow.objects.filter(recipient__duty=duty, is_open=True).values("row_id")
         rows = policy.within(kind.select().filter(pk__in=keys), request.account, kind.permission, on=request.today)

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.records.models import Closing
 from taizhang.web.assignments.lookups import find_visible_duties, list_own_ids
 from taizhang.web.duties.labels import BADGES, describe_state
-from taizhang.web.duties.reminders import with_contacts
+from taizhang.web.reminders.lists import with_contacts
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -146,9 +146,8 @@ def find_recipient_duties(request: PageRequest, assignment: Any) -> DutyQuerySet
     """Find the duties of an assignment within reach, with their state, their contacts and their open rows."""
     duties = find_visible_duties(request).filter(source_id=assignment.pk).known(request.on).placed(request.on)
     open_rows = WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True)
-    return with_contacts(duties.select_related("organization", "recipient"), request.on).annotate(
-        place_order=F("organization__code"), **count_columns({"open_rows": open_rows})
-    )
+    rows: DutyQuerySet = with_contacts(duties.select_related("organization", "recipient"), request.on)
+    return rows.annotate(place_order=F("organization__code"), **count_columns({"open_rows": open_rows}))
 
 
 def select_recipients(duties: QuerySet[Any], asked: RecipientFilter) -> QuerySet[Any]:

@@ -27,13 +27,14 @@ from taizhang.web.additions import assignment_page, read_lines
 from taizhang.web.assignments import lists, lookups
 from taizhang.web.assignments.forms import AdditionForm, AssignmentForm, ExtensionForm, name_answer
 from taizhang.web.assignments.lookups import ANSWER, GIVE, VIEW
+from taizhang.web.assignments.reminders import write_assignment_reminder
 from taizhang.web.duties.forms import ClosingForm
-from taizhang.web.duties.reminders import list_calls, write_assignment_reminder
 from taizhang.web.duties.views.closings import close_duty, reopen_duty
 from taizhang.web.duties.views.duties import render_duty
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.reminders.lists import list_calls
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import redirect_back, refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
@@ -101,7 +102,7 @@ def assignment_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
         "may_change": may_give and not assignment.withdrawn_at,
         "may_copy": may_give and assignment.origin == Origin.HAND,
         "has_files": assignment.done and duties.filter(stood="done", closings__evidence__isnull=False).exists(),
-        "reminder": partial(write_assignment_reminder, assignment, duties.filter(stood="")),
+        "write_reminder": partial(write_assignment_reminder, assignment, duties.filter(stood="")),
         "calls": list_calls,
         "extension": ExtensionForm(),
         "addition": AdditionForm(),

@@ -22,6 +22,7 @@ from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Act
 from taizhang.web.indicators.insights import Piece, ShownInsight, find_when_asked, present_insight
+from taizhang.web.indicators.reminders import counts_behind
 from taizhang.web.orgs.acts import offer_visit, select_act_columns
 from taizhang.web.programme.progress import FIRST_DAYS
 from taizhang.web.ui.desk import Desk
@@ -75,11 +76,14 @@ def _build_concerns(request: PageRequest, desk: Desk) -> Concerns:
 
 
 def _present_problem(request: PageRequest, situation: Situation, insight: Insight) -> Concern:
-    """Lead to the rows of a problem. That of a single unit leads to its page, which has its telephone number."""
+    """Lead to the rows of a problem. Unless they name whom to ring, that of a single unit leads to its page."""
+    if insight.kind == "gap":  # Its share of all that is missing would be a second rate on the page.
+        insight = replace(insight, cells={name: cell for name, cell in insight.cells.items() if name != "share"})
     shown = _shorten(present_insight(situation, insight))
     is_late = insight.kind.startswith("overdue") or insight.kind.endswith("review")
     concern = Concern(shown, "clock" if is_late else "warn", "wrong" if is_late else "warn", gettext("See the list"))
-    if len(insight.units) != 1 or insight.kind == "gap" or request.on != request.today:
+    has_contacts = counts_behind(situation.counter.read(insight.main_cell))
+    if len(insight.units) != 1 or has_contacts or request.on != request.today:
         return concern
     url = _build_page_url(request, insight.units[0])
     return replace(concern, insight=replace(shown, url=url), action=gettext("Get in touch"))

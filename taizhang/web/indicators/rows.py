@@ -15,7 +15,9 @@ from taizhang.domain.indicators.query import Query
 from taizhang.kernel.origins import Origin
 from taizhang.web.indicators.addresses import RowAddresses, build_table_url
 from taizhang.web.indicators.labels import describe_time, format_amount, name_role
+from taizhang.web.indicators.reminders import counts_behind, list_behind
 from taizhang.web.indicators.row_lists import RowList
+from taizhang.web.reminders.lists import may_remind
 from taizhang.web.ui.lists.export_names import ExportNames
 from taizhang.web.ui.lists.exports import MOST, print_response, workbook_response
 from taizhang.web.ui.lists.layout import Layout
@@ -51,10 +53,15 @@ def render_rows(
         "listed": listed,
         "first": part.first,
         **page_links(request.GET, part),
-        "lines": Layout(table, listed.name(part.rows), "", is_whole=not (part.after or part.before)),
+        "shown": len(part.rows),
         "addresses": RowAddresses(calculation.place, ignores_locks=calculation.viewer.ignores_locks),
         "format_amount": format_amount,
     }
+    is_behind = role == PART and counts_behind(number)
+    if part.rows and is_behind and may_remind(request, calculation.place.kind, number.extent.on):
+        context["behind"] = list_behind(request, number, listed.rows, part.rows)
+    else:
+        context["lines"] = Layout(table, listed.name(part.rows), "", is_whole=not (part.after or part.before))
     return render_page(request, "indicators/rows.html", context)
 
 

@@ -39,6 +39,7 @@ STYLE_SHEETS = (
     "list",
     "tools",
     "rows",
+    "reminder",
     "trail",
     "note",
     "history",

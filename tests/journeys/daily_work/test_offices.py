@@ -44,7 +44,7 @@ def test_the_district_copies_who_is_missing_and_sees_whom_to_ring(hand):
     hand.become("lijiayan")
     hand.tap(hand.page.locator(".tz-unit", has_text="侯寨"))
     expect(hand.find(re.compile("^拨打")).first).to_be_in_viewport()
-    hand.tap("复制名单")
+    hand.tap("复制催办消息")
     expect(hand.find("已复制")).to_be_visible()
     hand.took_at_most(clicks=2)
 

@@ -42,8 +42,8 @@ from taizhang.web.burden.lookups import (
     may_issue,
     unknown_form,
 )
-from taizhang.web.duties.reminders import MOST_LISTED
 from taizhang.web.orgs.acts import offer_call, select_contact
+from taizhang.web.reminders.lists import MOST_LISTED, number_lines
 from taizhang.web.ui.http import return_refusal, see_other, show_message
 from taizhang.web.ui.lists.exports import mark_download
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -192,8 +192,7 @@ def _write_reminder(sending: Sending, answers: QuerySet[Any]) -> str:
     )
     text = gettext("These have not yet submitted “{title}” for {period}. Please do so by {day}:")
     text = text.format(title=sending.form.title, period=in_words(sending.when), day=date_format(sending.last_day))
-    lines = (f"{number}. {name}" for number, name in enumerate(names, start=1))
-    return "\n".join([text, *lines]) if len(names) <= MOST_LISTED else ""
+    return number_lines(text, names)
 
 
 def _build_table(questions: list[Question]) -> Table:

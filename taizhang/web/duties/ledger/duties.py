@@ -1,5 +1,6 @@
 """List the duties of the ledger, each with its state and its record."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -45,11 +46,12 @@ from taizhang.web.duties.lists import (
     rank_by_urgency,
 )
 from taizhang.web.duties.next_step import choose_badge
-from taizhang.web.duties.reminders import REMINDED_STATES, list_calls, with_contacts, write_reminder
+from taizhang.web.duties.reminders import REMINDED_STATES, describe_owed_duties
+from taizhang.web.reminders.lists import MOST_LISTED, ReminderList, build_reminder_list, may_remind, with_contacts
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Options
-from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Count, Table
+from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Count, Line, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS, Listing, render_list
 from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, page, tree_day
@@ -66,8 +68,12 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     rules = find_pack(tree_day(request))
     is_long = head.place is not None and head.place.kind not in BRANCHES
     locked_on = show_as_locked(request, head.place, days if chosen.period or chosen.until else None)
-    reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
+    is_behind = chosen.state in REMINDED_STATES
+    reminds = is_behind and head.place is not None and may_remind(request, head.place.kind, request.on)
     table = _build_table(request, rules, reminds)
+    is_grouped = reminds and not (chosen.sort or chosen.columns) and request.GET.get("format") not in FILE_FORMATS
+    if is_grouped:
+        table = replace(table, order=("org_path", *table.order))
     if head.is_own and request.GET.get("format") not in FILE_FORMATS:
         table = _name_rows_by_duty(table)
     listing = Listing(_("Duties"), table, "duties/ledger/duties.html", former_address="/ledger/")
@@ -82,8 +88,7 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
     rows = prepare(select_rows, request, chosen, path).select_related(*STATE_RELATIONS)
     if reminds:
-        context["reminder"] = partial(write_reminder, chosen.apply(rows.build()), rules, request.on)
-        context["calls"] = list_calls
+        context |= {"list_behind": partial(_list_behind, request, chosen, path), "is_grouped": is_grouped}
     if reminds or "secretary" in chosen.columns:
         rows = rows.then(with_contacts, request.on)
     return render_list(request, listing, chosen, rows, options=list_options(request, head, chosen), context=context)
@@ -113,6 +118,12 @@ def list_options(request: PageRequest, head: Head, chosen: DutyFilter) -> dict[s
         "project": [(project.code, in_words(project.name)) for project in find_programme(day).projects],
         "organization": [(head.code, head.place.short_name)] if head.place else [],
     }
+
+
+def _list_behind(request: PageRequest, chosen: DutyFilter, path: str | None, lines: Sequence[Line]) -> ReminderList:
+    duties = chosen.apply(find_within_reach(request, chosen, path))
+    keys = list(duties.order_by().values_list("pk", flat=True)[: MOST_LISTED + 1])
+    return build_reminder_list(request, describe_owed_duties, keys, {line.row.pk for line in lines})
 
 
 def _add_counts(request: PageRequest, listing: Listing, chosen: DutyFilter, path: str | None) -> Listing:

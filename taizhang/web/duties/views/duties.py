@@ -32,6 +32,7 @@ from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import DutyDetail, describe_duty, describe_frequency, find_institution, name_with_period
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.next_step import describe_next_step
+from taizhang.web.duties.reminders import asks_for_duties_below, list_behind_demand
 from taizhang.web.duties.views.explanations import build_explanation_panel
 from taizhang.web.duties.waiving import describe_ending, describe_waiving
 from taizhang.web.registers.lookups import find_readable_entries
@@ -104,6 +105,7 @@ def _describe_assignment(request: PageRequest, duty: Duty, fulfilment: Fulfilmen
     authority = Authority(request.by, Permission.ASSIGNMENTS_ANSWER, request.account)
     return {
         "assignment": assignment,
+        "behind": list_behind_demand(request, duty) if asks_for_duties_below(request, duty) else None,
         "office": find_last_places([office_id], request.today)[office_id].short_name,
         "origins": read_lines(assignment_page.collect(request, assignment)),
         "sees_office": policy.may(request.account, VIEW, office_id, on=request.today),

@@ -16,7 +16,7 @@ export function enhance(box) {
     }
     if (count) count.textContent = beyond?.checked ? "" : count.dataset.text.replace("{n}", chosen);
     bar?.classList.toggle("tz-batch-idle", chosen === 0);
-    for (const one of boxes) one.closest("tr").classList.toggle("tz-chosen", one.checked);
+    for (const one of boxes) one.closest("tr")?.classList.toggle("tz-chosen", one.checked);
   };
   beyond?.addEventListener("change", () => {
     for (const one of boxes) one.checked = one.disabled = beyond.checked;

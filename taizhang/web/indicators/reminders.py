@@ -1,0 +1,36 @@
+"""Decide which numbers count those who are behind; their rows are shown as the list with the reminder."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from taizhang.domain.indicators.numbers import PART, Number
+from taizhang.domain.indicators.rows import CountedRow, load_rows
+from taizhang.web.duties.reminders import describe_owed_duties
+from taizhang.web.inspections.findings.reminders import describe_owed_findings
+from taizhang.web.reminders.lists import MOST_LISTED, Describe, ReminderList, build_reminder_list
+from taizhang.web.ui.pages import PageRequest
+
+BEHIND: dict[str, Describe] = {
+    "duties.unrecorded": describe_owed_duties,
+    "duties.overdue": describe_owed_duties,
+    "duties.organizations_behind": describe_owed_duties,
+    "findings.unanswered": describe_owed_findings,
+}
+
+
+def counts_behind(number: Number) -> bool:
+    """Check whether the rows of a number's part are work that organisations still owe."""
+    return number.term.indicator.code in BEHIND and not number.term.is_unknown
+
+
+def list_behind(
+    request: PageRequest, number: Number, rows: Sequence[CountedRow], shown: Sequence[CountedRow]
+) -> ReminderList:
+    """List such rows by organisation. Where organisations are counted, each has all of its rows and not only one."""
+    selection: Any = number.column.selections[PART]
+    if selection.aggregate.distinct:
+        identities = {row.identity for row in shown}
+        rows = [row for row in load_rows(selection, number.area) if number.area.contains(row.path)]
+        shown = [row for row in rows if row.identity in identities]
+    keys = [row.key for row in rows[: MOST_LISTED + 1]]
+    return build_reminder_list(request, BEHIND[number.term.indicator.code], keys, {row.key for row in shown})

@@ -1,0 +1,1 @@
+"""The one list of those who are behind, with its reminder."""
