@@ -8,6 +8,7 @@ from uuid import UUID
 from django.db.models import Case, OuterRef, Q, Subquery, Value, When
 from django.db.models.functions import JSONObject
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.duties.explanations import handed_in
@@ -25,8 +26,12 @@ OUTCOME_LABELS: Mapping[str, StrPromise] = {
     Outcome.DOUBTED: _("In doubt"),
     Outcome.FALSE: _("False record"),
     Outcome.WAIVED: _("Waived"),
-    Outcome.WAIVER_PENDING: _("Waiver to be confirmed"),
+    Outcome.WAIVER_PENDING: _("Waiver under review"),
     Outcome.UNRECORDED: _("No record yet"),
+}
+WORKBOOK_OUTCOME_LABELS: Mapping[str, StrPromise] = {
+    **OUTCOME_LABELS,
+    Outcome.WAIVER_PENDING: pgettext_lazy("workbook", "Waiver to be confirmed"),
 }
 MET_OUTCOMES = (Outcome.ON_TIME, Outcome.MADE_UP, Outcome.ENTERED_LATE, Outcome.EXCUSED)
 # If several judgements apply to an unmet duty, the first of these gives its outcome.

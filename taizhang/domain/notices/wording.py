@@ -253,7 +253,7 @@ RULES: Mapping[Kind, Rule] = {
     Kind.OWN_SCORE_ANSWERED: Rule(
         N_("Your objection was answered"), N_("Your branch has answered your objection: {about}")
     ),
-    Kind.TO_CONFIRM: Rule(N_("Waiting for confirmation"), N_("“{about}” is waiting for your confirmation.")),
+    Kind.TO_CONFIRM: Rule(N_("Waiting for review"), N_("“{about}” is waiting for your confirmation.")),
     Kind.STEP_REOPENED: Rule(
         N_("Correction to confirm"),
         N_("{name} submitted “{about}”. The confirmed values count until a second person agrees."),

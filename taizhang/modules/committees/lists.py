@@ -22,7 +22,7 @@ from taizhang.web.ui.lists.views import Listing
 
 HELD = {"yes": pgettext_lazy("meeting", "held"), "no": _("planned")}
 EXPORTED_HELD = {"yes": _("Already held"), "no": _("Still planned")}
-STATES = {"open": _("Not done yet"), "overdue": _("overdue"), "done": _("done")}
+STATES = {"open": _("Unfinished"), "overdue": _("overdue"), "done": _("done")}
 MEETINGS = Listing(
     _("Committee meetings"),
     Table(
@@ -39,7 +39,7 @@ MEETINGS = Listing(
                 exported=lambda row: str(EXPORTED_HELD["yes" if row.held_on else "no"]),
             ),
             Column("decided", _("Decisions"), align="end"),
-            Column("open", _("Not done yet"), align="end"),
+            Column("open", _("Unfinished"), align="end", heading=pgettext_lazy("workbook", "Not done yet")),
         ),
         order=("-day", "-id"),
         phone=("name", "day"),

@@ -24,7 +24,7 @@ STATE_LABELS = {
     "unprepared": _("Due, and not yet opened"),
     "overdue": _("Term has ended"),
     "under_way": _("Election under way"),
-    "submitted": _("Waiting for confirmation"),
+    "submitted": _("Waiting for review"),
     "unknown": _("Last election not known"),
 }
 TERM_LISTING = Listing(

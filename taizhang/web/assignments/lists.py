@@ -24,16 +24,18 @@ from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest
 
 STATES = {
-    "open": _("Not done yet"),
+    "open": _("to do"),
     "overdue": _("overdue"),
     "done": _("done"),
     "withdrawn": _("withdrawn"),
     "waived": _("waived"),
     "missed": pgettext_lazy("assignment", "not done"),
 }
-STATE_OPTIONS = STATES | {"waived": _("waived or merged")}
+WORKBOOK_STATES = {"open": pgettext_lazy("workbook", "Not done yet"), "missed": pgettext_lazy("workbook", "not done")}
+WORKBOOK_PROGRESS = pgettext_lazy("workbook", "Organisations: {done} of {all} done")
+STATE_OPTIONS = STATES | {"open": _("Unfinished"), "waived": _("waived or merged")}
 MERGED = _("merged into an earlier demand")
-DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived")}
+DUTY_STATES = {"open": _("Unfinished"), "done": _("done"), "waived": _("waived")}
 SIDES = {
     "": _("Given by us or to us"),
     "given": _("Given by us"),
@@ -46,17 +48,29 @@ ASSIGNMENT_COLUMNS = (
     Column("text", _("What is to be done"), width="wide"),
     Column("origin", ORIGIN, "get_origin_display"),
     Column("office", _("Assigned by")),
-    Column("recipients", _("Who is to do it"), "recipients_label"),
+    Column(
+        "recipients",
+        _("Who is to do it"),
+        "recipients_label",
+        exported=lambda row: (
+            WORKBOOK_PROGRESS.format(done=row.done, all=row.owed) if row.owed > 1 else row.recipients_label
+        ),
+    ),
     Column("due_on", _("Deadline"), by=("due_on",)),
-    Column("done", _("Organisations that are done"), shown=FILE),
+    Column("done", pgettext_lazy("workbook", "Organisations that are done"), shown=FILE),
     Column("owed", _("Organisations asked"), shown=FILE),
-    Column("state", _("State"), "state_label"),
+    Column(
+        "state",
+        _("State"),
+        "state_label",
+        exported=lambda row: str(WORKBOOK_STATES.get(row.state, row.state_label)),
+    ),
 )
 RECIPIENT_COLUMNS = (
     Column("organization", _("Organisation"), "org_short", by=("org_path",)),
     Column("state", _("State"), "state_label"),
     Column("answer", _("Action taken"), width="wide"),
-    Column("done_on", _("Completed on"), shown=FILE),
+    Column("done_on", pgettext_lazy("workbook", "Completed on"), shown=FILE),
     Column("contact", _("Contact"), lambda duty: duty.contact_name or duty.secretary or ""),
 )
 

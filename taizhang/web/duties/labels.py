@@ -15,7 +15,7 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import active_language, in_words, join_sentences, localized
 from taizhang.domain.duties.explanations import LastSubmission, parse_last_submission
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, WORKBOOK_OUTCOME_LABELS, Outcome
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import PackRules, find_rules_of, list_institutions_of_year
@@ -33,6 +33,8 @@ from taizhang.kernel.recurrence import Rhythm
 from taizhang.web.duties.remedies import find_remedy
 from taizhang.web.ui.formats import format_day as written
 from taizhang.web.ui.formats import format_period
+
+Wording = dict[str, StrPromise]
 
 STATE_LABELS: dict[str, StrPromise] = {
     "done": _("done"),
@@ -66,6 +68,17 @@ BADGES = {  # the kind of kit/badge.html for each state; the others are plain
 # The states that have no look of their own in kit/duty.html.
 DRAWN = {"ahead": "open", "explained": "submitted", "waiver_pending": "submitted", "noted": "waived"}
 TO_COMPLETE = pgettext_lazy("duty", "to be completed")  # what a branch reads in place of "in doubt"
+# The labels in which exports differ from pages, because programs read them.
+PAGE_WORDING: Wording = {
+    "waiver_pending": STATE_LABELS["waiver_pending"],
+    "submitted": STATE_LABELS["submitted"],
+    "in_grace": _("by %(day)s at the latest"),
+}
+WORKBOOK_WORDING: Wording = {
+    "waiver_pending": WORKBOOK_OUTCOME_LABELS[Outcome.WAIVER_PENDING],
+    "submitted": pgettext_lazy("workbook", "Waiting for confirmation"),
+    "in_grace": pgettext_lazy("workbook", "grace period until %(day)s"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,18 +201,18 @@ def describe_duty(
     return replace(detail, mends=last.record_id) if last.returned else replace(detail, waits=last.record_id)
 
 
-def describe_state(duty: Duty, on: date) -> tuple[str, str]:
+def describe_state(duty: Duty, on: date, wording: Wording = PAGE_WORDING) -> tuple[str, str]:
     """Return the state of a duty from `known(on)` at the end of that day, with its label."""
     row: Any = duty
     if row.outcome in MET_OUTCOMES:
         return "done", str(LATE_LABELS.get(row.outcome if duty.standard_id else "", STATE_LABELS["done"]))
-    if row.outcome in (Outcome.WAIVED, Outcome.WAIVER_PENDING):
-        return row.outcome, str(STATE_LABELS[row.outcome])
+    if row.outcome == Outcome.WAIVED:
+        return "waived", str(STATE_LABELS["waived"])
+    if row.outcome == Outcome.WAIVER_PENDING:
+        return "waiver_pending", str(wording["waiver_pending"])
     if row.outcome == Outcome.WAITING:
-        return "submitted", describe_submission(parse_last_submission(row.last), on) or gettext(
-            "Waiting for confirmation"
-        )
-    state, label = describe_explanation(row.explained, on) if row.explained else _unfinished(duty, on)
+        return "submitted", describe_submission(parse_last_submission(row.last), on) or str(wording["submitted"])
+    state, label = describe_explanation(row.explained, on) if row.explained else _unfinished(duty, on, wording)
     if row.outcome not in REJECTED:
         return state, label
     outcome = str(OUTCOME_LABELS[row.outcome])
@@ -338,7 +351,7 @@ def _count_days_overdue(duty: Duty, on: date) -> str:
     return ngettext("%(n)s day overdue", "%(n)s days overdue", days) % {"n": days}
 
 
-def _unfinished(duty: Duty, on: date) -> tuple[str, str]:
+def _unfinished(duty: Duty, on: date, wording: Wording = PAGE_WORDING) -> tuple[str, str]:
     if duty.starts_on > on:
         return "ahead", gettext("from %(day)s") % {"day": written(duty.starts_on, "short")}
     if duty.last_day < on:
@@ -347,7 +360,7 @@ def _unfinished(duty: Duty, on: date) -> tuple[str, str]:
         return "soon", gettext("correct by %(day)s") % {"day": written(duty.last_day, "short")}
     days_left = (duty.due_on - on).days
     if days_left < 0:
-        return "soon", gettext("grace period until %(day)s") % {"day": written(duty.grace_until, "short")}
+        return "soon", str(wording["in_grace"]) % {"day": written(duty.grace_until, "short")}
     if days_left == 0:
         return "soon", gettext("due today")
     label = ngettext("%(n)s day left", "%(n)s days left", days_left) % {"n": days_left}

@@ -82,7 +82,7 @@
     - at: .tz-mine-rights
       text: {zh: "您可以申请更正或导出系统保存的本人信息。", en: "You can ask for your data to be corrected, and take a copy."}
     - at: .tz-top-help
-      text: {zh: "信息有误请联系支部书记更正。如有疑问，可点击问号查看帮助。", en: "If something is wrong, ask your branch secretary to correct it. If something is unclear, press the question mark."}
+      text: {zh: "信息有误请联系支部书记修改。如有疑问，可点击问号查看帮助。", en: "If something is wrong, ask your branch secretary to correct it. If something is unclear, press the question mark."}
 - code: system_admin
   first: [accounts]
   second: [upkeep, three, sign-in]

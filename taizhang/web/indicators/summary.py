@@ -13,7 +13,7 @@ from taizhang.core.days import keep_cutoff
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.indicators.programme import list_requirements
-from taizhang.domain.duties.outcomes import JUDGED_KINDS, OUTCOME_LABELS
+from taizhang.domain.duties.outcomes import JUDGED_KINDS, WORKBOOK_OUTCOME_LABELS
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.extents import describe_days
@@ -122,7 +122,7 @@ def _list_indicators(inquiry: Inquiry) -> Iterator[SummaryLine]:
     omitted = NOT_IN_FORMER_LAYOUT if asks_for_former_layout(inquiry.request) else ()
     totals = [line for line in TOTALS if line[2] not in omitted]
     codes = ["duties.rate", "gatherings.attendance", UNRATED, *(code for line in TOTALS for code in line[2:] if code)]
-    judged = {f"duties.{outcome}": OUTCOME_LABELS[outcome] for outcome in JUDGED_KINDS}
+    judged = {f"duties.{outcome}": WORKBOOK_OUTCOME_LABELS[outcome] for outcome in JUDGED_KINDS}
     codes += judged
     codes += [f"{indicator}+{code}" for code in names for indicator in OF_EACH_REQUIREMENT]
     terms = {code: inquiry.catalogue.parse(code) for code in codes}

@@ -196,7 +196,7 @@ def due(duty: Duty, pack: PackFile | None, on: date) -> dict[str, str]:
         return {"when": describe_missed(duty, pack, on), "state": "overdue"}
     days = (duty.due_on - on).days
     if days < 0:
-        return {"when": gettext("grace period until %(day)s") % {"day": _day(duty.last_day)}, "state": "soon"}
+        return {"when": gettext("by %(day)s at the latest") % {"day": _day(duty.last_day)}, "state": "soon"}
     if days == 0:
         return {"when": gettext("due today"), "state": "soon"}
     label = ngettext("%(n)s day left", "%(n)s days left", days) % {"n": days}

@@ -29,7 +29,7 @@ from taizhang.web.ui.pages import PageRequest, find_organization
 
 LATEST_FIRST = ("-on", "-id")
 WAITING = "waiting"
-STATES = ((WAITING, _("Waiting for confirmation")), ("counts", _("Counted in the totals")))
+STATES = ((WAITING, _("Waiting for review")), ("counts", _("Counted in the totals")))
 SEARCHED = frozenset({FieldType.TEXT, FieldType.LONG_TEXT, *PEOPLE})
 
 

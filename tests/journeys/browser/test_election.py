@@ -57,7 +57,7 @@ def test_an_election_fails_at_sixteen_of_twenty_one_and_passes_at_seventeen(dist
     page.on("request", lambda request: posted.append(request.url) if request.method == "POST" else None)
     page.get_by_role("button", name="报送选举结果").dispatch_event("click", {"detail": 2})  # of a double click
     press(page, "报送选举结果")
-    expect(page.locator("main")).to_contain_text("等待上级确认")
+    expect(page.locator("main")).to_contain_text("等待上级审核")
     assert len(posted) == 1
 
     enter(page, live, district.street_officer)

@@ -52,7 +52,7 @@ def hand_on_the_subsidy(hand):
     hand.tap(re.compile("^提交"))
     hand.expect_text("待确认")
 
-    go_on(hand, "王辉", "同事确认后上报")
+    go_on(hand, "王辉", "同事审核后上报")
     hand.tap(CENTRE)
     hand.tap("通过")
     hand.expect_text("已确认")

@@ -23,7 +23,7 @@ def found_county(county: County, begun_periods: str) -> dict[str, User]:
     for township, clerk in county.clerks.items():
         _add_staff(_follow_step(office, "审核人员"), township, clerk)
     _issue_duties(office, begun_periods)
-    _staff_committees(_follow_step(office, "落实任务登记人员"), county)
+    _staff_committees(_follow_step(office, "明确任务登记人员"), county)
     supplied = _follow_step(office, "考核办法")
     for scheme in county.schemes:
         supplied.find(CARD, scheme).press("采用此办法").press("发布")

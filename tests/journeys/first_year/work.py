@@ -61,7 +61,7 @@ def review(user: User, decide: Callable[[Page], None] = send_back) -> int:
             queue = confirmation.press("通过")
         for row in queue.select(".//tbody/tr"):
             if row.element.xpath(".//input[@name='id']/@value")[0] in waiting:
-                assert "需核实" in row.text, row
+                assert "存疑" in row.text, row
                 decide(row.follow())
                 decided += 1
     return decided
@@ -83,7 +83,7 @@ def try_tasks(user: User) -> None:
 
 def _can_be_settled(demand: Page) -> bool:
     """Check whether a demand ends with the matters that it lists, or can be answered."""
-    return "自动办结" in demand.text or bool(demand.select(".//*[@id='close']//form"))
+    return "自动记为完成" in demand.text or bool(demand.select(".//*[@id='close']//form"))
 
 
 def _open_form(button: Page) -> Page:

@@ -48,7 +48,7 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
         assert office.post(first + "decisions/", decision | {"due_on": "2018-05-30"}).status_code == 303
     second = plan(office, "研究奖补", "2018-06-06")
     home = read(office, "/")
-    assert "1项尚未办结" in home and second in home
+    assert "1项尚未完成" in home and second in home
     assert read(street, "/").split('id="waiting"')[1].count(">完成选址") == 1
     agenda = read_word(office, second + "agenda.docx")
     assert "完成选址" in agenda and ">1. 听取汇报<" in agenda

@@ -133,7 +133,7 @@ def test_offices_and_the_statement_have_sums_and_no_names_within_the_budget_of_q
     office = browser_of(town.street_officer)
     secretary = browser_of(town.secretary)
     street = town.street.code
-    assert all(words in office.get("/").text for words in ("1笔党费待确认", "1项党费减免待审批"))
+    assert all(words in office.get("/").text for words in ("1笔党费待确认", "1项党费减免待审核"))
     assert "申请免交李小川的党费" in office.get(at("home")).text
     office.post(at("remittance_decision", sent.pk), {"decision": "accept"})
     pages = [

@@ -98,21 +98,21 @@ def test_a_lesson_at_home_with_unusual_times_is_marked_when_it_is_saved_and_in_t
     branch = browser_of(town.secretary)
     address = at("member_hours", town.member.person_id)
     form = {"held_on": "2018-05-16", "starts_at": "15:00", "ends_at": "16:30", "topic": "学习党章"}
-    assert "需核实" not in branch.post(address, form, follow=True).text
+    assert "存疑" not in branch.post(address, form, follow=True).text
     question = branch.post(address, {**form, "held_on": "2018-05-17", "starts_at": "03:00"})
     saved = branch.post(address, read_confirmation(question), follow=True)
-    assert [page.count("需核实：开始时间03:00") for page in (saved.text, read(branch, address))] == [2, 1]
+    assert [page.count("存疑：开始时间03:00") for page in (saved.text, read(branch, address))] == [2, 1]
 
 
 def test_a_session_with_unusual_times_is_marked_before_its_attendance_is_taken(town):
     office = browser_of(town.street_officer)
     course = learning.course(town.street, MAY)
-    assert "需核实" not in read(office, at("course", course.pk))
+    assert "存疑" not in read(office, at("course", course.pk))
     address = at("new_session", course.pk)
     question = office.post(address, {"held_on": "2018-05-17", "starts_at": "07:00", "ends_at": "21:00"})
     office.post(address, read_confirmation(question))
     pages = [at("course", course.pk), *(at("roll", session.pk) for session in course.sessions.all())]
-    assert [read(office, page).count("需核实：07:00至21:00，时长超过12小时。") for page in pages] == [1, 0, 1]
+    assert [read(office, page).count("存疑：07:00至21:00，时长超过12小时。") for page in pages] == [1, 0, 1]
 
 
 def test_a_course_from_the_offer_to_the_roll(town, settings, django_assert_max_num_queries):

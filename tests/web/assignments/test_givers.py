@@ -49,9 +49,9 @@ def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, 
     given = assignment(town.street, town.first, due_on=DUE)
     duty = duty_of(given, town.first)
     answer_assignment(duty=duty, by=SEED)
-    assert "撤回办结" in browser_of(town.secretary).get(f"/duties/{duty.pk}/").text
+    assert "改为未完成" in browser_of(town.secretary).get(f"/duties/{duty.pk}/").text
     office_page = browser_of(town.street_officer).get(f"/duties/{duty.pk}/").text
-    assert "/answer/return/" in office_page and "撤回办结" not in office_page
+    assert "/answer/return/" in office_page and "改为未完成" not in office_page
     assert attempt(withdraw_answer, duty=duty, by=actor(town.street_officer, SEED.at)) == "assignments.others-answer"
     return_answer(duty=duty, because="还差<两>户", by=SEED.later(JUNE_8))
     settings.TODAY = date(2018, 6, 9)

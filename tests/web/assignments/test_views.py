@@ -43,7 +43,7 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     assert branch.get("/inbox/").text.count(f">{SENT['text']}<") == 1
     assert f"{address}attachment/" in branch.get(f"/duties/{duty.pk}/").text
     assert branch.get(f"{address}attachment/").getvalue().decode() == "一千字以内"
-    assert "尚未办结。文件" in branch.post(f"/duties/{duty.pk}/answer/", follow=True).text
+    assert "尚未保存。文件" in branch.post(f"/duties/{duty.pk}/answer/", follow=True).text
     branch.post(f"/duties/{duty.pk}/answer/", {"upload": upload("案例.txt", "楼院服务队")})
     assert SENT["text"] not in branch.get("/inbox/").text
 
@@ -52,7 +52,7 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
         with django_assert_max_num_queries(15):
             assert office.get(page).status_code == 200
     page = office.get(address).text
-    assert "2个单位中，1个尚未办结" in page and page.index("汇金二支部") < page.index("汇金一支部")
+    assert "2个单位中，1个尚未完成" in page and page.index("汇金二支部") < page.index("汇金一支部")
     assert "前办理：\n1. 汇金社区第二支部</textarea>" in page
     archive = ZipFile(BytesIO(office.get(f"{address}files/").getvalue()))
     assert archive.read("汇金一支部_HJ1_案例.txt").decode() == "楼院服务队"
@@ -123,7 +123,7 @@ def test_the_office_extends_adds_releases_copies_and_withdraws(town):
     office.post(address + "recipients/", {"organization": "汇金二支部"})
     office.post(f"/duties/{duty_of(given, town.first).pk}/release/", {"because": "整体外出"})
     page = office.get(address).text
-    assert "1个单位中，1个尚未办结" in page and "整体外出" in page
+    assert "1个单位中，1个尚未完成" in page and "整体外出" in page
     copy = office.get(f"/assignments/new/?like={given.pk}").text
     assert re.findall(r'value="([^"]+)"[^>]* checked> ', copy) == ["nothing", town.first.code, town.second.code]
     assert "撤回：活动取消" in office.post(address + "withdrawal/", {"because": "活动取消"}, follow=True).text
@@ -150,7 +150,7 @@ def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
     unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
     required = demand(town.street, "duties", [unrecorded])
     office = browser_of(town.street_officer)
-    address = re.findall(r'href="([^"]+)"[^>]*>本单位交办的事项中，1项尚未办结', office.get("/inbox/").text)[0]
+    address = re.findall(r'href="([^"]+)"[^>]*>本单位交办的事项中，1项尚未完成', office.get("/inbox/").text)[0]
     page = office.get(address).text
     assert "支部的事" in page
     assert str(required.pk) not in page
@@ -180,7 +180,7 @@ def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
         page = office.get(f"/duties/{duty.pk}/").text
         assert f'href="{link}"' in page and "/answer/" not in page
     assert office.get("/inbox/").text.count("还有1项未办") == len(links)
-    assert "自动办结" in office.post(f"/duties/{duty.pk}/answer/", follow=True).text
+    assert "自动记为完成" in office.post(f"/duties/{duty.pk}/answer/", follow=True).text
     assert not Duty.objects.met().filter(pk=duty.pk).exists()
 
 

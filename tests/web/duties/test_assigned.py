@@ -17,7 +17,7 @@ def test_a_plain_member_closes_what_was_given_to_them_and_reopens_only_their_own
     duty = duties.decision_duty(cast.first.placements.get(), assignee_id=cast.member.person_id, decided_on=DECIDED)
     member = signed_in("member")
     address = f"/me/decisions/{duty.pk}/"
-    assert address in member.get("/me/").text and "办结" in member.get("/me/").text
+    assert address in member.get("/me/").text and "标记完成" in member.get("/me/").text
     assert signed_in("other_secretary").get(address).status_code == 404
     for wrong in ({"words": " "}, {"done_on": "2018-05-15"}, {"done_on": "2018-05-19"}):
         assert member.post(address, {"done_on": "2018-05-18", "words": "已修好", **wrong}).status_code == 422

@@ -31,8 +31,8 @@ def test_a_duty_says_what_when_and_on_which_basis(signed_in, theme):
     page = read(signed_in("secretary"), f"/duties/{theme.pk}/")
     for words in ("主题党日", "中国共产党支部工作条例（试行）", "第16条"):
         assert words in page
-    assert "宽限至" not in page
-    assert "宽限至" in read(signed_in("street_officer"), f"/duties/{theme.pk}/")
+    assert "此后算逾期" not in page
+    assert "此后算逾期" in read(signed_in("street_officer"), f"/duties/{theme.pk}/")
     assert f"/records/new/?organization=HJ1&amp;duty={theme.pk}" in page
     assert "免办该任务" not in page
 

@@ -65,7 +65,7 @@ def test_a_person_s_history_tells_a_corrected_name_and_who_looked_but_no_birthda
     reveal_protected_field(person=person, what="phone", because="通知开会", by=by)
     for query in ("", "?on=2018-05-21"):
         page = signed_in("secretary").get(f"/people/{person.pk}/history/{query}").text.partition("<main")[2]
-        assert "更正王小明的姓名" in page and "名称" not in page
+        assert "修改王小明的姓名" in page and "名称" not in page
         assert "<del>HJ1党员3</del>" in page and "通知开会" in page and "1960" not in page
     assert "通知开会" not in signed_in("secretary").get(HJ1).text
     with pytest.raises(Refused) as refusal:
@@ -91,7 +91,7 @@ def test_every_wording_belongs_to_a_verb_of_the_trail():
     ("verb", "details", "said"),
     [
         ("posts.appoint", {"kind": "secretary"}, "任命甲为书记"),
-        ("people.amend", {"changed": ["phone", "job"], "because": "x"}, "更正甲的电话、工作岗位"),
+        ("people.amend", {"changed": ["phone", "job"], "because": "x"}, "修改甲的电话、工作岗位"),
         ("people.exempt", {"ground": "abroad"}, "甲可不参加：出国（境）"),
         ("orgs.rename", {}, "更名"),
         ("records.approve", {}, "甲"),

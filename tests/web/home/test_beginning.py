@@ -49,7 +49,7 @@ def test_the_steps_follow_from_what_there_is_and_end_with_the_first_approval(new
     told = steps(new.district_officer)
     assert list(told) == [
         "当年节假日", "党组织", "党员", "书记和账号", "支部委员会", "审核人员", "首次登录条",
-        "制度清单", "已召开的会议", "首次下达任务", "落实任务登记人员", "考核办法", "首次登记", "首次审核",
+        "制度清单", "已召开的会议", "首次下达任务", "明确任务登记人员", "考核办法", "首次登记", "首次审核",
     ]  # fmt: skip
     assert [name for name, done in told.items() if done] == ["党组织", "党员", "支部委员会", "首次登录条"]
 

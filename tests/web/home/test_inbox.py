@@ -143,7 +143,7 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     secretary = signed_in("secretary")
 
     lines = read_lines(secretary, folded=True)
-    kinds = [("5月主题党日", "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "办结")]
+    kinds = [("5月主题党日", "修改"), ("党员大会缺少表决记录", "整改"), ("修缮活动室", "标记完成")]
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
     with django_assert_max_num_queries(10):
         page = secretary.get("/inbox/").text

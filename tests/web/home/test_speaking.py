@@ -92,7 +92,7 @@ def test_a_branch_that_needs_help_has_one_act_on_the_home_above_and_all_on_its_p
     plan = inspections.plan(cast.street)
     line = cut(cut(office.get("/?insights=1").text, 'id="concerns"', "</ul>"), address, "</li>")
     page = office.get(address).text
-    assert re.search(r"再办结 ?(\d+)", line)[1] == re.search(r"再办结 ?(\d+)", page)[1]
+    assert re.search(r"再完成 ?(\d+)", line)[1] == re.search(r"再完成 ?(\d+)", page)[1]
     acts = links(page)
     assert acts[f"致电{cast.secretary.person.name} 0371-1234567"] == "tel:03711234567"
     assert acts["安排实地督查"] == f"/visits/plans/{plan.pk}/visits/?organization=HJ1"
@@ -125,7 +125,7 @@ def test_a_branch_finds_its_decisions_in_the_list_or_under_later_work(signed_in,
             duty.title + "</a>",
             "</li>",
         )
-        assert links(line) == {"办结": f"/duties/{duty.pk}/#close"}
+        assert links(line) == {"标记完成": f"/duties/{duty.pk}/#close"}
     assert all(page.split('id="waiting"')[1].count(f">{text}</a>") == 1 for text in days)
 
 

@@ -81,7 +81,7 @@ def test_english_knows_one_from_many(n, said):
     with translation.override("en"):
         assert (ngettext(*message, n) % {"count": n}).startswith(said)
     with translation.override("zh-hant"):
-        assert ngettext(*message, n) % {"count": n} == f"{n}行需要更正"
+        assert ngettext(*message, n) % {"count": n} == f"{n}行需要修改"
 
 
 def test_what_the_kernel_and_packs_say_is_traditional_too():

@@ -39,7 +39,7 @@ def test_an_empty_record_is_one_line_until_the_secretary_completes_it(signed_in,
     assert client.post(address, typed(record.pk, institutions=kinds)).status_code == 303
     assert address not in read_to_do(client)
     history = client.get(f"/records/{record.pk}/").text
-    assert "补全后重新提交" in history and "已撤销通过" not in history
+    assert "补充后重新提交" in history and "已撤销通过" not in history
     assert approve(cast, record).doubts == []
     assert Fulfilment.objects.standing().filter(source_id=record.pk).count() == 3
     assert PointEntry.objects.standing().of_organizations().filter(source_id=record.pk).count() == 3

@@ -121,7 +121,7 @@ def test_a_returned_request_keeps_what_was_typed_and_its_second_round_moves_only
     assert Notice.objects.filter(kind=Kind.CORRECTION_ACCEPTED, person=cast.secretary.person).count() == 1
     assert not Correction.objects.exclude(entry=None).exists()
     history = read_text(secretary, f"/records/{record.pk}/")
-    assert history.index("同意更正") < history.index("请核对签到表")
+    assert history.index("同意修改") < history.index("请核对签到表")
     assert "按申请修改" in history
 
 
@@ -134,7 +134,7 @@ def test_a_request_is_decided_by_a_second_person_and_only_as_it_was_read(signed_
         with pytest.raises(Refused) as refusal:
             accept_correction(correction=correction, by=actor(account))
         assert refusal.value.code.endswith(code)
-    assert "已对这条记录申请更正" in send(signed_in("recorder"), record, place="三楼").text
+    assert "已对这条记录申请修改" in send(signed_in("recorder"), record, place="三楼").text
     signed_in("recorder").post(f"/records/corrections/{second.pk}/withdrawal/")
     assert not Correction.objects.open().exists()
 

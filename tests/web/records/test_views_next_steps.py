@@ -21,7 +21,7 @@ def message(page: str) -> list[str]:
 def test_at_the_end_of_the_month_it_is_said_that_all_is_done(signed_in, cast):
     Duty.objects.filter(organization=cast.first).exclude(institution="L05", occurrence="2018-M05").delete()
     page = signed_in("secretary").post(NEW, typed(), follow=True).content.decode()
-    assert "目前没有其他到期未办的任务。" in page.split(WENT)[1]
+    assert "目前没有其他到期的待办任务。" in page.split(WENT)[1]
 
 
 def test_the_message_says_what_a_notice_would_and_names_nobody(signed_in, cast):

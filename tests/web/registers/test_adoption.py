@@ -74,7 +74,7 @@ def test_the_command_frees_a_vacated_apartment_unless_it_was_entered_again(town,
             step_taken(apartment, step)
     for _twice in range(2):
         register_publish.run(Namespace(file=REGISTERS / f"{APARTMENTS}.yaml", keep=False))
-    assert "2项已办结且另有同名事项" in capsys.readouterr().err
+    assert "2项已完成且另有同名事项" in capsys.readouterr().err
     assert (Register.objects.count(), {row.serial for row in apartments.entries.all()}) == (2, {2, 4})
     assert change_entry(entry=Entry.objects.get(serial=3), values={"area": 60}, by=SEED).values["area"]
 

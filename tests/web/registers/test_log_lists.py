@@ -112,7 +112,7 @@ def test_the_tab_of_a_log_filters_its_rows_and_adds_up_those_that_count(town, re
         page = said(officer.get(f"{PAYMENTS}?{query}"))
         assert "".join(name[0] for name in list_names(page)) == names, query
         assert "".join(re.findall(r"合计： 金额（元） (\d+)", page)) == total, query
-    assert "另有1条待确认" in officer.get(PAYMENTS, {"format": "print"}).text
+    assert "另有1条待审核" in officer.get(PAYMENTS, {"format": "print"}).text
     assert list_names(said(browser_of(town.secretary).get(PAYMENTS))) == ["北桥"]
 
 

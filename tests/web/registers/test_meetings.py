@@ -114,7 +114,7 @@ def test_a_confirmed_step_takes_over_a_corrected_record_only_through_its_office(
     village.revise(yes=5, held_on=later)
     secretary = browser_of(town.secretary)
     assert "本环节为9，会议记录现为5" in said(secretary.get(at("entry", village.matter.pk)))
-    assert "会议记录作了更正" in download(secretary, village.matter, "paper-resolution")
+    assert "会议记录作了修改" in download(secretary, village.matter, "paper-resolution")
     page = said(secretary.post(at("meeting", taken.pk), {SOURCE: village.choose().ballot_id}, follow=True))
     assert "赞成9票" in page and "赞成5票" in page
     return_step(step=village.matter.steps_taken.proposals().get(), because="请再核对", by=village.officer)

@@ -73,7 +73,7 @@ def test_a_plain_list_becomes_a_procedure_that_reaches_the_district(town):
     changes = {f"new-step{place}-{key}": row[key] for place, row in enumerate((first, second)) for key in row}
     tab = open_settings(town)
     save_previewed(tab, {**changes, "add_label": "新建工地", "light-yellow": 0, "light-red": 60})
-    assert "1项的下一步变为“申报”" in tab.text and "区委党建办办理 · 区委党建办确认 · “申报”后5天内" in tab.text
+    assert "1项的下一步变为“申报”" in tab.text and "区委党建办办理 · 区委党建办审核 · “申报”后5天内" in tab.text
     opinion = latest().fields["shen_pi_yi_jian"]
     assert (opinion.required_from, opinion.filled_by.levels) == ("shen_pi", ("district",))
     assert (latest().steps["shen_bao"].fields, latest().add_label.zh) == (("due",), "新建工地")

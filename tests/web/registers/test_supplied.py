@@ -103,7 +103,7 @@ def test_the_description_tells_who_fills_in_what(town):
     cells = [[re.sub(r"<.*?>|\s", "", cell) for cell in row] for row in rows]
     assert cells[0] == ["事项：困难帮扶", "查看、添加", "—", "查看、添加", "查看、添加", "—"]
     assert ["输入项：所需资金", "—", "—", "填写", "填写", "—"] in cells
-    assert ["环节：帮扶", "填写", "—", "填写、确认、撤销", "填写、确认、撤销", "—"] in cells
+    assert ["环节：帮扶", "填写", "—", "填写、审核、撤销", "填写、审核、撤销", "—"] in cells
 
 
 def test_each_supplied_register_has_one_subject():

@@ -66,7 +66,7 @@ def test_the_district_decides_one_request_for_several_branches_in_parts(cast, si
     district = signed_in("district_officer")
     owed = [find_duty(branch, code) for code in ("L01", "L04") for branch in (cast.first, cast.second)]
 
-    assert "其中4项须经确认" in street.get("/duties/waivers/", {"id": [duty.pk for duty in owed]}).text
+    assert "其中4项须经审核" in street.get("/duties/waivers/", {"id": [duty.pk for duty in owed]}).text
     for duty in (*owed, owed[0]):
         assert street.post(f"/duties/{duty.pk}/waiver/", {"because": "洪灾"}).status_code == 303
     street.post(DECISION, {"id": owed[0].pk, "verdict": "confirm"})
@@ -150,13 +150,13 @@ def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signe
     exempt(others)
     secretary = signed_in("secretary")
     saved = secretary.post(f"/people/{last.pk}/exemptions/", {"ground": Ground.ARTICLE_23, "on": MAY_DAY}, follow=True)
-    assert "已保存。本支部可不参加的党员已有4名，须经上级确认" in saved.text
+    assert "已保存。本支部可不参加的党员已有4名，须经上级审核" in saved.text
     street = signed_in("street_officer")
 
     assert "名党员中4人不计入应到" in street.get("/reviews/?kind=exemptions").text
     street.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗", "exempt": "4"})
     assert Notice.objects.filter(person=cast.secretary.person_id, kind="exemptions-refused").exists()
-    assert "上级不予确认（均在岗）" in secretary.get(f"/people/{last.pk}/").text
+    assert "上级已退回（均在岗）" in secretary.get(f"/people/{last.pk}/").text
 
     assert not list_shares()
     street.post("/reviews/exemptions/HJ1/withdrawal/")

@@ -101,7 +101,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     district = signed_in("district_officer")
     [row] = read_rows(district)
     assert "五月的会" not in row.text_content()
-    press(district, row, "核查未通过")
+    press(district, row, "复核不属实")
     assert is_unchecked()
     assert not read_rows(district, "?kind=quarters&period=2018")
     look = QuarterLook.objects.get()
@@ -110,7 +110,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     assert address in secretary.get(look.get_absolute_url()).text
     secretary.post(address, {"because": WORDS})
     press(district, read_rows(district)[0], "异议成立")
-    press(district, read_rows(district, "?kind=quarters&all=1")[0], "核查属实")
+    press(district, read_rows(district, "?kind=quarters&all=1")[0], "复核属实")
     assert not is_unchecked()
 
 

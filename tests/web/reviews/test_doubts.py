@@ -12,7 +12,7 @@ from taizhang.kernel.ids import uuid7
 from tests.support.scenarios.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
-MARK = "需核实"
+MARK = "存疑"
 SEEN_BY_REVIEWER = "审核人也会看到"
 SLIP = {"starts_at": "02:30", "ends_at": "16:30"}
 TOPIC = {"topics": "学习党章"}
@@ -128,7 +128,7 @@ def test_the_branch_replaces_a_doubted_record_of_an_earlier_month(town):
     secretary = browser_of(town.secretary)
     page = secretary.get(f"/records/{empty.pk}/").text
     assert f"duty={duty.pk}" in page and WITHHELD in page
-    assert f"{town.street_officer.person.name}核实：{ANSWER}" in page
+    assert f"{town.street_officer.person.name}审核：{ANSWER}" in page
     form = secretary.get(f"/records/new/?organization=HJ1&duty={duty.pk}&held_on=2018-05-16", follow=True).text
     assert f'name="duties" value="{duty.pk}"' in form
     sent = {"id": uuid7(), "organization": "HJ1", "institutions": "L05", "held_on": "2018-05-16", **TOPIC}

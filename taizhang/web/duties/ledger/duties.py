@@ -26,6 +26,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import (
+    WORKBOOK_WORDING,
     describe_duty,
     describe_state,
     full_duty_name,
@@ -142,6 +143,7 @@ def _add_counts(request: PageRequest, listing: Listing, chosen: DutyFilter, path
 def _build_table(request: PageRequest, rules: PackFile | None, reminds: bool) -> Table:
     """Build the columns. The page shows the record of each duty, which a file has only on request."""
     on_page = ASKED if reminds or request.GET.get("format") in FILE_FORMATS else ALWAYS
+    grace = pgettext_lazy("workbook", "Grace until")
     closing = pgettext_lazy("workbook", "Books close on")
     return Table(
         (
@@ -149,9 +151,14 @@ def _build_table(request: PageRequest, rules: PackFile | None, reminds: bool) ->
             Column("name", _("Duty"), lambda duty: full_duty_name(duty, rules), by=("institution",)),
             Column("occurrence", _("For the period"), _write_period, by=("occurrence",)),
             Column("due_on", _("Due on"), by=("due_on",)),
-            Column("state", _("State"), lambda duty: describe_state(duty, request.on)[1]),
-            Column("grace_until", _("Grace until"), by=("grace_until",), shown=ASKED),
-            Column("closes_on", _("Late entry closes on"), by=("closes_on",), shown=ASKED, heading=closing),
+            Column(
+                "state",
+                _("State"),
+                lambda duty: describe_state(duty, request.on)[1],
+                exported=lambda duty: describe_state(duty, request.on, WORKBOOK_WORDING)[1],
+            ),
+            Column("grace_until", _("Overdue after"), by=("grace_until",), shown=ASKED, heading=grace),
+            Column("closes_on", _("Can be recorded until"), by=("closes_on",), shown=ASKED, heading=closing),
             Column("secretary", _("Secretary"), shown=ALWAYS if reminds else ASKED),
             Column("record_title", _("Record"), partial(_write_record, request), shown=on_page),
             Column("held_on", _("Held on"), by=("held_on",), shown=on_page),

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.explanations import parse_last_submission
 from taizhang.domain.duties.models import DutyQuerySet, fulfilled, met_until_revoked
-from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, WORKBOOK_OUTCOME_LABELS, Outcome
 from taizhang.domain.duties.results import AwaitedResult, parse_awaited_result
 from taizhang.domain.records.models import Activity
 from taizhang.web.duties.labels import REJECTED, describe_awaited, describe_explanation, describe_submission
@@ -71,6 +71,8 @@ def select_of_fulfilment(on: date, column: str) -> Coalesce:
 
 def name_state(duty: Any, on: date) -> str:
     """Name the state of a row from `with_state`."""
+    if duty.outcome == Outcome.WAIVER_PENDING:
+        return str(WORKBOOK_OUTCOME_LABELS[duty.outcome])
     if code := _code(duty, on):
         return str(STATE_NAMES[code])
     return gettext("Not started") if duty.starts_on > on else gettext("Still open")

@@ -51,7 +51,7 @@
   posts: [secretary, office, district_office]
   question: {zh: "报表如何下发、填报和汇总？", en: "How is a form published, answered and summed up?"}
   answer:
-    zh: 区级设置空表后下发，各单位即收到已按台账填好的报表，只需补填缺少的内容。自动带出的数字须通过更正记录来修改；记录不全的，可手工填写。汇总表注明未报或记录不全的情况，汇总方式可随时修改。报表须注明依据，与其他报表重复的须说明理由；按月填报的，每月自动下发，直至到期。
+    zh: 区级设置空表后下发，各单位即收到已按台账填好的报表，只需补填缺少的内容。自动带出的数字须到原记录中修改；记录不全的，可手工填写。汇总表注明未报或记录不全的情况，汇总方式可随时修改。报表须注明依据，与其他报表重复的须说明理由；按月填报的，每月自动下发，直至到期。
     en: "The district publishes a blank form. Each organisation gets its own copy, filled from the records, and types only what nobody has recorded. A calculated number is corrected in its records, or typed if these are lacking. The summary says what it lacks, and its totals can be changed. A form needs a basis, and a reason if it repeats another. A monthly form opens again by itself until it expires."
   steps:
     - {zh: "下发：在[/filling/]上传空表，设置各栏后点击“{Publish it to the organisations below}”。", en: "To publish, upload the blank form in [/filling/], set its columns up, and press “{Publish it to the organisations below}”."}
@@ -122,7 +122,7 @@
   posts: [office, district_office, secretary]
   question: {zh: "随机抽取如何进行？如何保证公正？", en: "How does the random draw work, and how do I know that nobody chose the result?"}
   answer:
-    zh: "先公布名册，再以当众掷出的骰子点数或开奖号码确定结果，任何人无法预知。走访暗查的名单先行密封，全部督查结束后公开。无需登录即可在公开页面下载文件、复核结果。"
+    zh: "先公布名册，再以当众掷出的骰子点数或开奖号码确定结果，任何人无法预知。走访暗查的名单先行密封，全部督查结束后公开。无需登录即可在公开页面下载文件、验证结果。"
     en: The draw list is published first. Then dice thrown in public or lottery numbers decide the result, so nobody can know it in advance. For unannounced visits, the result is sealed and made public after the last visit. Anyone can download the files from the public page of draws, without signing in, and repeat the draw.
   steps:
     - {zh: "党建办在年度计划里点击“{Open a round}”，再点击“{Prepare the draw}”。", en: "In its yearly plan, an office presses “{Open a round}”, then “{Prepare the draw}”."}
@@ -142,7 +142,7 @@
   posts: [office, district_office]
   question: {zh: "已通过的记录如何复核？", en: "How does an approved record get a second look?"}
   answer:
-    zh: 带疑点通过的记录和每月随机抽中的记录列入复核。存疑的任务经复核维持后计入得分；复核撤销的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可撤销。
+    zh: 存疑通过的记录和每月随机抽中的记录列入复核。存疑的任务经复核维持后计入得分；复核撤销的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可撤销。
     en: Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Doubted duties count in a score once the approval is upheld. An overturned record goes back to its branch and counts against the office that approved it. Nobody judges a record that they had a part in. An approval on which locked results rest can be overturned only after unlocking.
   steps:
     - {zh: "在[/reviews/]打开“{Second looks at records}”。", en: "In [/reviews/], open “{Second looks at records}”."}

@@ -4,7 +4,7 @@
   posts: [office, district_office]
   question: {zh: "如何将 Word 或 Excel 试题导入题库？", en: "How do I get the questions of a Word or Excel file into a bank?"}
   answer:
-    zh: 文件无需调整格式。答案可位于单独一列、括号内、题目下方或卷末，也可在 Word 中以加粗、颜色标出。导入前可逐题预览；无法识别的试题单独列出，可当场补全。重复试题不再导入，导入后可撤销。
+    zh: 文件无需调整格式。答案可位于单独一列、括号内、题目下方或卷末，也可在 Word 中以加粗、颜色标出。导入前可逐题预览；无法识别的试题单独列出，可当场补充。重复试题不再导入，导入后可撤销。
     en: "You need not reformat the file. Answers may be in a column, in brackets, below each question or at the end, or be bold or coloured in Word. You see how each question was read before it is imported. Unclear ones are listed for you to complete. Duplicates are skipped, and an import can be undone."
   steps:
     - {zh: "在[/learning/]的“{Exams}”打开“{Question banks}”，点击“{New bank}”，选择文件。", en: "Under “{Exams}” in [/learning/], open “{Question banks}”, press “{New bank}” and choose the file."}
@@ -15,7 +15,7 @@
   posts: [office, district_office]
   question: {zh: "如何组卷？", en: "How do I make a paper?"}
   answer:
-    zh: 填写各题型的题数和分值，也可按章节指定。试题随机抽取，结果可随时复核。此后修改或停用试题，不影响已生成的试卷。尚待参加考试的人员无法查看相关题库。试卷开放练习后，下级党组织方可使用。
+    zh: 填写各题型的题数和分值，也可按章节指定。试题随机抽取，结果可随时验证。此后修改或停用试题，不影响已生成的试卷。尚待参加考试的人员无法查看相关题库。试卷开放练习后，下级党组织方可使用。
     en: "Say how many questions of each kind are drawn and what each is worth, by chapter if you wish. They follow from a stored seed, so the draw can be repeated and checked. Changing or retiring a question later does not change the paper. Users who must still sit the exam cannot open its bank. Organisations below can use a paper only once you release it for practice."
   steps:
     - {zh: "在[/learning/]的“{Exams}”打开“{Exam papers}”，点击“{Create an exam paper}”，选择题库。", en: "Under “{Exams}” in [/learning/], open “{Exam papers}”, press “{Create an exam paper}” and choose a bank."}

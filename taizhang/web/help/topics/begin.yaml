@@ -94,5 +94,5 @@
     zh: "在[/me/]及其“{me|Other matters}”栏中，可查看积分明细、本年出席情况、系统保存的本人信息，以及完整号码的查看人和理由。该页可从右上角的个人菜单进入。"
     en: "It is all in [/me/] or under “{me|Other matters}” there: where your points came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why. Your own menu at the top right leads there."
   steps:
-    - {zh: "电话变更的，点击“{Change my number}”，保存后立即生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
-    - {zh: "信息有误的，点击“{Correct my data}”提出申请，或联系支部书记更正。", en: "If something is wrong, press “{Correct my data}”, or ask your branch secretary to correct it."}
+    - {zh: "更换电话的，点击“{Change my number}”，保存后立即生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
+    - {zh: "信息有误的，点击“{Correct my data}”提出申请，或联系支部书记修改。", en: "If something is wrong, press “{Correct my data}”, or ask your branch secretary to correct it."}

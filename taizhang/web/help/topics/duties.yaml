@@ -15,7 +15,7 @@
   posts: [secretary]
   question: {zh: "未设支委会的支部是否会被扣分？", en: "Our branch has no committee. Will we lose points?"}
   answer:
-    zh: "不扣分。不适用的制度不计入应完成总数，详见[/ledger/]下方的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先更正名册。"
+    zh: "不扣分。不适用的制度不计入应完成总数，详见[/ledger/]下方的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先修改名册。"
     en: "No. Requirements that do not apply are not counted in the total. See “{Requirements that do not apply, and why}” at the foot of [/ledger/]. If the register is wrong, correct it first."
 
 - code: light

@@ -4,7 +4,7 @@
   posts: [secretary, office, district_office]
   question: {zh: "任期将满，如何办理换届选举？", en: "Our term is ending. How do we hold the election?"}
   answer:
-    zh: 届满前6个月，首页予以提醒。到会人数不少于应到会人数的五分之四方可选举，得票超过应到会人数的半数方可当选；票数相等或当选人数不足时，系统列出下一轮候选人。报送结果时自动生成会议记录，无需另行登记。新旧职务于上级确认当天交接。
+    zh: 届满前6个月，首页予以提醒。到会人数不少于应到会人数的五分之四方可选举，得票超过应到会人数的半数方可当选；票数相等或当选人数不足时，系统列出下一轮候选人。报送结果时自动生成会议记录，无需另行登记。新旧职务于上级审核通过当天交接。
     en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The elected members take over the posts on the day the office above confirms."
   steps:
     - {zh: "换届的党组织在[/elections/]点击“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In the organisation that elects, open [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}

@@ -9,7 +9,7 @@
   steps:
     - {zh: "在[/cases/]点击“{Ask the panel}”。", en: "In [/cases/], press “{Ask the panel}”."}
     - {zh: "写明问题，选择有关的制度和记录。", en: "Describe the problem and choose the requirements and records that it concerns."}
-    - {zh: "建议落实后，在同一页的“{Report the outcome}”中简要填写结果。", en: "When you have done what was prescribed, write a sentence under “{Report the outcome}” on the same page."}
+    - {zh: "建议事项完成后，在同一页的“{Report the outcome}”中简要填写结果。", en: "When you have done what was prescribed, write a sentence under “{Report the outcome}” on the same page."}
 - code: panel
   pages: [/cases/experts/, /consultations/panel/, /consultations/meetings/]
   posts: [district_office]

@@ -14,18 +14,18 @@
   posts: [secretary, recorder, office, district_office, leader]
   question: {zh: "如何交办事项，怎样知道谁还没有办？", en: "How do I give an assignment, and see who has not done it?"}
   answer:
-    zh: 交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。承办单位按交办要求回复文字或提交文件，无需回复的点击一次即可办结；通报要求在所列事项办完后自动办结。交办计入基层负担，不能用来收表格，也不影响考核得分。
+    zh: 交办事项、通报要求、重点事项和会议议定事项都列在[/assignments/]，并进入承办单位的待办。承办单位按交办要求回复文字或提交文件，无需回复的点击一次即可完成；通报要求在所列事项办完后自动记为完成。交办计入基层负担，不能用来收表格，也不影响考核得分。
     en: "[/assignments/] lists assignments, the requirements of bulletins, key items and the decisions of meetings. Each is on its organisation's to-do list, and is closed with a written answer, a file or one click, as its giver chose. A requirement ends by itself when its matters are dealt with. An assignment counts on the burden meter, cannot collect a table, and changes no score."
   steps:
     - {zh: "党建办在[/assignments/]点击“{Create an assignment}”，写明事项、期限和回复方式，勾选承办单位。", en: "In [/assignments/], an office presses “{Create an assignment}”, writes what and by when, chooses how to answer, and ticks the organisations."}
     - {zh: "承办单位在待办中打开该事项，点击“{Send the reply}”或“{Send the file}”；无需回复的点击“{Mark as done}”。", en: "Each organisation opens it from its to-do list and presses “{Send the reply}” or “{Send the file}”, or else “{Mark as done}”."}
-    - {zh: "党建办打开该事项，未办结的单位排在最前，可点击“{Copy the reminder}”发到工作群。", en: "The office opens the assignment. Those that are missing come first, and “{Copy the reminder}” gives a message for the chat group."}
+    - {zh: "党建办打开该事项，未完成的单位排在最前，可点击“{Copy the reminder}”发到工作群。", en: "The office opens the assignment. Those that are missing come first, and “{Copy the reminder}” gives a message for the chat group."}
 - code: committees
   pages: [/committees/, /committees/new/, /committees/decisions/]
   posts: [office, district_office]
-  question: {zh: "常委会、领导小组会的议定事项如何跟踪办结？", en: "How are the decisions of a committee followed until they are done?"}
+  question: {zh: "常委会、领导小组会的议定事项如何跟踪到完成？", en: "How are the decisions of a committee followed until they are done?"}
   answer:
-    zh: 每次会议只登记一次，按类别和年度自动编号。议定事项明确责任单位和期限后，即列为该单位的任务；未办结的自动列入同类会议的下次议程。议程和纪要可下载为Word或PDF文件。
+    zh: 每次会议只登记一次，按类别和年度自动编号。议定事项明确责任单位和期限后，即列为该单位的任务；未完成的自动列入同类会议的下次议程。议程和纪要可下载为Word或PDF文件。
     en: "A meeting is entered once, and numbered within its series and year. A decision names who carries it out and by when, and becomes a duty that this organisation closes. What is still open goes onto the next agenda of the series. Agenda and minutes can be downloaded for Word or as PDF."
   steps:
     - {zh: "在[/committees/]点击“{Plan a meeting}”。菜单中没有该页的，从页脚的“{All pages}”进入。", en: "In [/committees/], press “{Plan a meeting}”. If your menu does not show that page, find it under “{All pages}” at the bottom."}

@@ -8,11 +8,11 @@
     en: "Three records are drawn at random on the morning of the visit. No one knows in advance which ones. Inspectors can also choose more. They enter the number of people they found next to the number reported. If the two differ, they add the possible reason. The original record, its points and its duties do not change."
   steps:
     - {zh: "在[/visits/]打开本次督查，点击“{Recounted records}”旁的“全部”。", en: "In [/visits/], open the visit and select “All” next to “{Recounted records}”."}
-    - {zh: "填写有误的可撤销或更正，原内容一并保留。", en: "If you make a mistake, you can undo or correct it. The original entry is also kept."}
+    - {zh: "填写有误的可撤回或修改，原内容一并保留。", en: "If you make a mistake, you can undo or correct it. The original entry is also kept."}
 - code: oddities
   pages: [/visits/oddities/]
   posts: [office, district_office, secretary]
-  question: {zh: "什么是“待核情况”？是否扣分？", en: "What are anomalies, and do they cost points?"}
+  question: {zh: "什么是“疑点”？是否扣分？", en: "What are anomalies, and do they cost points?"}
   answer:
     zh: 系统列出四类情况供人工核实：照片曾在其他日期使用、两个党组织的会议记录雷同、同一人同时出现在两处、全季度的记录集中在季末录入。此类情况常有正当原因，不扣分、不通报、不影响考核。认定标准见制度清单。
     en: "The system lists four things for a person to look at: a photo already used on another date, very similar minutes from two organisations, one person in two places at once, and a quarter's records all entered at its end. There is often a good reason, so no points are deducted, nothing is made public and no assessment is affected. The rule pack says when something is listed."

@@ -9,14 +9,14 @@
   steps:
     - {zh: "逐条审核：点击“{Approve the record}”，或“{Send back}”并写明原因；选择“{Part in question}”后，支部可直接定位到该栏。", en: "One at a time: press “{Approve the record}”, or press “{Send back}” and say what needs to be added. If you choose the “{Part in question}”, the branch's form opens there."}
     - {zh: "批量审核：勾选后点击“{Approve selected …}”，核对任务和积分后确认，事后可撤销。疑似同一活动的记录须逐条核对。", en: "Several at once: tick them, press “{Approve selected …}”, check the duties and points, and confirm. You can undo this. Records that may be of the same gathering must be compared first."}
-    - {zh: "缺少内容、合并不当或人数不足的记录标有“{Needs checking}”，不能批量通过，须逐条写明核实情况。通过后标记仍然保留。", en: "Records without content, with an unusual combination or with too few people are marked “{Needs checking}”. Approve each by itself, and say what you found. The mark stays after approval."}
+    - {zh: "缺少内容、合并不当或人数不足的记录标有“{Needs checking}”，不能批量通过，须逐条写明审核情况。通过后标记仍然保留。", en: "Records without content, with an unusual combination or with too few people are marked “{Needs checking}”. Approve each by itself, and say what you found. The mark stays after approval."}
 
 - code: review-corrections
   pages: []
   posts: [office, district_office]
-  question: {zh: "如何审核支部的更正申请？", en: "How do I decide on a branch's request for correction?"}
+  question: {zh: "如何审核支部的修改申请？", en: "How do I decide on a branch's request for correction?"}
   answer:
-    zh: "[/reviews/]的“{Requests for correction}”列出更正内容及其对任务、积分和学时的影响。核对后点击“{Accept the correction}”，或写明理由“{Send back}”。同意前仍以原记录为准。"
+    zh: "[/reviews/]的“{Requests for correction}”列出修改内容及其对任务、积分和学时的影响。核对后点击“{Accept the correction}”，或写明理由“{Send back}”。同意前仍以原记录为准。"
     en: "“{Requests for correction}” in [/reviews/] shows what would change, also in duties, points and hours. Press “{Accept the correction}”, or give a reason and press “{Send back}”. Until you accept, the approved version counts."
 
 - code: helping
@@ -27,7 +27,7 @@
     zh: "首页的“{What needs attention}”列出未完成事项最多的党组织，可打开了解原因；点击红灯、黄灯的数量可查看全部名单。连续两天红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
     en: "“{What needs attention}” on the home page names those with most unfinished items. Open one to see why, or select the number of red lights for all of them. Two red days with a missed due day start a support task."
   steps:
-    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见；核心制度或当季过半任务须报上级确认。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason. Essential duties, or most of a quarter, await confirmation."}
+    - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见；核心制度或当季过半任务须报上级审核。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason. Essential duties, or most of a quarter, await a review."}
     - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
 
 - code: organizations
@@ -49,7 +49,7 @@
     zh: "[/people/]中每人只登记一次，按身份证号或姓名识别。电话和身份证号默认仅显示部分，查看完整号码须填写理由，本人可查询查看记录。"
     en: "In [/people/], each person is registered only once and is identified by identity number or name. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
-    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” or “{Exempt from attending}”. A branch's letter of introduction takes effect when the receiving branch confirms it."}
+    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。经批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” or “{Exempt from attending}”. A branch's letter of introduction takes effect when the receiving branch confirms it."}
 
 - code: branch-members
   pages: []

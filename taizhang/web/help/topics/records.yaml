@@ -68,7 +68,7 @@
 - code: record-correction
   pages: []
   posts: [secretary, recorder]
-  question: {zh: "记录审核通过后发现有误，如何更正？", en: "How do I correct a record that has been approved?"}
+  question: {zh: "记录审核通过后发现有误，如何修改？", en: "How do I correct a record that has been approved?"}
   answer:
     zh: "打开记录，点击有误一项后的“{line of a record|Change}”，修改并写明理由后提交。审核通过后，任务、积分和学时随之更新；此前仍以原记录为准。"
     en: "Open it, press “{line of a record|Change}” beside what is wrong, correct that, and give the reason. Duties, points and hours follow once the reviewer accepts it. Until then, the approved version counts."

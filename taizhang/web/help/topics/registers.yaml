@@ -60,7 +60,7 @@
   steps:
     - {zh: "开具介绍信时选择“{To a branch of this district}”或“{To an organisation outside}”。", en: "When you issue a letter, choose “{To a branch of this district}” or “{To an organisation outside}”."}
     - {zh: "接收支部从待办打开介绍信，点击“{Receive the member}”，或点击“{Do not receive}”并写明理由。", en: "The receiving branch opens the letter from its to-do list, and presses “{Receive the member}”, or “{Do not receive}” with a reason."}
-    - {zh: "转往外地的，收到回执后填写回执上的接收日期，由上级确认。", en: "For a member who leaves the district, enter the day of reception that the receipt states. The office above confirms it."}
+    - {zh: "转往外地的，收到回执后填写回执上的接收日期，由上级审核。", en: "For a member who leaves the district, enter the day of reception that the receipt states. The office above reviews it."}
     - {zh: "从外地转来的，点击“{Register an arrival from outside}”，保存后打印回执。", en: "For a member from outside, press “{Register an arrival from outside}”, and print the receipt."}
 
 - code: volunteer-hours

@@ -4,7 +4,7 @@
   posts: [office, district_office]
   question: {zh: "在哪里查看党内统计年报数据？", en: "Where do I find the numbers for the yearly statistical return?"}
   answer:
-    zh: "系统根据名册统计年底的党员和党组织情况及年内增减，供核对正式年报，不能代替正式年报。12月显示当年，其他月份显示上一年。点击数字可查看名单。信息不全的党员单列一栏，补全后自动归类。"
+    zh: "系统根据名册统计年底的党员和党组织情况及年内增减，供核对正式年报，不能代替正式年报。12月显示当年，其他月份显示上一年。点击数字可查看名单。信息不全的党员单列一栏，补齐后自动归类。"
     en: "The members and organisations at the end of a year, and their changes, are calculated from the register. They help to check the official return and do not replace it. In December the page shows the running year, and otherwise the last one. Each number opens its rows. Members with missing details have a column of their own until these are entered."
   steps:
     - {zh: "在[/people/]点击“{Party statistics}”，或在搜索框输入“年报”。", en: "In [/people/], press “{Party statistics}”, or search for “return”."}

@@ -4,7 +4,7 @@
   posts: [office, district_office]
   question: {zh: "年底应办理哪些工作？到期的台账如何延续？", en: "What must be done at the end of a year, and how does a register go on?"}
   answer:
-    zh: "均在[/settings/?view=year-end]办理，首页自12月1日起提醒，直至办结。页面上部为年底到期的台账和制度，下部为审核、考核、定案、报告、归档的进展。全年均可从右上角个人菜单中的“设置”打开补办。"
+    zh: "均在[/settings/?view=year-end]办理，首页自12月1日起提醒，直至完成。页面上部为年底到期的台账和制度，下部为审核、考核、定案、报告、归档的进展。全年均可从右上角个人菜单中的“设置”打开补办。"
     en: "It is all in [/settings/?view=year-end]. The home page offers it from 1 December until you have finished. The top lists the registers and rules that end; the bottom shows how far reviewing, assessing, locking, reporting and archiving have come. It can also be done later: the settings are in your own menu all year."
   steps:
     - {zh: "{district}级党建办逐项选择延续、重新开始或“{End the list}”，其余可“{Continue all remaining}”。选择有误的可“{Undo}”。", en: "The {district} office continues each register, begins it afresh, or presses “{End the list}”. It then presses “{Continue all remaining}”. A mistake can be corrected with “{Undo}”."}
@@ -30,5 +30,5 @@
   posts: [member]
   question: {zh: "党员年底应核对哪些信息？", en: "What should I check at the end of the year?"}
   answer:
-    zh: 在[/me/]核对本年的学时、党费和积分，有误的请联系支部书记更正。民主评议结果公布后也在该页显示，其他党员无法查看。
+    zh: 在[/me/]核对本年的学时、党费和积分，有误的请联系支部书记修改。民主评议结果公布后也在该页显示，其他党员无法查看。
     en: "In [/me/], check this year's study hours, dues and points, and ask your branch secretary to correct what is wrong. The result of your appraisal appears there once it is announced. Other members cannot see it."

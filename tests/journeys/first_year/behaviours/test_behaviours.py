@@ -97,7 +97,7 @@ def test_publishing_in_mid_october_would_cost_honest_branches_and_the_page_says_
     assert {year.results[THIRD_QUARTER][name].mark for name in (cast.PAPER, cast.KEPT_WAITING)} == {100}
     assert "如现在公布，这些任务将按未完成计分" in year.pages["early publishing"].text
     assert "仍在登记期限内，最晚至2026年11月4日" in year.pages["early publishing"].text
-    assert "尚有任务未办结" not in year.pages[f"publishing {THIRD_QUARTER}"].text
+    assert "尚有任务未登记或待审核" not in year.pages[f"publishing {THIRD_QUARTER}"].text
 
 
 def test_the_tree_of_the_year_shows_the_quarters_as_they_were_published(year):
@@ -120,7 +120,7 @@ def test_the_yearly_report_states_the_late_entries(year):
 
 def test_the_closing_page_names_open_anomalies_and_who_lacks_which_part(year):
     checks = read_checks(year, f"closing {YEAR}")
-    assert "待核情况（待查看）2条" in checks  # the third quarter of the two branches that caught up
+    assert "疑点（待查看）2条" in checks  # the third quarter of the two branches that caught up
     assert "实地督查评分：47个党组织中2个有数据，45个没有" in checks
     assert "述职评议：47个党组织中5个有数据，42个没有" in checks
     assert "未召开述职评议会或尚未计票的单位9个 崇义镇" in checks
@@ -130,7 +130,7 @@ def test_the_closing_page_names_open_anomalies_and_who_lacks_which_part(year):
 def test_the_closing_page_names_waivers_exemptions_and_mergers(year):
     checks = read_checks(year, f"closing {YEAR}")
     assert f"免办较多的有：{cast.EXCUSED}（9项）、{cast.FLOODED}（8项）" in checks
-    assert f"可不参加人员未获确认 涉及{cast.EXEMPTING}" in checks
+    assert f"可不参加人员尚未审核通过 涉及{cast.EXEMPTING}" in checks
     assert f"{cast.MERGED}的任务，计入到期时所属的上级党组织" in checks
 
 

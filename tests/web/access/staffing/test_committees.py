@@ -141,7 +141,7 @@ def test_a_proposal_of_the_secretary_counts_once_the_office_has_saved_it(town):
     officer.post(COMMITTEE, {**seats, "on": DAY})
     assert len(load_roll(town.second.pk, ["L02"], DAY)) == 3
     assert list_gaps_of(town.second) == set()
-    assert "尚待确认" not in officer.get(COMMITTEE).text
+    assert "尚待审核" not in officer.get(COMMITTEE).text
 
 
 @pytest.mark.parametrize(

@@ -109,7 +109,7 @@ def test_a_running_year_opens_the_duties_behind_each_cause_and_says_what_would_b
     browser = browser_of(cast.street_officer)
     page = browser.get("/scores/HJ1/2018/").text
     causes = find_causes(page)
-    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核确认"]
+    assert list(causes) == [f"第一季度未登记{owed}项", f"第一季度逾期补录{owed}项", "季末集中补录且未经复核维持"]
     assert count_rows(browser, causes[f"第一季度逾期补录{owed}项"]) == owed
 
     ways = browser.get("/scores/ways/?organization=HJ1&kind=year").text

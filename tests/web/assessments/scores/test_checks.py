@@ -120,20 +120,20 @@ def test_a_quarter_names_waivers_exemptions_doubts_and_anomalies_until_they_are_
 
     office = open_office(SCHEMES)
     checks = read_period(office, SECOND_QUARTER)
-    assert pick_line(checks, "1项免办待确认")
+    assert pick_line(checks, "1项免办待审核")
     assert pick_line(checks, f"{town.second.placements.get().short_name}（2项）")
-    assert town.first.placements.get().name in pick_line(checks, "可不参加人员未获确认")[0]
+    assert town.first.placements.get().name in pick_line(checks, "可不参加人员尚未审核通过")[0]
     assert pick_line(checks, "未召开述职评议会") is None
-    for words, count in (("存疑", "1条"), ("待核情况", "（待查看）1条")):
+    for words, count in (("存疑", "1条"), ("疑点", "（待查看）1条")):
         text, url = pick_line(checks, words)
         assert (count in text, count_rows(office, url)) == (True, 1), words
-    assert not re.search("存疑|待核情况|免办", " ".join(read_period(office, "2018-Q3")))
+    assert not re.search("存疑|疑点|免办", " ".join(read_period(office, "2018-Q3")))
 
     judge_anomaly(anomaly=anomaly, says=Says.ALL_RIGHT, words="时间写错了", by=in_january(town, 3))
     doubted.claims.update(confirmed_at=timezone.now())
     withdraw_waiver(duty=waived[0], because="理由不实", by=by)
     settled = " ".join(read_period(office, SECOND_QUARTER))
-    assert not re.search("存疑|待核情况|（2项）", settled)
+    assert not re.search("存疑|疑点|（2项）", settled)
 
 
 def test_the_preview_counts_the_sealed_facts_for_the_office_until_it_publishes(town, open_office):

@@ -58,15 +58,15 @@ def test_a_step_says_which_of_its_duties_are_late_and_names_another_year(demo_da
     june = Duty(due_on=date(2018, 6, 16), grace_until=date(2018, 6, 16), closes_on=date(2019, 3, 31))
     with override("zh-hans"):
         assert deadline_text([late], TODAY) == "已逾期，2019年3月31日前可补录"
-        assert deadline_text([late, june], TODAY) == "其中1次已逾期，2019年3月31日前可补录；6月16日前办结"
-        assert deadline_text([june, june], TODAY) == "首次6月16日前办结"
+        assert deadline_text([late, june], TODAY) == "其中1次已逾期，2019年3月31日前可补录；6月16日前完成"
+        assert deadline_text([june, june], TODAY) == "首次6月16日前完成"
 
 
 def test_a_step_has_the_deadline_of_the_home_page_and_calls_the_grace_by_its_name(demo_day):
     duty = Duty(due_on=date(2018, 6, 30), grace_until=date(2018, 7, 15))
     with override("zh-hans"):
-        assert deadline_text([duty], date(2018, 6, 30)) == "6月30日前办结；宽限至7月15日"
-        assert deadline_text([duty], date(2018, 7, 1)) == "宽限至7月15日"
+        assert deadline_text([duty], date(2018, 6, 30)) == "6月30日前完成；最迟7月15日"
+        assert deadline_text([duty], date(2018, 7, 1)) == "最迟7月15日"
 
 
 def test_a_duty_that_awaits_review_is_given_no_deadline(schemed):

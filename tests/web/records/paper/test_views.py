@@ -134,7 +134,7 @@ def test_a_wrong_sheet_is_told_with_its_cell_and_comes_back_to_correct(cast, sig
     Hand(book.worksheets[0]).put("开始时间", "散会后")
     url = send(client, book).url
     page = words(client, url)
-    assert "待更正" in page and "2018年6月1日" in page and f"{url}records/" not in page
+    assert "待修改" in page and "2018年6月1日" in page and f"{url}records/" not in page
     client.post(f"{url}records/")
     assert not Activity.objects.exists()
     response = client.get(f"{url}corrections/")

@@ -389,5 +389,5 @@ def deadline_text(rows: Sequence[Duty], on: date) -> str:
         if first.due_on >= on:
             parts.append(text % {"day": format_day(first.due_on, "short")})
         if first.grace_until > first.due_on:
-            parts.append(gettext("grace period until %(day)s") % {"day": format_day(first.grace_until, "short")})
+            parts.append(gettext("by %(day)s at the latest") % {"day": format_day(first.grace_until, "short")})
     return gettext("; ").join(parts)
