@@ -255,7 +255,7 @@ RULES: Mapping[Kind, Rule] = {
     ),
     Kind.TO_CONFIRM: Rule(N_("Waiting for review"), N_("“{about}” is waiting for your confirmation.")),
     Kind.STEP_REOPENED: Rule(
-        N_("Correction to confirm"),
+        N_("Correction to review"),
         N_("{name} submitted “{about}”. The confirmed values count until a second person agrees."),
     ),
     Kind.STEP_RETURNED: Rule(

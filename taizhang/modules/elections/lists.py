@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db.models import Q, Subquery
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
@@ -27,6 +28,10 @@ STATE_LABELS = {
     "submitted": _("Waiting for review"),
     "unknown": _("Last election not known"),
 }
+WORKBOOK_STAGES = {
+    ElectionStage.SUBMITTED: pgettext_lazy("workbook", "awaiting confirmation"),
+    ElectionStage.CONFIRMED: pgettext_lazy("workbook", "confirmed"),
+}
 TERM_LISTING = Listing(
     _("Elections"),
     Table(
@@ -37,7 +42,13 @@ TERM_LISTING = Listing(
             Column("term_ends_on", _("Term ends"), by=("term_order",)),
             Column("election_on", _("Day of the election")),
             Column(
-                "stage", _("Progress"), lambda row: row.election_stage and str(ElectionStage(row.election_stage).label)
+                "stage",
+                _("Progress"),
+                lambda row: row.election_stage and str(ElectionStage(row.election_stage).label),
+                exported=lambda row: (
+                    row.election_stage
+                    and str(WORKBOOK_STAGES.get(row.election_stage) or ElectionStage(row.election_stage).label)
+                ),
             ),
         ),
         order=("term_order", "id"),

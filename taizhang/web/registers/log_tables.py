@@ -49,9 +49,13 @@ class LogTable:
             *map(self._build_column, log.fields.values()),
             Column("org_short", gettext("Organisation"), "org_name" if self.output_format == "xlsx" else ""),
             Column("by_name", gettext("Entered by"), shown=FILE),
-            Column("confirmed_by_name", gettext("Confirmed by"), shown=FILE),
+            Column("confirmed_by_name", pgettext("workbook", "Confirmed by"), shown=FILE),
             Column(
-                "state", gettext("State"), _describe_state, shown=ALWAYS if may_wait(self.definition, log) else FILE
+                "state",
+                gettext("State"),
+                _describe_state,
+                shown=ALWAYS if may_wait(self.definition, log) else FILE,
+                exported=_describe_exported_state,
             ),
         ]
         first = next(summaries[0] for summaries in list_summaries(self.definition) if summaries[0].log is log)
@@ -101,5 +105,15 @@ def _describe_state(row: LogRow) -> str:
     if row.confirmed:
         return ""
     if row.removes:
-        return gettext("Removal to confirm")
-    return gettext("Correction to confirm") if row.replaces_id else gettext("New row to confirm")
+        return gettext("Removal to review")
+    return gettext("Correction to review") if row.replaces_id else gettext("New row to review")
+
+
+def _describe_exported_state(row: LogRow) -> str:
+    if row.confirmed:
+        return ""
+    if row.removes:
+        return pgettext("workbook", "Removal to confirm")
+    if row.replaces_id:
+        return pgettext("workbook", "Correction to confirm")
+    return pgettext("workbook", "New row to confirm")

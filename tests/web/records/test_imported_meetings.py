@@ -56,7 +56,7 @@ def test_the_office_above_is_told_and_reviews_the_groups_of_an_import_in_rounds(
     second = browser_of(town.district_officer)
     assert "台账0.xlsx" in read_to_do(second)
     assert f"imported={run.pk}" in second.get("/reviews/?everyone=1").text
-    assert re.findall(r"(无疑点|需核实)的记录（(\d)条", second.get(address).text) == [("无疑点", "2"), ("需核实", "1")]
+    assert re.findall(r"(无疑点|存疑)的记录（(\d)条", second.get(address).text) == [("无疑点", "2"), ("存疑", "1")]
     for remaining in (2, 1):
         assert second.post(address).url == address
         assert Activity.objects.waiting().count() == remaining

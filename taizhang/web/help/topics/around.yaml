@@ -14,7 +14,7 @@
 - code: cases
   pages: [/cases/, /me/cases/]
   posts: [secretary, recorder, member, office]
-  question: {zh: "如何投诉、提建议、求助或申请更正？", en: "How do I make a complaint or suggestion, or ask for help or a correction?"}
+  question: {zh: "如何投诉、提建议、求助或申请更正本人信息？", en: "How do I make a complaint or suggestion, or ask for help or a correction?"}
   answer:
     zh: 点击页脚的“{Too much work? Tell us}”提交，也可匿名，提交后生成编号；更正本人信息在[/me/]申请。投诉和更正在15个工作日内答复，建议为30个工作日，帮扶为5个工作日；所涉单位须回避。
     en: Press “{Too much work? Tell us}” at the bottom of any page. You may stay anonymous, and you get a number. Ask for a correction of your data in [/me/]. Complaints and corrections are answered within 15 working days, suggestions within 30 and requests for help within 5. If your case concerns an office, that office does not answer it.

@@ -124,7 +124,7 @@ def test_one_person_proposes_against_the_rule_and_cannot_confirm_it(judged):
     made = Override.objects.get()
     assert made.units == 90_500_000
     page = read(office, address_of(judged))
-    assert "待确认" in page and "异议期尚未结束" in page
+    assert "待审核" in page and "异议期尚未结束" in page
     assert f"/scores/deviations/{made.pk}/confirmation/" not in page
     office.post(f"/scores/deviations/{made.pk}/confirmation/")
     made.refresh_from_db()

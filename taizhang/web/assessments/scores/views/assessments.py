@@ -200,9 +200,9 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
             "kind": labels.DEVIATIONS[row.kind],
             "state": gettext("rejected")
             if row.rejected_at
-            else gettext("confirmed")
+            else gettext("approved")
             if row.confirmed_at
-            else gettext("proposed"),
+            else gettext("waiting for review"),
             "open": not row.rejected_at and not row.confirmed_at,
             "mine": row.proposed_by_id == person_id,
         }
