@@ -75,6 +75,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "allauth.account.middleware.AccountMiddleware",
+    "taizhang.web.ui.english_names.show_english_names",
     "taizhang.web.ui.middleware.sign_out_idle",
     "taizhang.web.access.middleware.require_admin_network",
     "taizhang.web.access.middleware.require_secure_account",

@@ -11,8 +11,6 @@ KEY_LENGTH = 120
 DIGITS = "零一二三四五六七八九"
 # A number in the name of an organisation, such as 第十二支部 or 汇金二支部; 二七支部 is named after a place.
 ORDINAL = re.compile(r"(?<=第)[一二三四五六七八九十]+|[一二三四五六七八九十]+(?=党?(?:支部|总支|小组))|\d+")
-# The generic parts of the names of places, which pinyin writes as words of their own.
-GENERIC_PLACE = re.compile("(街道|社区|党?支部|党?总支|党工?委|[区县]委|管委会|组织部|(?<=..)[区县乡镇村]$)")
 # Characters that a given name reads differently than a dictionary's first entry.
 GIVEN_NAME_READINGS = {
     "长": "chang",
@@ -75,9 +73,9 @@ def romanize_person(name: str) -> str:
     return " ".join(filter(None, map(_join_syllables, (reading[:size], reading[size:]))))
 
 
-def romanize_place(name: str) -> str:
-    """Write the name of a place or an organisation for readers of English, such as "Huaihelu Jiedao"."""
-    return " ".join(_join_syllables(syllables(word)) for word in GENERIC_PLACE.split(name) if word)
+def romanize_word(name: str) -> str:
+    """Write the proper name of a place as one word for readers of English, such as "Huaihe"."""
+    return _join_syllables(syllables(name))
 
 
 def _join_syllables(parts: list[str]) -> str:
@@ -101,15 +99,20 @@ def sort_key(name: str, surname: bool = True) -> str:
     return f"{' '.join(_readings(read, surname, toned=True)[0])}|{name}"[:KEY_LENGTH]
 
 
+def read_number(text: str) -> int | None:
+    """Read digits, or Chinese numerals below a hundred; None for a row of numerals, such as 二七."""
+    if text.isdecimal():
+        return int(text)
+    tens, ten, ones = text.partition("十")
+    if len(tens) > 1 or len(ones) > 1 or ones == "十":
+        return None
+    return DIGITS.index(tens or "一") * 10 + DIGITS.index(ones or "零") if ten else DIGITS.index(tens)
+
+
 def _pad_number(match: re.Match[str]) -> str:
-    """Pad a number below a hundred with leading zeros; leave any other text as it is."""
-    tens, ten, ones = match[0].partition("十")
-    if match[0].isdecimal():
-        return match[0].zfill(3)
-    if len(tens) > 1 or len(ones) > 1:
-        return match[0]
-    number = DIGITS.index(tens or "一") * 10 + DIGITS.index(ones or "零") if ten else DIGITS.index(tens)
-    return f"{number:03}"
+    """Pad a number with leading zeros; leave any other text as it is."""
+    number = read_number(match[0])
+    return match[0] if number is None else str(number).zfill(3)
 
 
 def _readings(name: str, surname: bool, *, toned: bool) -> list[list[str]]:

@@ -13,7 +13,7 @@ from taizhang.core.statements import Keys, bind_keys, prepare, prepare_all
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
-from taizhang.domain.orgs.spelling import romanize_person, romanize_place
+from taizhang.domain.orgs.spelling import romanize_person
 from taizhang.web.access.networks import is_proxied, parse_address
 from taizhang.web.ui import clock
 
@@ -39,15 +39,9 @@ class DemoPerson(NamedTuple):
         return f"{self.name} ({romanize_person(self.name)})" if _is_english() else self.name
 
     @property
-    def shown_place(self) -> str:
-        """The organisation of the post, on English pages also in pinyin."""
-        place = self.post.place if self.post else ""
-        return f"{place} ({romanize_place(place)})" if place and _is_english() else place
-
-    @property
     def shown_post(self) -> str:
         """The role and its organisation."""
-        return f"{ROLES[self.post.role].name} · {self.shown_place}" if self.post else gettext("Member")
+        return f"{ROLES[self.post.role].name} · {self.post.place}" if self.post else gettext("Member")
 
 
 def allows_one_tap(request: HttpRequest) -> bool:

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.translation import gettext, ngettext, pgettext
+from django.utils.translation import get_language, gettext, ngettext, pgettext
 
 from taizhang.core.cache import cached
 from taizhang.core.language import active_language, in_words
@@ -22,6 +22,7 @@ from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.indicators.areas import format_area
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.finders.gaps import find_main
+from taizhang.domain.orgs.english_names import shorten_english_names
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import BY_NAME
@@ -143,7 +144,8 @@ class MonthProgress:
         candidates = [unit for unit in owing if unit.kind == Kind.STREET] or owing
         largest = sorted(candidates, key=lambda unit: -tallies[unit.path].owed)[:MOST_COLUMNS]
         shown = [unit for unit in candidates if unit in largest]
-        labels = shorten_names([unit.name for unit in shown])
+        shorten = shorten_english_names if get_language() == "en" else shorten_names
+        labels = shorten([unit.name for unit in shown])
         columns = [self._build_column(unit, label) for unit, label in zip(shown, labels, strict=True)]
         rest = self.parts.total - sum((column.tally for column in columns), Progress())
         if columns and rest.owed:

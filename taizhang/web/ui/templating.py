@@ -7,6 +7,7 @@ from django.conf import settings
 from django.http import QueryDict
 from django.utils import translation
 from django.utils.functional import lazy
+from django.utils.text import capfirst
 from django.utils.translation import get_language
 from jinja2 import Environment, pass_context
 from jinja2.runtime import Context
@@ -55,6 +56,7 @@ TAGS = {"zh-hans": "zh-Hans", "zh-hant": "zh-Hant"}
 DEFAULT_OPTIONS: dict[str, Any] = {"trim_blocks": True, "lstrip_blocks": True, "cache_size": -1}
 FILTERS: dict[str, Callable[..., Any]] = {
     "amount": markup.amount,
+    "capfirst": capfirst,
     "day": format_day,
     "errors": list_errors,
     "days_in": format_days_in,

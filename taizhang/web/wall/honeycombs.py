@@ -64,8 +64,8 @@ def split_evenly(items: Sequence[T], most: int) -> list[Sequence[T]]:
 
 
 def measure_name(name: str) -> float:
-    """Measure a name in Chinese signs; a Latin letter is half as wide."""
-    return sum(0.5 if letter.isascii() else 1 for letter in name)
+    """Measure a name in Chinese signs; a Latin letter is a little more than half as wide."""
+    return sum(0.55 if letter.isascii() else 1 for letter in name)
 
 
 def _arrange(parts: Sequence[str]) -> Honeycomb:

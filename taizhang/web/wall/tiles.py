@@ -7,9 +7,10 @@ from typing import NamedTuple
 from urllib.parse import quote
 from uuid import UUID
 
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import get_language, gettext, pgettext
 
 from taizhang.domain.duties.queries import LightStatus
+from taizhang.domain.orgs.english_names import shorten_english_names
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, district_label
 from taizhang.domain.orgs.models import Placement
@@ -59,7 +60,8 @@ def find_parts(place: Placement, on: date) -> list[Part]:
     streets = [child for child in children if child.kind == Kind.STREET]
     own = streets or [child for child in children if not KIND_RULES[Kind(child.kind)].members] or children
     rest = [child for child in children if child not in own]
-    return [*map(_build_part, own), *([_build_rest(place, rest)] if rest else [])]
+    names = _shorten([child.name for child in own])
+    return [*map(_build_part, own, names), *([_build_rest(place, rest)] if rest else [])]
 
 
 def build_pictures(place: Placement, parts: Sequence[Part], describe: Callable[[Part], Tile]) -> list[Picture]:
@@ -98,8 +100,13 @@ def _choose_tone(own: Light | None, percent: int) -> str:
     return "quiet" if percent >= QUIET_FROM and own is not Light.YELLOW else "behind"
 
 
-def _build_part(child: Named) -> Part:
-    name = next((child.name.removesuffix(end) for end in SAID_ANYWAY if child.name.endswith(end)), "")
+def _shorten(names: Sequence[str]) -> list[str]:
+    if get_language() == "en":
+        return shorten_english_names(names)
+    return [next((name.removesuffix(end) for end in SAID_ANYWAY if name.endswith(end)), name) for name in names]
+
+
+def _build_part(child: Named, name: str) -> Part:
     url = f"/organizations/{quote(child.code)}/"
     return Part(child.code, name or child.name, child.name, [child.path], url, child.organization_id)
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.orgs.spelling import romanize_person, romanize_place, sort_key
+from taizhang.domain.orgs.spelling import romanize_person, sort_key
 
 
 @pytest.mark.parametrize(
@@ -24,16 +24,8 @@ def test_people_are_read_syllable_by_syllable():
 
 
 @pytest.mark.parametrize(
-    ("romanize", "name", "pinyin"),
-    [
-        (romanize_person, "李佳艳", "Li Jiayan"),
-        (romanize_person, "曾西安", "Zeng Xi'an"),
-        (romanize_person, "吕真", "Lü Zhen"),
-        (romanize_person, "尉迟明", "Yuchi Ming"),
-        (romanize_place, "淮河社区第一支部", "Huaihe Shequ Diyi Zhibu"),
-        (romanize_place, "淮河路街道党工委", "Huaihelu Jiedao Danggongwei"),
-        (romanize_place, "二七区", "Erqi Qu"),
-    ],
+    ("name", "pinyin"),
+    [("李佳艳", "Li Jiayan"), ("曾西安", "Zeng Xi'an"), ("吕真", "Lü Zhen"), ("尉迟明", "Yuchi Ming")],
 )
-def test_a_name_is_written_in_words_of_pinyin(romanize, name, pinyin):
-    assert romanize(name) == pinyin
+def test_a_name_is_written_in_words_of_pinyin(name, pinyin):
+    assert romanize_person(name) == pinyin

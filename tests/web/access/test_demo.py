@@ -71,10 +71,10 @@ def test_the_story_has_no_step_beyond_its_ends(cast, client, step, absent):
     assert (f"第{step}步" in banner, absent in banner) == (True, False)
 
 
-def test_english_pages_add_pinyin_to_people_and_places(cast, client):
+def test_english_pages_add_pinyin_to_people_and_translate_their_organisations(cast, client):
     client.post(SIGN_IN, {"step": "4"})
     banner = read_banner(client, accept_language="en")
-    assert "李佳艳 (Li Jiayan) · District office · 二七区委 (Erqi Quwei)" in banner
+    assert "李佳艳 (Li Jiayan) · District office · Erqi District Committee" in banner
     assert "Continue as 梁东 (Liang Dong)" in banner
 
 

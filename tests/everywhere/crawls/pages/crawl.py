@@ -1,16 +1,20 @@
 """Request every page of the site as a user who may open it."""
 
 from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
+import pytest
 from django.db import connection, transaction
 from django.http import HttpResponseBase
 from django.test import Client, override_settings
 from lxml import html
 
 from taizhang.domain.access.models import Account
+from taizhang.domain.orgs import english_names as domain_names
+from taizhang.web.ui import english_names as page_names
 from tests.everywhere.authorization.world import World
 from tests.journeys.browser.pages import CLOSED, ELSEWHERE, doors, every_page
 from tests.support.plugins.page_cache import clear_caches
@@ -108,7 +112,7 @@ class Crawl:
     def _visit_uncached(self, accounts: dict[str, Account | None], language: str) -> list[Visit]:
         """Begin each visit with an empty cache, which would otherwise hide queries."""
         visits = []
-        with count_menu_once():
+        with count_menu_once(), _read_english_names_once():
             for address, account in accounts.items():
                 clear_caches()
                 visits.append(self.visit(address, account, language))
@@ -149,6 +153,16 @@ class Crawl:
         for door in every_page(self.there, 0, 1, without=opened):  # It fails if nobody can open a route.
             if door.url not in DEPENDING_ON_THE_ROLE:
                 yield self.visit(door.url, door.account, SIMPLIFIED)
+
+
+@contextmanager
+def _read_english_names_once() -> Iterator[None]:
+    """Spare English pages the query for names, so that their number of queries can be compared with Chinese ones."""
+    names = domain_names.list_english_names()
+    with pytest.MonkeyPatch.context() as patch:
+        for module in (domain_names, page_names):
+            patch.setattr(module, "list_english_names", lambda: names)
+        yield
 
 
 def _is_let_in(visit: Visit) -> bool:

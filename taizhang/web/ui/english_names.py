@@ -1,0 +1,82 @@
+"""Show the names of organisations in English on English pages.
+
+Only text between tags changes, so forms send and scripts read what is stored. An element keeps its Chinese names if it
+has `lang="zh-Hans"`, like a document, or `translate="no"`, like a comparison of two spellings.
+"""
+
+import re
+from collections.abc import Callable, Iterator
+from functools import cache
+from html import escape
+
+from django.http import HttpRequest, HttpResponse
+from django.utils.translation import get_language
+
+from taizhang.domain.orgs.english_names import list_english_names
+
+TAG = re.compile(r"""<(?P<slash>/?)(?P<name>[a-z][\w-]*)(?P<attributes>(?:[^>"']++|"[^"]*+"|'[^']*+')*+)>""")
+LITERAL_ELEMENTS = frozenset({"code", "datalist", "pre", "script", "style", "textarea"})
+EMPTY_ELEMENTS = frozenset({"img", "input", "link", "meta"})
+UNTRANSLATED = re.compile(r'\s(?:lang="zh|translate="no")')
+PHRASE = re.compile(r"\S+")
+CHINESE = re.compile("[一-鿿]")
+CHINESE_WORDS = re.compile(r"[一-鿿\d]+")
+CHINESE_SENTENCE = re.compile("[，。；：]")  # It is typed by a user or part of a document, and stays whole.
+
+
+def show_english_names(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
+    """Middleware that translates the names on English pages; not on those of a failure, which may lack the database."""
+
+    def answer(request: HttpRequest) -> HttpResponse:
+        response = get_response(request)
+        if get_language() == "en" and response.status_code < 500 and _is_page(response):
+            response.content = "".join(_translate_page(response.content.decode()))
+        return response
+
+    return answer
+
+
+def _is_page(response: HttpResponse) -> bool:
+    is_file = response.streaming or response.has_header("Content-Disposition")
+    return not is_file and response.get("Content-Type", "").startswith("text/html")
+
+
+def _translate_page(markup: str) -> Iterator[str]:
+    read_names = cache(list_english_names)  # at most once, and not for a page without Chinese
+
+    def translate(phrase: re.Match[str]) -> str:
+        if CHINESE_SENTENCE.search(phrase[0]):
+            return phrase[0]
+        return CHINESE_WORDS.sub(lambda words: escape(read_names().get(words[0], words[0])), phrase[0])
+
+    position = 0
+    for start, end in _find_texts(markup):
+        text = markup[start:end]
+        if CHINESE.search(text):
+            yield markup[position:start]
+            yield PHRASE.sub(translate, text)
+            position = end
+    yield markup[position:]
+
+
+def _find_texts(markup: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and the end of each text outside the elements that keep their Chinese."""
+    position = 0
+    kept_element = ""
+    depth = 0
+    for tag in TAG.finditer(markup):
+        if not depth:
+            yield position, tag.start()
+            if _keeps_chinese(tag):
+                kept_element = tag["name"]
+                depth = 1
+        elif tag["name"] == kept_element:
+            depth += -1 if tag["slash"] else 1
+        position = tag.end()
+
+
+def _keeps_chinese(tag: re.Match[str]) -> bool:
+    if tag["slash"] or tag["name"] in EMPTY_ELEMENTS:
+        return False
+    is_sent_as_value = tag["name"] == "option" and " value=" not in tag["attributes"]
+    return is_sent_as_value or tag["name"] in LITERAL_ELEMENTS or bool(UNTRANSLATED.search(tag["attributes"]))
