@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from tests.everywhere.authorization.world import world
+from tests.everywhere.crawls.pages.buttons import check_buttons
 from tests.everywhere.crawls.pages.crawl import Crawl
 from tests.everywhere.crawls.pages.language import check_language
 from tests.everywhere.crawls.pages.markup import check_markup
@@ -15,7 +16,7 @@ from tests.journeys.browser.personal_pages import furnish
 from tests.support.factories import registers
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-CHECKS = (check_rendering, check_markup, check_names, check_language, check_queries)
+CHECKS = (check_rendering, check_markup, check_names, check_buttons, check_language, check_queries)
 FEWEST_PAGES = 400
 
 

@@ -140,7 +140,7 @@
     - {zh: "指定同事核稿后，报告显示在其首页；核稿人再送领导“{Sign}”。签发时填写文号，此后文字和数字不再变动。", en: "Pass it to a colleague by name: it appears on their home page. They check it and pass it to a leader, who presses “{Sign}”. The leader enters its number, and its text and figures no longer change."}
     - {zh: "“印发”后随每周摘要送达下级；发现有误的，可“{Recall}”后更正。", en: "Issue it to the organisations below. It arrives with the weekly digest. If you find a mistake, press “{Recall}” and correct it."}
     - {zh: "起草方案、办法等文件时，点击“{Draft another report}”，选择“制度文件”，填写标题并撰写正文，系统自动加印发通知。", en: "Policy documents, such as plans and measures, also start with “{Draft another report}”. Choose “Policy document” and enter a title. You write the text yourself, and the system adds the notice that issues it."}
-    - {zh: "收到的文件可通过“{Verify a file}”核验真伪。", en: "To check whether a file you received is genuine, use “{Verify a file}”."}
+    - {zh: "收到的文件可通过“{More}”中的“{Verify a file}”核验真伪。", en: "To check whether a file you received is genuine, use “{Verify a file}” under “{More}”."}
 
 - code: document-numbers
   pages: []
@@ -182,8 +182,8 @@
   posts: [office, district_office]
   question: {zh: "能否修改文稿的固定文字？", en: "Can we change the standard text of our documents?"}
   answer:
-    zh: "可以。在[/reports/]点击“{Document templates}”并选择文种，下载 Word 模板，修改后上传，用真实记录试用无误后启用。版式按国家标准自动编排。"
-    en: "Yes. In [/reports/], press “{Document templates}” and choose a type of document. Download the Word template, change it and upload it again. Try it with real records first, and start using it when you are satisfied. The layout follows the national standard automatically."
+    zh: "可以。在[/reports/]点击“{More}”中的“{Document templates}”并选择文种，下载 Word 模板，修改后上传，用真实记录试用无误后启用。版式按国家标准自动编排。"
+    en: "Yes. In [/reports/], press “{Document templates}” under “{More}” and choose a type of document. Download the Word template, change it and upload it again. Try it with real records first, and start using it when you are satisfied. The layout follows the national standard automatically."
   steps:
     - {zh: "点击“{Download the Word template}”。双花括号内的数据项须保留，位置可以调整。", en: "Press “{Download the Word template}”. Keep the data fields in double braces. You can move them."}
     - {zh: "点击“{Upload and try}”查看效果；点击“{Use it from now on}”后，新文稿均使用该模板；在“{Versions}”中打开该版，点击“{Withdraw}”可恢复原模板。", en: "Press “{Upload and try}” to see the result. Press “{Use it from now on}” to use it for all new documents. To go back to the earlier text, open the new one under “{Versions}” and press “{Withdraw}”."}

@@ -3,7 +3,7 @@
 import json
 from dataclasses import dataclass
 from hashlib import sha256
-from itertools import islice
+from heapq import nlargest
 from typing import Any
 from uuid import UUID
 
@@ -112,7 +112,7 @@ def report_list(request: PageRequest) -> HttpResponseBase:
 
 
 def find_waiting_reports(request: PageRequest) -> list[WaitingReport]:
-    """Find what the user's offices have data for and have not written."""
+    """Find what the user's offices have data for and have not written, the latest period first."""
     offices = list_issuers(request, WRITE)
     if not offices:
         return []
@@ -127,7 +127,7 @@ def find_waiting_reports(request: PageRequest) -> list[WaitingReport]:
         for kind in (find_kinds()[code] for code in list_due_kinds(paths[office], request.today))
         if (office, kind.code, str(period := kind.due(request.today))) not in written_already
     )
-    return list(islice(waiting, MOST_WAITING))
+    return nlargest(MOST_WAITING, waiting, key=lambda report: Period.parse(report.period).last)
 
 
 def _waiting_label(kind: DocumentKind, period: Period, office: str) -> str:
