@@ -9,7 +9,7 @@ READING = {
     Role.SECRETARY: (
         "/ /ledger/ /ledger/?view=duties /ledger/?view=records /people/ /points/ /inbox/?view=messages /calendar/"
     ),
-    Role.OFFICE: "/ /reviews/ /ledger/ /overview/ /ledger/?view=records /wall/",
+    Role.OFFICE: "/ /inbox/ /ledger/ /overview/ /ledger/?view=records /wall/",
     Role.DISTRICT_OFFICE: "/ /ledger/ /overview/ /wall/ /indicators/?table=summary /organizations/ /scores/",
     Role.LEADER: "/ /wall/ /overview/ /ledger/",
 }

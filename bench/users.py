@@ -27,7 +27,6 @@ from taizhang.kernel.workflow import State
 ROLL_KEY = re.compile(r'name="roll_key" value="([^"]*)"')
 RECORD_FORM = re.compile(r'<form class="tz-record".*?</form>', re.DOTALL)
 REVIEW = re.compile(r'href="/reviews/([0-9a-f-]{36})/')
-RECENT_APPROVALS = '<ul class="tz-plans">'  # They are listed below the queue.
 UNDO_APPROVAL = re.compile(r"/reviews/approvals/\d+/reversal/")
 RECORD = {"institutions": ["L05"], "held_on": ["2018-05-16"], "place": ["会议室"]}
 ANSWER_TO_DOUBTS = {"answer": "已查阅纸质会议记录。"}  # Some records of a run have no topics.
@@ -158,9 +157,9 @@ class User:
 
     async def approve(self, *, pause: float) -> None:
         """Open the queue, and approve a record that no colleague has opened."""
-        await self.open("/reviews/")
-        queue = self.browser.page.partition(RECENT_APPROVALS)[0]
-        waiting = sorted(set(REVIEW.findall(queue)) - self.tally.opened_reviews)
+        await self.open("/inbox/")
+        await self.open("/inbox/records/")
+        waiting = sorted(set(REVIEW.findall(self.browser.page)) - self.tally.opened_reviews)
         if not waiting:
             return
         key = self.random.choice(waiting)

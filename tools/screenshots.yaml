@@ -28,7 +28,7 @@ manuals:
   office:
     today: [/]
     search: ["/search/?q=哪些支部4月没开支委会"]
-    review: [/reviews/]
+    review: [/inbox/]
     organizations: [/organizations/]
     dues: [/dues/]
     exams: [/learning/exams/]

@@ -75,7 +75,7 @@ def test_the_daily_pages_are_the_same_with_ordinary_querysets(town, monkeypatch)
     gathering(town, of=town.second, by=town.other_secretary)
     approve_records(submission_ids=[approved.submission_id], by=actor(town.street_officer))
     secretary = browser_of(town.secretary)
-    visits = [(secretary, "/"), (secretary, "/ledger/?view=duties"), (browser_of(town.street_officer), "/reviews/")]
+    visits = [(secretary, "/"), (secretary, "/ledger/?view=duties"), (browser_of(town.street_officer), "/inbox/")]
 
     def read():
         caches["counts"].clear()

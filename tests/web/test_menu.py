@@ -149,7 +149,7 @@ def test_the_footer_leads_to_the_pages_that_the_menu_does_not_offer(cast):
     listed, footer = page.split("<main")[1].split("</main>")
     assert 'href="/site-map/"' in footer
     assert {"/elections/", "/cases/", "/wall/"} <= set(re.findall(r'href="([^"]+)"', listed))
-    assert "/reviews/" not in listed
+    assert "/inbox/" not in listed
 
 
 def test_a_page_is_named_by_its_way_through_the_menu():

@@ -33,8 +33,8 @@
   first: [review]
   second: [helping, people, organizations, imports, ledger]
   steps:
-    - at: "a[href='/reviews/']"
-      text: {zh: "[/reviews/]列出下级送审的记录，可逐条审核或勾选后批量审核，审核后可撤销。", en: "[/reviews/] lists the records that organisations below you have submitted. Review them one by one, or tick several and review them together. You can undo this afterwards."}
+    - at: "a[href='/inbox/']"
+      text: {zh: "[/inbox/]列出您现在就能办的事，办完一件自动打开下一件。", en: "[/inbox/] lists what you can finish now. Finishing one matter opens the next."}
     - at: "#concerns"
       text: {zh: "“{What needs attention}”列出突出问题和需重点指导的党组织，不作排名；点击一行可查看名单或联系电话。", en: "“{What needs attention}” lists the main problems and the organisations that need help. It is not a ranking. Select a row to see its list, or whom to ring."}
     - at: .tz-units

@@ -38,6 +38,11 @@ class Inbox:
         return sum(line.count for line in self.lines)
 
     @property
+    def is_of_office(self) -> bool:
+        """Whether the reader has a post at an organisation with others below it."""
+        return any(desk.view in (View.BELOW, View.DISTRICT) for desk in self.desks)
+
+    @property
     def context(self) -> dict[str, object]:
         """The three lists and that count, under the names that the templates use."""
         return {"to_do": self.lines, "later": self.later, "news": self.news, "to_do_count": self.count}

@@ -4,9 +4,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.web.additions import ToDo
+from taizhang.web.decision_kinds import begin_with_verb
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.onward import MARK, NEXT, set_parameters
 from taizhang.web.ui.pages import PageRequest
@@ -17,11 +18,18 @@ KEY_LENGTH = 10  # hexadecimal digits
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A line at its position. `address` is that of the page with this row open."""
+    """A line at its position on a page."""
 
     line: ToDo
     position: int
     page_address: str
+
+    @property
+    def title(self) -> str:
+        """What the reader is to do, beginning with its verb unless the line already has it."""
+        line = self.line
+        has_verb = line.action.casefold() in line.what.casefold() or line.action == pgettext("inbox", "View")
+        return line.what if has_verb else begin_with_verb(line.action, line.what)
 
     @property
     def key(self) -> str:

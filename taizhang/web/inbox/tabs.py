@@ -7,18 +7,16 @@ from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
 from taizhang.web.home.inbox import Inbox
-from taizhang.web.ui.desk import View
 from taizhang.web.ui.pages import PageRequest, render_page
 
 
 def build_context(request: PageRequest, inbox: Inbox) -> dict[str, Any]:
     """Build the context of `inbox/page.html`. Only the first tab has a number, which is that of the badge."""
-    is_office = any(desk.view in (View.BELOW, View.DISTRICT) for desk in inbox.desks)
     views = [
         ("", pgettext("inbox", "For me"), True),
-        ("others", pgettext("inbox", "Waiting for others"), is_office or inbox.others),
+        ("others", pgettext("inbox", "Waiting for others"), inbox.is_of_office or inbox.others),
         ("later", pgettext("inbox", "Later"), inbox.desks or inbox.later),
-        ("done", pgettext("inbox", "Done"), is_office),
+        ("done", pgettext("inbox", "Done"), inbox.is_of_office),
         ("messages", gettext("Messages"), True),
     ]
     current = getattr(request, "page_view", "")

@@ -38,6 +38,7 @@ def own_work(request: PageRequest) -> HttpResponseBase:
     decision = row.line.decide(request) if row and row.line.decide else None
     context |= {"rows": rows, "open_row": row, "decision": decision, "is_chosen": bool(mark)}
     context["may_review"] = any(desk.may(Permission.RECORDS_REVIEW) for desk in inbox.desks)
+    context["is_plain"] = not inbox.is_of_office and not any(line.decide or line.split for line in lines)
     context["has_moved_on"] = bool(mark) and marked is None
     return render_tab(request, inbox, "inbox/own_work.html", context)
 

@@ -24,6 +24,7 @@ from taizhang.domain.records.queries import preview_approvals
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
+from taizhang.web.records import labels
 from taizhang.web.records.lookups import record_not_found
 from taizhang.web.records.returns import build_reason
 from taizhang.web.records.summaries import summarize_records
@@ -54,6 +55,7 @@ def review(request: PageRequest, key: UUID) -> HttpResponse:
     context = {
         "decision": describe_record(request, activity, conditions),
         "next": find_following(request, queue, activity) if is_waiting else None,
+        "words": labels,
         "back": _build_list_url(request),
     }
     return render_page(request, "reviews/review.html", context)

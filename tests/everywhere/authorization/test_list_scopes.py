@@ -38,7 +38,7 @@ organizations organization organization_tree organization_choices?q=隐蔽 peopl
 settings?view=staffing filling:list?view=burden
 search?q=隐蔽 search?q=mou search?q=主题党日 search?q=表决记录 statistics:statistics statistics:people
 ledger:ledger ledger:ledger?view=duties ledger:ledger?view=records ledger:organization indicators:table?table=summary
-reviews:queue?everyone=on calendar:month
+waiting_records?everyone=on calendar:month
 paper:paper points:below wall?all=1 figures:rows form_answers cases reports:list
 inspections:visits inspections:plans rounds:rounds recounts:recounts oddities:oddities findings:findings findings:new
 registers:entries registers:new registers:grid registers:periods registers:waiting

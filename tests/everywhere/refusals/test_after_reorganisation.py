@@ -31,7 +31,7 @@ def records(town):
 
 def approve(office, record) -> str:
     """Find a record in the queue of an office, approve it there, and return its state."""
-    assert record.title in office.get("/reviews/?everyone=1").text
+    assert record.title in office.get("/inbox/records/?everyone=1").text
     assert office.get(f"/reviews/{record.submission_id}/").status_code == 200
     office.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
     record.submission.refresh_from_db()
@@ -67,7 +67,7 @@ def test_after_a_move_the_new_office_reviews_and_the_former_one_only_reads(town,
     former = browser_of(town.street_officer)
     assert former.get(f"/records/{approved.pk}/").status_code == 200
     assert FIRST_BRANCH.search(former.get(EARLIER_DUTIES).text)
-    assert waiting.title not in former.get("/reviews/?everyone=1").text
+    assert waiting.title not in former.get("/inbox/records/?everyone=1").text
     duty = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M04")
     for query in ("", f"?on={DAY}"):  # A form never acts as of an earlier day.
         assert former.get(f"/reviews/{waiting.submission_id}/{query}").status_code == 404

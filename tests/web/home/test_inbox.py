@@ -161,6 +161,6 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
         hold(cast.secretary, Role.OFFICE, place, Reach.SUBTREE)
     send_circular(cast, "六月提示", cast.secretary)
     lines = read_lines(browser_of(cast.secretary), folded=True)
-    assert lines[0] == ("1条记录待您审核", "/reviews/", "审核")
+    assert lines[0] == ("1条记录待您审核", "/inbox/", "审核")
     assert ("材料重复报送", f"/cases/{case.pk}/", "答复") in lines
     assert [what for what, _url, _act in lines].count("六月提示") == 1

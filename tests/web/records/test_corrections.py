@@ -35,7 +35,7 @@ from tests.web.api.programs import new, program_of
 from tests.web.records.helpers import approve, find_false
 
 pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
-TAB = "/reviews/?kind=corrections"
+TAB = "/inbox/?kind=corrections"
 WHY = "录入有误"
 RECORDED = MOMENT.replace(day=17)
 AUTUMN = datetime(2018, 10, 10, 2, tzinfo=UTC)

@@ -62,7 +62,7 @@ def test_the_office_above_is_told_and_reviews_the_groups_of_an_import_in_rounds(
         assert Activity.objects.waiting().count() == remaining
     second.post(address, {"doubt": "records.no-content", "answer": ""})
     assert Activity.objects.waiting().count() == 1
-    assert second.post(address, {"doubt": "records.no-content", "answer": "平台亦无内容"}).url == "/reviews/"
+    assert second.post(address, {"doubt": "records.no-content", "answer": "平台亦无内容"}).url == "/inbox/"
     assert Activity.objects.get(doubts=["records.no-content"]).doubt_answer == "平台亦无内容"
     assert "台账0.xlsx" not in read_to_do(second)
     assert "有1条已通过的记录因缺少议题" in clerk.get(f"/imports/{run.pk}/").text

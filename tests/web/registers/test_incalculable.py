@@ -61,7 +61,7 @@ def test_neither_an_unreadable_value_nor_an_unreadable_definition_stops_anything
     for address in (
         "/registers/",
         "/search/?q=防汛",
-        "/reviews/",
+        "/inbox/",
     ):
         assert officer.get(address).status_code == 200, address
     page = officer.get("/registers/goods/").content.decode()

@@ -72,7 +72,7 @@ def test_the_district_decides_one_request_for_several_branches_in_parts(cast, si
     street.post(DECISION, {"id": owed[0].pk, "verdict": "confirm"})
     assert not Waiver.objects.exists()
     duties.fulfilment(owed[3], held_on=MAY_DAY)
-    assert "报请免办3项" in district.get("/reviews/?kind=waivers").text
+    assert "报请免办3项" in district.get("/inbox/?kind=waivers").text
 
     district.post(DECISION, {"id": [owed[0].pk, owed[3].pk], "verdict": "confirm"})
     district.post(DECISION, {"id": owed[1].pk, "verdict": "refuse", "because": "未受灾"})
@@ -85,7 +85,7 @@ def test_the_district_decides_one_request_for_several_branches_in_parts(cast, si
     assert all("支部 " in notice.about_label and "党员大会" in notice.about_label for notice in told)
 
     street.post(f"/duties/{owed[1].pk}/waiver/", {"because": "洪灾"})
-    assert "此前未获同意：未受灾" in district.get("/reviews/?kind=waivers").text
+    assert "此前未获同意：未受灾" in district.get("/inbox/?kind=waivers").text
     street.post(f"/duties/{owed[1].pk}/waiver/withdrawal/", {"because": "有误", "whole": "1"})
     assert not list_pending()
 
@@ -153,7 +153,7 @@ def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signe
     assert "已保存。本支部可不参加的党员已有4名，须经上级审核" in saved.text
     street = signed_in("street_officer")
 
-    assert "名党员中4人不计入应到" in street.get("/reviews/?kind=exemptions").text
+    assert "名党员中4人不计入应到" in street.get("/inbox/?kind=exemptions").text
     street.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗", "exempt": "4"})
     assert Notice.objects.filter(person=cast.secretary.person_id, kind="exemptions-refused").exists()
     assert "上级已退回（均在岗）" in secretary.get(f"/people/{last.pk}/").text
@@ -163,7 +163,7 @@ def test_the_office_above_decides_among_its_reviews_and_can_withdraw(cast, signe
     district = signed_in("district_officer")
     district.post("/reviews/exemptions/HJ1/decision/", {"verdict": "refuse", "because": "均在岗"})
     Exemption.objects.first().delete()
-    assert ["名党员中3人" in user.get("/reviews/?kind=exemptions").text for user in (street, district)] == [False, True]
+    assert ["名党员中3人" in user.get("/inbox/?kind=exemptions").text for user in (street, district)] == [False, True]
 
 
 def test_repeated_sick_leave_suggests_an_exemption_to_the_secretary(cast, signed_in):

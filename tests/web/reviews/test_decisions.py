@@ -29,7 +29,7 @@ def press(browser, row, label):
     form = row.find("form")
     [verdict] = form.xpath(f".//button[normalize-space()='{label}']/@value")
     values = {**dict(form.form_values()), form.find(".//textarea").name: "已核实", "verdict": verdict}
-    assert browser.post(form.action, values).url.startswith("/reviews/")
+    assert browser.post(form.action, values).url.startswith("/inbox/")
 
 
 def list_told(kind):
@@ -58,10 +58,10 @@ def test_one_explanation_of_two_duties_is_one_row_that_is_answered_in_place(sign
     assert row.findtext(".//blockquote") == WORDS
     assert len(row.findall(".//li")) == 2
     inbox = street.get("/inbox/").text
-    assert 'href="/reviews/?kind=explanations"' in inbox and 'data-decisions="1"' in inbox
+    assert 'href="/inbox/?kind=explanations"' in inbox and 'data-decisions="1"' in inbox
     press(street, row, "仍需完成")
     assert not Explanation.objects.waiting().exists()
-    assert NOTHING in street.get("/reviews/").text
+    assert NOTHING in street.get("/inbox/").text
 
 
 def test_an_explanation_reaches_the_office_that_can_waive(signed_in, cast, missed):

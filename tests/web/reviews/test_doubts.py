@@ -32,7 +32,7 @@ def submit_and_read(town, kinds, values, names=PAGES):
     pages = {
         "record": (secretary, secretary.post("/records/new/?organization=HJ1", sent).url),
         "ledger": (secretary, "/ledger/?view=records"),
-        "queue": (office, "/reviews/"),
+        "queue": (office, "/inbox/"),
         "review": (office, f"/reviews/{Activity.objects.get(pk=sent['id']).submission_id}/"),
         "approvals": (office, f"{APPROVALS}?all=1"),
     }

@@ -38,7 +38,7 @@ def test_sending_back_offers_undo_and_undo_lets_it_wait_again(signed_in, cast):
     activity = gathering(cast)
     client = signed_in("street_officer")
     client.post(f"/reviews/{activity.submission_id}/return/", {"because": "缺少议题"})
-    assert f"/reviews/{activity.submission_id}/recall/" in client.get("/reviews/").content.decode()
+    assert f"/reviews/{activity.submission_id}/recall/" in client.get("/inbox/").content.decode()
     response = client.post(f"/reviews/{activity.submission_id}/recall/", follow=True)
     assert "重新待审" in response.content.decode() and state(activity) == "submitted"
     assert "已撤销退回" in signed_in("secretary").get(f"/records/{activity.pk}/").content.decode()
@@ -96,8 +96,8 @@ def test_what_waits_goes_to_the_office_of_the_new_street(signed_in, cast, moved)
         by=actor(cast.security_admin),
     )
     theirs = browser_of(cast.reloaded("member"))
-    assert activity.title in theirs.get("/reviews/").content.decode()
-    assert activity.title not in signed_in("street_officer").get("/reviews/").content.decode()
+    assert activity.title in theirs.get("/inbox/").content.decode()
+    assert activity.title not in signed_in("street_officer").get("/inbox/").content.decode()
 
     # At night it is addressed anew, once.
     by = actor(cast.district_officer, LATER)

@@ -38,12 +38,12 @@ def waiting(cast) -> list[Activity]:
 def test_an_empty_queue_shows_what_the_office_approved_last(signed_in, cast):
     record = gathering(cast)
     office = signed_in("street_officer")
-    assert "最近审核" not in office.get("/reviews/").text
+    assert "最近审核" not in office.get("/inbox/").text
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
-    recent = office.get("/reviews/").text.split("最近审核")[1]
+    recent = office.get("/inbox/").text.split("最近审核")[1]
     assert record.title in recent
     assert "汇金社区第一支部" in recent
-    assert record.title not in signed_in("district_officer").get("/reviews/").text
+    assert record.title not in signed_in("district_officer").get("/inbox/").text
 
 
 def test_an_office_elsewhere_finds_nothing_to_decide(signed_in, cast):
@@ -73,7 +73,7 @@ def test_the_queue_holds_what_waits_for_the_office_and_is_narrowed_by_its_addres
     assert list_records(street, "?late=1") == [joint]
     assert list_records(street, "?days=7") == list_records(street, "?institution=L04") == []
     assert list_records(signed_in("district_officer"), "?everyone=1") == [*waiting, unit]
-    assert signed_in("secretary").get("/reviews/").status_code == 403
+    assert signed_in("secretary").get("/inbox/").status_code == 403
 
 
 def test_nobody_approves_a_record_of_his_own(signed_in, cast):
@@ -114,7 +114,7 @@ def test_a_batch_is_shown_first_and_undone_as_a_whole_under_the_conditions_of_th
     assert {state(each) for each in waiting} == {"submitted"}
     done = client.post("/reviews/approvals/?organization=HJ1", {"id": keys})
     assert {state(each) for each in waiting} == {"approved"}
-    assert done.url == "/reviews/?organization=HJ1"
+    assert done.url == "/inbox/records/?organization=HJ1"
     undo = client.get(done.url).content.decode().split('action="/reviews/approvals/')[1].split('"')[0]
     assert client.post(f"/reviews/approvals/{undo}").url == done.url
     assert {state(each) for each in waiting} == {"submitted"}

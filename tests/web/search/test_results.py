@@ -89,7 +89,7 @@ def test_words_sent_by_post_stand_in_no_address_and_the_answer_is_kept_nowhere(s
 
 def test_a_page_of_the_menu_is_found_by_its_first_letters(sign_in, members):
     client = sign_in(Role.DISTRICT_OFFICE)
-    assert 'href="/reviews/"' in find(client, "sh", "/search/suggestions/")
+    assert 'href="/inbox/"' in find(client, "sh", "/search/suggestions/")
     assert 'href="/audit/"' not in find(client, "sjrz", "/search/suggestions/")
 
 

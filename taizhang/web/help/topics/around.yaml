@@ -138,15 +138,14 @@
     en: Five per cent of approved records are drawn at random. Names are hidden, and secretaries from other streets read the records. You get at most one a month, and you can decline. The answers give no score, but show which approvals most need a second look. With the seed, anyone can repeat the draw to check it.
 
 - code: second-looks
-  pages: [/reviews/, /samples/verdicts/]
+  pages: [/samples/verdicts/]
   posts: [office, district_office]
   question: {zh: "已通过的记录如何复核？", en: "How does an approved record get a second look?"}
   answer:
     zh: 存疑通过的记录和每月随机抽中的记录列入复核。存疑的任务经复核维持后计入得分；复核撤销的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可撤销。
     en: Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Doubted duties count in a score once the approval is upheld. An overturned record goes back to its branch and counts against the office that approved it. Nobody judges a record that they had a part in. An approval on which locked results rest can be overturned only after unlocking.
   steps:
-    - {zh: "在[/reviews/]打开“{Second looks at records}”。", en: "In [/reviews/], open “{Second looks at records}”."}
-    - {zh: "点击“{Uphold the approval}”，或填写理由后点击“{Overturn the approval}”。", en: "Press “{Uphold the approval}”, or give a reason and press “{Overturn the approval}”."}
+    - {zh: "在[/inbox/]打开该记录，点击“{decision|Approve}”或“{Send back}”。", en: "Open the record in [/inbox/], and press “{decision|Approve}” or “{Send back}”."}
     - {zh: "结论有误的，在记录页面点击“{Withdraw the verdict}”。", en: "If the verdict was wrong, press “{Withdraw the verdict}” on the record's page."}
 
 - code: feeds

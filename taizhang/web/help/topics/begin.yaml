@@ -1,7 +1,7 @@
 # What concerns everybody. How these files are read: taizhang/web/help/topics.py
 # {Words of a button} and [/address/] stand for the real names on the page, in the reader's language.
 - code: today
-  pages: [/, /inbox/]
+  pages: [/]
   posts: [secretary, recorder, office, district_office, leader, member, system_admin, security_admin, audit_admin]
   question: {zh: "如何使用首页？", en: "How do I use the home page?"}
   answer:
@@ -10,7 +10,7 @@
   steps:
     - {zh: "首页列出已逾期、办理中和两周内到期的事项，其余见[/inbox/]。", en: "The home page lists what is overdue, begun or due within two weeks. The rest is in [/inbox/]."}
     - {zh: "支部首页的标题即待办件数，底色即灯色。被退回或缺少议题的记录仍列为待办；等待审核的不必再办。", en: "The heading of a branch counts that list, in the colour of its light. A record that was returned or lacks its topics stays on it; one that only awaits review does not."}
-    - {zh: "顶栏数字为待办事项数。告知类消息不计入，点击该数字即可查看。", en: "The number in the top bar counts that list. Messages that only inform you are not counted; select the number to read them."}
+    - {zh: "[/inbox/]旁的数字即待办件数，不含告知类消息。", en: "The number beside [/inbox/] counts that list, without the messages that only inform you."}
     - {zh: "党建办首页的“{What needs attention}”列出最突出的问题，判断标准与通报一致。各单位按名称排列，不作排名。", en: "On an office's home page, “{What needs attention}” shows the weightiest problems, chosen as bulletins choose them. Units are listed by name, not ranked."}
     - {zh: "点击数字可查看相应的记录。", en: "Select any number to see the records behind it."}
     - {zh: "保存后页面顶部出现“{Undo}”的，可点击撤销本次操作。", en: "If “{Undo}” appears at the top after you save, it takes that change back."}
@@ -27,7 +27,7 @@
     - {zh: "在[/settings/?view=imports]依次导入组织、党员和书记名单，用单位现有的表格即可。", en: "In [/settings/?view=imports], import the lists of organisations, members and secretaries, in that order. You can use the spreadsheets that your office already has."}
     - {zh: "系统管理员在[/accounts-admin/]打印登录条，交给书记。", en: "The system administrator prints the sign-in slips in [/accounts-admin/] and gives them to the secretaries."}
     - {zh: "在[/settings/?view=packs]核对各项制度，再导入已有的会议台账，或回首页点击“{Issue duties}”。", en: "Read through the rules in [/settings/?view=packs], then import the year's meetings, or press “{Issue duties}” on the home page."}
-    - {zh: "按清单补齐班子成员，选用考核办法。书记登记首次活动，上级在[/reviews/]审核。", en: "Enter the missing committees and adopt a scheme. A secretary records the first gathering, and the office above reviews it in [/reviews/]."}
+    - {zh: "按清单补齐班子成员，选用考核办法。书记登记首次活动，上级在[/inbox/]审核。", en: "Enter the missing committees and adopt a scheme. A secretary records the first gathering, and the office above reviews it in [/inbox/]."}
 
 - code: first-sign-in
   pages: []

@@ -1,23 +1,16 @@
 # Offices: reviewing, helping, keeping the tree. How these files are read: taizhang/web/help/topics.py
 - code: review
-  pages: [/reviews/]
-  posts: [office, district_office]
-  question: {zh: "如何审核记录？能否批量审核？", en: "How do I review records, and can I review several at once?"}
+  pages: [/inbox/, /reviews/]
+  posts: [office, district_office, leader]
+  question: {zh: "如何办理待办？能否批量审核？", en: "How do I work through my to-do page, and can I review several records at once?"}
   answer:
-    zh: "[/reviews/]按送审先后排列。打开记录可查看对应任务和佐证材料，修改之处均有标记。不能审核本人送审的记录。"
-    en: "[/reviews/] lists the oldest records first. Open one to see its duties, evidence and changes. You cannot review what you submitted yourself."
+    zh: "[/inbox/]的“{inbox|For me}”只列您现在就能办的事，最急的在前。右侧是需要审核的内容和通过后的结果，办完一件自动打开下一件。不能审核本人送审的记录。"
+    en: "In [/inbox/], “{inbox|For me}” lists only what you can finish now, the most urgent first. Beside the list is the matter to be judged, with its effect. Finishing one opens the next. You cannot review what you submitted yourself."
   steps:
-    - {zh: "逐条审核：点击“{Approve the record}”，或“{Send back}”并写明原因；选择“{Part in question}”后，支部可直接定位到该栏。", en: "One at a time: press “{Approve the record}”, or press “{Send back}” and say what needs to be added. If you choose the “{Part in question}”, the branch's form opens there."}
-    - {zh: "批量审核：勾选后点击“{Approve selected …}”，核对任务和积分后确认，事后可撤销。疑似同一活动的记录须逐条核对。", en: "Several at once: tick them, press “{Approve selected …}”, check the duties and points, and confirm. You can undo this. Records that may be of the same gathering must be compared first."}
-    - {zh: "缺少内容、合并不当或人数不足的记录标有“{Needs checking}”，不能批量通过，须逐条写明审核情况。通过后标记仍然保留。", en: "Records without content, with an unusual combination or with too few people are marked “{Needs checking}”. Approve each by itself, and say what you found. The mark stays after approval."}
-
-- code: review-corrections
-  pages: []
-  posts: [office, district_office]
-  question: {zh: "如何审核支部的修改申请？", en: "How do I decide on a branch's request for correction?"}
-  answer:
-    zh: "[/reviews/]的“{Requests for correction}”列出修改内容及其对任务、积分和学时的影响。核对后点击“{Accept the correction}”，或写明理由“{Send back}”。同意前仍以原记录为准。"
-    en: "“{Requests for correction}” in [/reviews/] shows what would change, also in duties, points and hours. Press “{Accept the correction}”, or give a reason and press “{Send back}”. Until you accept, the approved version counts."
+    - {zh: "同意的点击“{decision|Approve}”；不同意的点击“{Send back}”并写明理由。退回记录时选择“{Part in question}”，支部可直接定位到该栏。", en: "Press “{decision|Approve}”, or press “{Send back}” and say why. If you choose the “{Part in question}” of a record, the branch's form opens there."}
+    - {zh: "没有疑问的记录合为一行，可一起通过；数量较多时，点击“{List of records to review}”。", en: "Records without doubts share one row, and are approved together. For many records, open “{List of records to review}”."}
+    - {zh: "有疑问的记录须逐条写明意见，通过后标记仍然保留。支部申请修改已通过的记录的，通过前仍以原记录为准。", en: "A doubtful record needs a sentence from you, and keeps its mark after approval. If a branch asks to change an approved record, the old version counts until you approve."}
+    - {zh: "催办见“{inbox|Waiting for others}”；撤销见“{inbox|Done}”。", en: "To remind others, open “{inbox|Waiting for others}”. To undo a decision, open “{inbox|Done}”."}
 
 - code: helping
   pages: []
@@ -80,7 +73,7 @@
     en: "No. Export their list and upload it. Each record names its source, and meetings that are recorded already are recognised. Without names, attendance is unknown or only a number, and members get neither points nor hours."
   steps:
     - {zh: "在[/settings/?view=imports]上传会议台账。无法识别的党组织或会议类型只需回答一次，下月自动沿用。", en: "In [/settings/?view=imports], upload the list. An unknown organisation or kind is asked about once, and remembered next month."}
-    - {zh: "由另一名同事在[/reviews/]点击“{Review together}”，通过后计入台账。", en: "Another person presses “{Review together}” in [/reviews/]. Once approved, the meetings count in the ledger."}
+    - {zh: "由另一名同事在[/inbox/]的“{List of records to review}”中点击“{Review together}”，通过后计入台账。", en: "Another person presses “{Review together}” under “{List of records to review}” in [/inbox/]. Once approved, the meetings count in the ledger."}
     - {zh: "记录按导入当天计算登记日期；党委党建办可在导入页面点击“{Accept the source's days of entry}”。", en: "The records count from the day of the import, unless the committee's office presses “{Accept the source's days of entry}” on its page."}
 
 - code: packs

@@ -43,7 +43,7 @@ rows("paper.enter", "paper:paper")
 rows("paper.enter", "paper:sheets", query=lambda at: f"?organization={at.code}&institutions=L05&day=2018-05-16")
 rows("nobody", "paper:upload", "paper:records", "paper:removal", "paper:corrections", keys=nouns.paper_upload)
 
-rows("records.review", "reviews:queue", "reviews:approvals")
+rows("records.review", "waiting_records", "reviews:approvals")
 rows("records.review", "reviews:review", "reviews:approval", "reviews:return", "reviews:recall",
      "reviews:reopening", keys=nouns.submission)  # fmt: skip
 

@@ -63,7 +63,7 @@ def test_staff_record_the_meeting_of_their_committee_and_another_person_reviews_
     clerk.post(f"/records/new/?organization={committee.code}", lecture)
     record = Activity.objects.get()
     assert (record.organization, record.attendances.count()) == (committee, 3)
-    assert record.title in browser_of(town.district_officer).get("/reviews/").text
+    assert record.title in browser_of(town.district_officer).get("/inbox/").text
     approve_records(submission_ids=[record.submission_id], by=actor(town.district_officer))
     assert [duty.institution for duty in record.duties.all()] == ["L04"]
 

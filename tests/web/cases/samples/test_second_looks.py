@@ -26,7 +26,7 @@ def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_i
     assert "或经复核维持后" in page
     assert "/verdict/" not in page
 
-    assert judge(district, record, "upheld", "纸质记录齐全").url == "/reviews/?kind=second-looks"
+    assert judge(district, record, "upheld", "纸质记录齐全").url == "/inbox/?kind=second-looks"
     assert LINE not in district.get("/inbox/").text
     assert "纸质记录齐全" in signed_in("secretary").get(f"/records/{record.pk}/").text
     assert district.post(f"/samples/verdicts/{uuid4()}/withdrawal/").status_code == 404
