@@ -19,8 +19,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import FACTS, Addition, Lookup, ToDo, home_page
 from taizhang.web.decisions import Decision
-from taizhang.web.ui.desk import Desk
-from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.desk import Desk, View
+from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest
 
 DEFAULT_ACTION = _("Review")
@@ -61,10 +61,11 @@ class DecisionKind:
     action: StrPromise = DEFAULT_ACTION  # the verb with which its lines begin
     browse: Callable[[PageRequest], QuerySet[Any, Any]] | None = None  # with `?all=1`: also the optional ones, in order
     export_route: str = ""
+    needs_office: bool = False  # it concerns organisations below, which a post for only its own does not reach
 
     def is_for(self, desk: Desk) -> bool:
         """Check whether such decisions are taken at a desk."""
-        return all(map(desk.may, self.permissions))
+        return all(map(desk.may, self.permissions)) and not (self.needs_office and desk.view is View.OWN)
 
     @property
     def url(self) -> str:
@@ -105,7 +106,7 @@ def build_line(action: str, decision: Decision, on: date) -> ToDo:
         action,
         due_on=decision.due_on,
         urgent=True,
-        when=describe_wait(decision.since, on) if decision.since and not decision.due_on else "",
+        when=_describe_day(decision, on),
         decide=lambda _request: decision,
     )
 
@@ -127,6 +128,13 @@ def find_full_names(organization_ids: Iterable[UUID]) -> dict[UUID, str]:
     """Find the latest full names of organisations. Many branches of one street share their short name."""
     places = Placement.objects.filter(organization__in=set(organization_ids)).order_by("starts_on")
     return dict(places.values_list("organization", "name"))
+
+
+def _describe_day(decision: Decision, on: date) -> str:
+    """Name a deadline that is still ahead, or else the wait. The list has its own words for a deadline that has come."""
+    if decision.due_on:
+        return gettext("by {day}").format(day=format_day(decision.due_on, "short")) if decision.due_on > on else ""
+    return describe_wait(decision.since, on) if decision.since else ""
 
 
 def _count_waiting(kind: DecisionKind, request: PageRequest, desk: Desk) -> Iterator[Addition]:

@@ -77,6 +77,7 @@ class AnswerForm:
     fields: Part | None = None  # further inputs, which are always shown and are required only for the first answer
     reason_fields: Part | None = None  # further inputs that stand with the reason
     has_files: bool = False
+    further: Part | None = None  # a rare outcome with a form of its own, below the answers
 
 
 @dataclass(frozen=True, slots=True)
