@@ -57,7 +57,7 @@ ASSIGNMENT_COLUMNS = (
         ),
     ),
     Column("due_on", _("Deadline"), by=("due_on",)),
-    Column("done", pgettext_lazy("workbook", "Organisations that are done"), shown=FILE),
+    Column("done", _("done"), shown=FILE, heading=pgettext_lazy("workbook", "Organisations that are done")),
     Column("owed", _("Organisations asked"), shown=FILE),
     Column(
         "state",

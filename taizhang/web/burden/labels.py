@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from django.urls import reverse
-from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext, ngettext, pgettext_lazy
 
 from taizhang.domain.burden.copies import Field
 from taizhang.domain.burden.cost import minutes
@@ -12,6 +12,7 @@ from taizhang.domain.burden.models import Answer, CollectionForm, Frequency, Sen
 from taizhang.domain.orgs.kinds import Category, Kind
 
 CONSTANTS = ("today", "day", "month", "user")  # the sources that no record stands behind
+STAGES = {stage: stage.label for stage in Stage} | {Stage.EXPIRED: pgettext_lazy("form", "ended")}
 BADGES = {Stage.DRAFT: "note", Stage.LIVE: "good", Stage.EXPIRED: "plain", Stage.WITHDRAWN: "plain"}
 
 

@@ -50,14 +50,14 @@ class FormFilter(Filter):
         default="",
         type="search",
     )
-    stage: Stage | None = condition(_("State"), applied_by_view, default=None, options=Stage.choices)
+    stage: Stage | None = condition(_("State"), applied_by_view, default=None, options=list(labels.STAGES.items()))
     issuer: str = condition(pgettext_lazy("form", "Issued by"), "organization__code", default="")
     sent: Period | None = condition(_("Sent in"), _filter_by_sending, default=None)
 
 
 def _build_form_table(request: PageRequest) -> Table:
     def stage(form: CollectionForm) -> str:
-        return str(form.stage(request.on).label)
+        return str(labels.STAGES[form.stage(request.on)])
 
     return Table(
         (
@@ -69,7 +69,7 @@ def _build_form_table(request: PageRequest) -> Table:
             Column("typed", _("Typed"), by=("typed",), align="end", shown=FILE),
             Column("filled", _("Filled in automatically"), by=("filled",), align="end", shown=FILE),
             Column("expires_on", _("Expires on"), by=("expires_on",)),
-            Column("stage", _("State"), stage),
+            Column("stage", _("State"), stage, exported=lambda form: str(form.stage(request.on).label)),
         ),
         order=("-expires_on", "title", "id"),
         phone=("owner", "expires_on"),

@@ -38,10 +38,11 @@ REASON_LABELS: Mapping[str, StrPromise] = {
     ),
 }
 STATE_LABELS: Mapping[str, StrPromise] = {
-    Says.OPEN: _("not checked yet"),
+    Says.OPEN: _("to do"),
     Says.UNCLEAR: _("needs checking"),
     Says.ALL_RIGHT: _("all right"),
 }
+EXPORTED_STATE_LABELS = {**STATE_LABELS, Says.OPEN: _("not checked yet")}
 EXPLANATION_LABEL = _("the organisation's explanation")
 BADGES: Mapping[str, str] = {Says.OPEN: "plain", Says.UNCLEAR: "warn", Says.ALL_RIGHT: "good"}
 

@@ -12,7 +12,7 @@ from django.utils.translation import pgettext_lazy
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.oddities.models import Says
 from taizhang.kernel.periods import Period
-from taizhang.web.oddities.labels import KIND_LABELS, STATE_LABELS, describe_anomaly
+from taizhang.web.oddities.labels import EXPORTED_STATE_LABELS, KIND_LABELS, STATE_LABELS, describe_anomaly
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -52,7 +52,12 @@ def build_anomaly_listing() -> Listing:
                 Column("happened_on", pgettext_lazy("oddity", "Day"), by=("happened_on",)),
                 Column("kind", _("What was observed"), lambda row: str(KIND_LABELS[row.kind])),
                 Column("told", _("In words"), width="wide"),
-                Column("state", _("Status"), lambda row: str(STATE_LABELS[row.state])),
+                Column(
+                    "state",
+                    _("Status"),
+                    lambda row: str(STATE_LABELS[row.state]),
+                    exported=lambda row: str(EXPORTED_STATE_LABELS[row.state]),
+                ),
                 Column("explained", _("Explained"), lambda row: str(_("yes")) if row.explained else ""),
             ),
             order=("-happened_on", "-id"),

@@ -79,7 +79,7 @@ class EntryFilter(Filter):
     q: str = condition(_("Name or number"), search_entries, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="")
     turn: str = condition("", applied_by_view, default="", type="carried")
-    task: str = condition(_("Task"), applied_by_view, default="")
+    task: str = condition(_("to do"), applied_by_view, default="", type="hidden")
     stage: str = condition("", applied_by_view, default="", type="carried")
     step: str = condition(_("Step"), _at_step, default="")
     taken: str = condition(_("Step already taken"), applied_by_view, default="", type="hidden")

@@ -254,7 +254,7 @@ def test_once_expired_its_fields_are_gone(signed_in, cast, sent, settings):
     settings.TODAY = date(2018, 10, 2)
     page = read(signed_in("secretary"), f"/forms/answers/{of_first(cast, sent).pk}/")
     assert "该报表已停止填报" in page
-    assert "已到期" in read(signed_in("secretary"), "/filling/")
+    assert "已结束" in read(signed_in("secretary"), "/filling/")
     assert "暂无报表" in read(signed_in("secretary"), "/filling/?stage=live")
 
 

@@ -15,13 +15,14 @@ EXPORTED_STAGES: dict[str, StrPromise] = {
     "over": pgettext_lazy("round", "over"),
 }
 STAGES = EXPORTED_STAGES | {"ahead": _("planned")}
-STATES: dict[str, StrPromise] = {
+EXPORTED_STATES: dict[str, StrPromise] = {
     "waiting": pgettext_lazy("draw", "draw list published"),
     "due": pgettext_lazy("draw", "value to be entered"),
     "sealed": pgettext_lazy("draw", "drawn, list sealed"),
     "open": pgettext_lazy("draw", "drawn"),
     "replaced": pgettext_lazy("draw", "replaced by a new draw"),
 }
+STATES = EXPORTED_STATES | {"open": _("done")}
 
 
 def stage_of(round: Round, on: date) -> str:

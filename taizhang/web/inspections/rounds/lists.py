@@ -73,7 +73,12 @@ DRAW_LISTING = Listing(
             Column("office", pgettext_lazy("visit", "Office"), "office_name"),
             Column("committed_at", _("Frame published"), by=("committed_at",)),
             Column("decides", _("What decides"), labels.decides),
-            Column("state", _("State"), lambda draw: str(labels.STATES[labels.state_of(draw, clock.now())])),
+            Column(
+                "state",
+                _("State"),
+                lambda draw: str(labels.STATES[labels.state_of(draw, clock.now())]),
+                exported=lambda draw: str(labels.EXPORTED_STATES[labels.state_of(draw, clock.now())]),
+            ),
         ),
         order=("-committed_at", "-id"),
         phone=("office", "committed_at"),

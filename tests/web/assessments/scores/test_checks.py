@@ -124,7 +124,7 @@ def test_a_quarter_names_waivers_exemptions_doubts_and_anomalies_until_they_are_
     assert pick_line(checks, f"{town.second.placements.get().short_name}（2项）")
     assert town.first.placements.get().name in pick_line(checks, "可不参加人员尚未审核通过")[0]
     assert pick_line(checks, "未召开述职评议会") is None
-    for words, count in (("存疑", "1条"), ("疑点", "（待查看）1条")):
+    for words, count in (("存疑", "1条"), ("疑点", "（待办）1条")):
         text, url = pick_line(checks, words)
         assert (count in text, count_rows(office, url)) == (True, 1), words
     assert not re.search("存疑|疑点|免办", " ".join(read_period(office, "2018-Q3")))
