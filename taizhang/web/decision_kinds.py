@@ -1,7 +1,7 @@
 """Kinds of decision that the home page only counts, and that the to-do page lists one by one."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import partial
 from typing import Any
@@ -62,6 +62,7 @@ class DecisionKind:
     browse: Callable[[PageRequest], QuerySet[Any, Any]] | None = None  # with `?all=1`: also the optional ones, in order
     export_route: str = ""
     needs_office: bool = False  # it concerns organisations below, which a post for only its own does not reach
+    describe_open: Callable[[PageRequest, Any], Decision] | None = None  # if the open row needs queries of its own
 
     def is_for(self, desk: Desk) -> bool:
         """Check whether such decisions are taken at a desk."""
@@ -75,7 +76,11 @@ class DecisionKind:
     def list_lines(self, request: PageRequest, rows: Sequence[Any]) -> list[ToDo]:
         """Make a line of each row."""
         decisions = self.describe(request, rows) if rows else ()
-        return [build_line(str(self.action), decision, request.on) for decision in decisions]
+        lines = [build_line(str(self.action), decision, request.on) for decision in decisions]
+        if self.describe_open is None:
+            return lines
+        pairs = zip(lines, rows, strict=True)
+        return [replace(line, decide=partial(_describe_open, self.describe_open, row)) for line, row in pairs]
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,6 +140,10 @@ def _describe_day(decision: Decision, on: date) -> str:
     if decision.due_on:
         return gettext("by {day}").format(day=format_day(decision.due_on, "short")) if decision.due_on > on else ""
     return describe_wait(decision.since, on) if decision.since else ""
+
+
+def _describe_open(describe: Callable[[PageRequest, Any], Decision], row: Any, request: PageRequest) -> Decision:
+    return describe(request, row)
 
 
 def _count_waiting(kind: DecisionKind, request: PageRequest, desk: Desk) -> Iterator[Addition]:

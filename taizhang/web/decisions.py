@@ -74,6 +74,7 @@ class AnswerForm:
     choices: Sequence[tuple[str, str]] = ()  # ticked boxes named "id", for an answer to only a part
     answer_name: str = "verdict"
     reason_help: str = ""
+    reason: str = ""  # as it was typed, if the form is shown again
     fields: Part | None = None  # further inputs, which are always shown and are required only for the first answer
     reason_fields: Part | None = None  # further inputs that stand with the reason
     has_files: bool = False

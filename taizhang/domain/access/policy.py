@@ -266,9 +266,7 @@ def holders(
     here = Q(org_path=path, reach__in=(Reach.OWN, Reach.SUBTREE))
     above = Q(org_path__in=trees.above(path), reach__in=(Reach.BELOW, Reach.SUBTREE))
     rows = (
-        _find_grants_of_permission(permission, on)
-        .filter(here | above)
-        .order_by(F("org_path").desc(), "starts_on", "id")
+        find_grants_of_permission(permission, on).filter(here | above).order_by(F("org_path").desc(), "starts_on", "id")
     )
     return list(dict.fromkeys(rows.values_list("person_id", flat=True)))
 
@@ -282,7 +280,7 @@ def holders_below(
     reaches: Iterable[Reach] = DIRECT_REACHES,
 ) -> dict[UUID, list[UUID]]:
     """Return who holds a permission granted directly on each organisation at or below a path (`among` these)."""
-    rows = prepare(_find_grants_of_permission, permission, on)
+    rows = prepare(find_grants_of_permission, permission, on)
     rows = rows.filter(org_path__startswith=path, reach__in=tuple(reaches))
     if among is not None:
         rows = rows.filter(organization__in=bind_keys(list(among)))
@@ -299,7 +297,7 @@ def is_self(account: Account | AnonymousUser, person_id: UUID) -> bool:
     return is_same_person and getattr(account, "key", None) is None  # a key opens what it names, and nothing by the way
 
 
-def _find_grants_of_permission(permission: Permission, on: date) -> GrantQuerySet:
+def find_grants_of_permission(permission: Permission, on: date) -> GrantQuerySet:
     """Return the grants of a day that give a permission to people with an open account, placed."""
     roles = [role.value for role, form in ROLES.items() if permission in form.permissions]
     return Grant.objects.on(on).filter(role__in=roles, person__account__is_active=True).placed(on)

@@ -255,6 +255,10 @@ class Objection(BaseObjection):
             models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="nobody_answers_his_own_objection"),
         ]
 
+    def get_absolute_url(self) -> str:
+        """Return the address of its page."""
+        return f"/scores/objections/{self.pk}/"
+
 
 class Deviation(models.TextChoices):
     """What needs two persons and a reason."""

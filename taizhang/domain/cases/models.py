@@ -478,6 +478,10 @@ class VerdictObjection(BaseObjection):
             models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="another_answers_an_objection_to_a_verdict"),
         ]
 
+    def get_absolute_url(self) -> str:
+        """Return the address of its page."""
+        return f"/samples/objections/{self.pk}/"
+
     @property
     def look(self) -> SecondLook | QuarterLook:
         """The verdict that it is about."""

@@ -34,7 +34,7 @@ def notify_answer(objection: VerdictObjection, by: Actor) -> None:
         people=_find_staff(MAY_OBJECT, objection.organization_id, by),
         kind=Kind.VERDICT_OBJECTION_ANSWERED,
         about=_about(look),
-        link=look.get_absolute_url(),
+        link=objection.get_absolute_url(),
         values={"verdict": Word(objection.label), "because": objection.answer},
         by=by,
     )

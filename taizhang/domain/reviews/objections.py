@@ -56,6 +56,14 @@ class BaseObjection(BaseModel):
     def __str__(self) -> str:
         return self.text[:40]
 
+    def get_absolute_url(self) -> str:
+        """Return the address of its page."""
+        raise NotImplementedError
+
+    def get_withdrawal_url(self) -> str:
+        """Return the address to which its withdrawal is posted."""
+        return f"{self.get_absolute_url()}withdrawal/"
+
     @property
     def state(self) -> ObjectionState:
         """Whether it waits, was withdrawn, or how it was answered."""

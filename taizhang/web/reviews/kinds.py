@@ -3,14 +3,17 @@
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
+from taizhang.web.assessments.scores import objections as score_objections
+from taizhang.web.cases.samples import objections as verdict_objections
 from taizhang.web.cases.samples.lists import find_quarters
 from taizhang.web.decision_kinds import DecisionKind, register_kind
+from taizhang.web.inspections.findings.views import objections as finding_objections
 from taizhang.web.reviews import (
     corrections,
     exemptions,
     explanations,
-    finding_objections,
-    scores,
+    objections,
+    overrides,
     second_looks,
     waivers,
 )
@@ -65,33 +68,34 @@ OTHER_KINDS = (
         "verdict-objections",
         _("Objections to verdicts"),
         (REVIEW, Permission.SAMPLES_DRAW),
-        second_looks.select_objections,
-        second_looks.describe_objections,
+        objections.select_to_verdicts,
+        verdict_objections.describe_objections,
         action=_("Answer"),
     ),
     DecisionKind(
         "objections",
         _("Objections to scores"),
         (REVIEW, Permission.SCORES_ANSWER),
-        scores.select_objections,
-        scores.describe_requests,
+        objections.select_to_scores,
+        score_objections.describe_briefly,
         action=_("Answer"),
+        describe_open=score_objections.describe_in_full,
     ),
     DecisionKind(
         "overrides",
         _("Changes of results"),
         (REVIEW, Permission.SCORES_DECIDE),
-        scores.select_overrides,
-        scores.describe_requests,
+        overrides.select_waiting,
+        overrides.describe_waiting,
     ),
-    DecisionKind(
-        "finding-objections",
-        _("Objections to findings"),
-        (REVIEW, Permission.SCORES_ANSWER),
-        finding_objections.select_objections,
-        finding_objections.describe_objections,
-        action=_("Answer"),
-    ),
+)
+FINDING_OBJECTIONS = DecisionKind(
+    "finding-objections",
+    _("Objections to findings"),
+    (REVIEW, Permission.SCORES_ANSWER),
+    objections.select_to_findings,
+    finding_objections.describe_objections,
+    action=_("Answer"),
 )
 
 
@@ -100,3 +104,4 @@ def register_kinds() -> None:
     register_kind(CORRECTIONS, reads=())  # Its query reads who has an account, which the cache does not follow.
     for kind in OTHER_KINDS:
         register_kind(kind)
+    register_kind(FINDING_OBJECTIONS, reads=())  # This one reads accounts too.

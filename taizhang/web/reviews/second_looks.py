@@ -1,21 +1,19 @@
-"""The approvals and quarters that wait for a second look, and the objections to its verdicts."""
+"""The approvals and quarters that wait for a second look."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from django.db.models import F, Q, QuerySet, Value
+from django.db.models import F, QuerySet, Value
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
-from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.domain.cases.last_days import LAST_DAYS, find_waiting_quarters, list_recent_quarters
-from taizhang.domain.cases.models import Verdict, VerdictObjection
+from taizhang.domain.cases.models import Verdict
 from taizhang.domain.cases.second_looks import Cause, find_doubted, is_own, is_sealed
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.models import Activity
-from taizhang.domain.reviews.objections import AWAITS_ANSWER
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.cases.samples.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
@@ -126,37 +124,3 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
 def _link_record(record: Activity) -> Act:
     texts = dict.fromkeys([format_day(record.held_on, "short"), record.title, *record.topics[:1]])
     return Act(" · ".join(texts), f"/records/{record.pk}/")
-
-
-def select_objections(decider: Decider) -> QuerySet[Any, Any]:
-    """Select the objections to verdicts that wait for an answer."""
-    end = end_of_day(decider.on)
-    below = Placement.objects.under(decider.path).values("organization")
-    was_open = AWAITS_ANSWER | Q(answered_at__gte=end) | Q(withdrawn_at__gte=end)
-    rows = VerdictObjection.objects.filter(was_open, at__lt=end, organization__in=below)
-    return (
-        rows.exclude(by_id=decider.person_id)
-        .select_related("second_look__activity", "quarter_look")
-        .annotate(since=F("at"))
-    )
-
-
-def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) -> Iterator[Decision]:
-    """Describe each objection with the verdict that it disputes."""
-    names = find_full_names(key for row in rows for key in (row.organization_id, row.look.organization_id))
-    answers = (Answer(gettext("Objection upheld"), "upheld"), Answer(gettext("Objection dismissed"), "dismissed"))
-    restores = gettext("The verdict was withdrawn. If the objection is upheld, it applies again.")
-    for row in rows:
-        look = row.look
-        verdict = (names[look.organization_id], gettext(look.label), look.by_name, look.reason)
-        yield Decision(
-            who=names[row.organization_id],
-            what=look.title,
-            url=look.get_absolute_url(),
-            text=row.text,
-            effect=restores if look.withdrawn_at else gettext("If the objection is upheld, the verdict is withdrawn."),
-            since=row.at,
-            form=AnswerForm(reverse("verdict_objection_answer", args=[row.pk]), answers),
-            author=row.by_name,
-            remarks=[" · ".join(filter(None, verdict))],
-        )

@@ -350,6 +350,14 @@ class FindingObjection(BaseObjection):
             models.CheckConstraint(condition=IS_ANSWERED_BY_ANOTHER, name="another_answers_an_objection_to_a_finding")
         ]
 
+    def get_absolute_url(self) -> str:
+        """Return the address of its page."""
+        return f"/findings/objections/{self.pk}/"
+
+    def get_withdrawal_url(self) -> str:
+        """Return the address that withdraws the latest objection to its finding."""
+        return f"/findings/{self.finding_id}/objection/withdrawal/"
+
     def count_cleared(self) -> int:
         """Count the records that were cleared while it waited. With any, a maintained finding upholds it in part."""
         rows = FalseRecord.objects.filter(finding_id=self.finding_id)

@@ -8,9 +8,11 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import MARK_REASON
 from taizhang.kernel.ids import uuid7
+from taizhang.web.objections import ObjectionForm
 from taizhang.web.orgs.forms import OrganizationField
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.forms import build_input_field
+from taizhang.web.ui.pages import PageRequest
 
 LARGEST_NUMBER = 10_000
 
@@ -36,19 +38,16 @@ class MarkForm(forms.Form):
         self.fields["period"].choices = [(str(period), written(period)) for period in periods]  # type: ignore[attr-defined]
 
 
-class ObjectionForm(forms.Form):
+class ScoreObjectionForm(ObjectionForm):
     """To which part of the score, and what speaks against it."""
 
     id = forms.UUIDField(widget=forms.HiddenInput)
     node = forms.ChoiceField(label=_("Part of the score"), required=False)
-    text = forms.CharField(
-        label=pgettext_lazy("objection", "What is not right"),
-        max_length=2000,
-        widget=forms.Textarea(attrs={"rows": 5}),
-        help_text=_("Enter the record, duty or day. The person who answers will check this first."),
-    )
+    field_order = ("node", "text")
 
-    def __init__(self, data: Any, parts: list[tuple[str, str]], node: str) -> None:
-        super().__init__(data, initial={"node": node, "id": uuid7()})
+    def __init__(self, request: PageRequest, parts: list[tuple[str, str]]) -> None:
+        hint = gettext("Enter the record, duty or day. The person who answers will check this first.")
+        initial = {"node": request.GET.get("node", ""), "id": uuid7()}
+        super().__init__(request, text_name="text", hint=hint, initial=initial)
         whole_score = ("", gettext("the whole score"))
         self.fields["node"].choices = [whole_score, *parts]  # type: ignore[attr-defined]

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.core.language import in_words
-from taizhang.domain.assessments.models import Deviation, Objection, Purpose, Stage
+from taizhang.domain.assessments.models import Deviation, Purpose, Stage
 from taizhang.kernel.scoring import Band, Scheme, shown
 
 STAGES: dict[str, tuple[StrPromise, str]] = {  # the label, and the kind of its badge
@@ -26,11 +26,11 @@ DEVIATIONS: dict[str, StrPromise] = {
     Deviation.CORRECTION: _("Facts added after closing"),
     Deviation.DECISIONS: _("Correction by later decisions"),
 }
-ANSWERS: dict[str, tuple[StrPromise, str]] = {
-    "waits": (_("Waiting for an answer"), "warn"),
-    "upheld": (_("Upheld"), "good"),
-    "rejected": (_("Not upheld"), "plain"),
-    "withdrawn": (_("Withdrawn"), "plain"),
+OBJECTION_STATES: dict[str, StrPromise] = {  # in the list of objections, and in its workbook
+    "waits": _("Waiting for an answer"),
+    "upheld": _("Upheld"),
+    "rejected": _("Not upheld"),
+    "withdrawn": _("Withdrawn"),
 }
 
 
@@ -47,13 +47,6 @@ def format_difference(units: int) -> str:
 def mark_as_number(units: int | None) -> float | None:
     """Return a mark as a number for workbooks and sorting."""
     return None if units is None else units / 1_000_000
-
-
-def answered(objection: Objection) -> str:
-    """Return the state of an objection, a key of ANSWERS."""
-    if objection.withdrawn_at is not None:
-        return "withdrawn"
-    return "waits" if objection.upheld is None else "upheld" if objection.upheld else "rejected"
 
 
 def grade_name(scheme: Scheme | None, code: str) -> str:

@@ -36,7 +36,7 @@ OBJECTION_LISTING = Listing(
             ),
             Column("text", pgettext_lazy("objection", "What it says"), "text", width="wide"),
             Column("at", pgettext_lazy("objection", "Raised"), by=("at",)),
-            Column("state", _("State"), lambda row: str(labels.ANSWERS[labels.answered(row)][0])),
+            Column("state", _("State"), lambda row: str(labels.OBJECTION_STATES[row.state])),
             Column("answered_by", pgettext_lazy("objection", "Answered by"), "answered_by_name", shown=ASKED),
             Column("by", pgettext_lazy("objection", "Raised by"), "by_name", shown=ASKED),
         ),
@@ -63,7 +63,7 @@ class ObjectionFilter(Filter):
         _("State"),
         lambda rows, state: rows.filter(**STATES[state]) if state in STATES else rows,
         default="",
-        options=lambda: [(code, word) for code, (word, _kind) in labels.ANSWERS.items()],
+        options=lambda: list(labels.OBJECTION_STATES.items()),
     )
     period: str = condition(_("Period"), "assessment__period", default="", type="hidden")
     organization: str = condition(_("Organisation"), "organization__code", default="", type="hidden")

@@ -1,4 +1,4 @@
-"""List the verdicts of second looks, give and withdraw them, and object to them."""
+"""List the verdicts of second looks, and give and withdraw them."""
 
 from uuid import UUID
 
@@ -13,10 +13,9 @@ from taizhang.domain.cases.actions.quarter_looks import judge_quarter
 from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.models import Verdict
 from taizhang.domain.cases.queries import find_offices
-from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.domain.records.models import Activity
 from taizhang.web.cases.forms import clean_form
-from taizhang.web.cases.samples.forms import ObjectionAnswerForm, QuarterVerdictForm, VerdictForm
+from taizhang.web.cases.samples.forms import QuarterVerdictForm, VerdictForm
 from taizhang.web.cases.samples.lists import (
     VERDICT_LISTING,
     WAITING_LISTING,
@@ -24,7 +23,6 @@ from taizhang.web.cases.samples.lists import (
     WaitingFilter,
     find_judged_organization,
     find_look,
-    find_objection,
     find_quarter_verdicts,
     find_verdicts,
     find_waiting_approvals,
@@ -108,32 +106,3 @@ def quarter_verdict(request: PageRequest, code: str) -> HttpResponse:
     message = gettext("The verdict has been saved. The organisation and its office have been told.")
     show_message(request, message, undo=reverse("second_look_withdrawal", args=[look.pk]))
     return redirect_back(request, look.get_absolute_url())
-
-
-@page(MAY_OBJECT, methods=("POST",))
-def objecting(request: PageRequest, key: UUID) -> HttpResponse:
-    """Object to a verdict, or to its withdrawal."""
-    look = find_look(request, key)
-    objections.object_to_verdict(look=look, words=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("Your objection has been sent. You will be told of the answer."))
-    return see_other(look.get_absolute_url())
-
-
-@page(MAY_OBJECT, methods=("POST",))
-def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
-    """Withdraw an objection."""
-    objection = find_objection(request, key)
-    objections.withdraw_verdict_objection(objection=objection, by=request.by)
-    show_message(request, gettext("The objection has been withdrawn."))
-    return see_other(objection.look.get_absolute_url())
-
-
-@page(JUDGE, methods=("POST",))
-def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
-    """Uphold or dismiss an objection."""
-    objection = find_objection(request, key)
-    values = clean_form(ObjectionAnswerForm(request.POST))
-    is_upheld = values["verdict"] == "upheld"
-    objections.answer_verdict_objection(objection=objection, upheld=is_upheld, words=values["because"], by=request.by)
-    show_message(request, gettext("The objection has been answered."))
-    return redirect_back(request, objection.look.get_absolute_url())

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from taizhang.web.cases.samples import second_looks, views
+from taizhang.web.cases.samples import objections, second_looks, views
 
 urlpatterns = [
     path("samples/draws/", views.drawing, name="samples_drawing"),
@@ -13,11 +13,12 @@ urlpatterns = [
     path("samples/waiting/<uuid:key>/verdict/", second_looks.verdict, name="second_look_verdict"),
     path("samples/verdicts/", second_looks.verdict_list, name="second_looks"),
     path("samples/verdicts/<uuid:key>/withdrawal/", second_looks.withdrawal, name="second_look_withdrawal"),
-    path("samples/verdicts/<uuid:key>/objection/", second_looks.objecting, name="verdict_objection"),
-    path("samples/objections/<uuid:key>/answer/", second_looks.objection_answer, name="verdict_objection_answer"),
+    path("samples/verdicts/<uuid:key>/objection/", objections.objection_create, name="verdict_objection"),
+    path("samples/objections/<uuid:key>/", objections.objection_detail, name="verdict_objection_detail"),
+    path("samples/objections/<uuid:key>/answer/", objections.objection_answer, name="verdict_objection_answer"),
     path(
         "samples/objections/<uuid:key>/withdrawal/",
-        second_looks.objection_withdrawal,
+        objections.objection_withdrawal,
         name="verdict_objection_withdrawal",
     ),
     path("samples/quarters/<str:code>/verdict/", second_looks.quarter_verdict, name="quarter_verdict"),

@@ -221,7 +221,7 @@ def _list_objections(finding: Finding) -> Iterator[Event]:
     for objection in finding.objections.filter(withdrawn_at=None):
         yield Event(objection.at, objection.by_name, gettext("objected to a finding"), objection.text)
         if objection.answered_at:
-            what = gettext("Uphold the objection") if objection.upheld else gettext("Maintain the finding")
+            what = gettext(objection.label)
             if not objection.upheld and objection.count_cleared():
                 what = gettext("Objection upheld in part")
             yield Event(objection.answered_at, objection.answered_by_name, what, objection.answer)

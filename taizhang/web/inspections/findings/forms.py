@@ -30,7 +30,7 @@ class ObjectionAnswerForm(forms.Form):
     """Whether an objection is upheld, and why."""
 
     verdict = forms.ChoiceField(
-        label=_("Answer"), choices=[("uphold", _("Uphold the objection")), ("maintain", _("Maintain the finding"))]
+        label=_("Answer"), choices=[("uphold", _("Objection upheld")), ("maintain", _("Objection dismissed"))]
     )
     because = forms.CharField(label=_("Reason"))
 

@@ -11,7 +11,15 @@ from django.db.models import Count, F, Q, QuerySet, Value
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.responsible_office import find_responsible_office
-from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState, Letter, LetterQuerySet, Visit
+from taizhang.domain.inspections.models import (
+    Finding,
+    FindingObjection,
+    FindingQuerySet,
+    FindingState,
+    Letter,
+    LetterQuerySet,
+    Visit,
+)
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.inspections.findings import labels
 from taizhang.web.ui.pages import PageRequest, within, within_ended, within_or_past
@@ -77,6 +85,13 @@ def find_rectifiable_finding(request: PageRequest, key: UUID) -> Finding:
     if not may_rectify(request, finding):
         raise _unknown_finding()
     return finding
+
+
+def find_objection(request: PageRequest, key: UUID) -> FindingObjection:
+    """Find an objection to a finding that the reader may see; else 404."""
+    objection = first_or_refuse(FindingObjection.objects.filter(pk=key), _unknown_finding())
+    objection.finding = find_finding(request, objection.finding_id)
+    return objection
 
 
 def find_letter(request: PageRequest, key: UUID) -> Letter:

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from taizhang.web.inspections.findings import lists
-from taizhang.web.inspections.findings.views import false_records, findings, letters, new_findings
+from taizhang.web.inspections.findings.views import false_records, findings, letters, new_findings, objections
 
 app_name = "findings"
 ONE = "findings/<uuid:key>/"
@@ -33,9 +33,10 @@ urlpatterns = [
     path(ONE + "recheck/undoing/", findings.recheck_withdrawal, name="recheck_undoing"),
     path(ONE + "records/", false_records.naming, name="naming"),
     path(ONE + "records/withdrawal/", false_records.clearing, name="clearing"),
-    path(ONE + "objection/", false_records.objection, name="objection"),
-    path(ONE + "objection/withdrawal/", false_records.objection_withdrawal, name="objection_withdrawal"),
-    path(ONE + "objection/answer/", false_records.objection_answer, name="objection_answer"),
+    path(ONE + "objection/", objections.objection_create, name="objection"),
+    path(ONE + "objection/withdrawal/", objections.objection_withdrawal, name="objection_withdrawal"),
+    path(ONE + "objection/answer/", objections.objection_answer, name="objection_answer"),
+    path("findings/objections/<uuid:key>/", objections.objection_detail, name="objection_detail"),
     path(ONE + "letters/", letters.new_letter, name="new_letter"),
     path(LETTER, letters.letter, name="letter"),
     path(LETTER + "file/", letters.letter_file, name="letter_file"),

@@ -43,6 +43,12 @@ def file(world: World, at: Organization) -> Keys:
     return {"key": finding.pk, "file": key}
 
 
+def objection(world: World, at: Organization) -> Keys:
+    """An objection to what an office above found."""
+    objections = _finding(world, at, world.places["district"]).objections
+    return {"key": world.once("finding objection", at, lambda: objections.create(text="确已召开", at=MOMENT)).pk}
+
+
 def _finding(world: World, at: Organization, office: Organization) -> Finding:
     def make() -> Finding:
         of: Any = visit(world, at)["key"]
@@ -108,5 +114,6 @@ rows("findings.rectify", "findings:letter_receipt", "findings:letter_answer", ke
 rows("findings.raise", "findings:letter_recall", keys=own_letter)
 rows("findings.raise", "findings:naming", "findings:clearing", keys=own)
 rows("findings.rectify", "findings:objection", "findings:objection_withdrawal", keys=asked)
+rows("findings.view", "findings:objection_detail", keys=objection)
 rows("scores.answer", "findings:objection_answer", keys=own)
 rows("scores.close", "scores:veto")

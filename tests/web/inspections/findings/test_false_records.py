@@ -168,7 +168,6 @@ def test_the_district_decides_an_objection_for_good(town, office, branch, record
     branch.post(address + "withdrawal/")
     assert not finding.objections.waiting().exists()
     assert "有签到表为证" in branch.post(address, {"words": "有签到表为证"}, follow=True).text
-    assert "有签到表为证" in office.get("/inbox/?kind=finding-objections").text
     office.post(address + "answer/", {"verdict": verdict, "because": WHY})
     assert read_outcome(record) == outcome
     branch.post(address, {"words": "再提一次"})
@@ -183,9 +182,10 @@ def test_a_colleague_upholds_an_objection_in_part(town, office, record):
     name_false_records(finding=finding, record_ids=[gathering(town, "L01").pk], by=district)
     object_to_finding(finding=finding, words=WHY, by=actor(town.secretary, FOUND))
     address = f"/findings/{finding.pk}/"
-    assert address + "objection/answer/" in office.get("/inbox/?kind=finding-objections").text
+    page = finding.objections.get().get_absolute_url()
+    assert address + "objection/answer/" in office.get(page).text
     colleague = grant(role=Role.DISTRICT_OFFICE, over=town.district).person.account
-    assert "须由其他同事答复" in office.get("/inbox/?kind=finding-objections").text
+    assert "须由其他同事答复" in office.get(page).text
     with refused("findings.own-naming"):
         answer_finding_objection(finding=finding, upheld=False, because=WHY, by=district)
     other = untrue_finding(town.district, gathering(town, of=town.second), district)

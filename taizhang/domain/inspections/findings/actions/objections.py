@@ -32,7 +32,6 @@ RULES = ObjectionRules(
     ended_code="findings.state",
     own_code="findings.own-objection",
 )
-OWN_NAMING = N_("You named these records as false, so a colleague must answer the objection.")
 
 
 def may_object(finding: Finding) -> bool:
@@ -70,16 +69,17 @@ def object_to_finding(*, finding: Finding, words: str, by: Actor) -> FindingObje
 
 
 @action
-def withdraw_finding_objection(*, finding: Finding, by: Actor) -> None:
+def withdraw_finding_objection(*, finding: Finding, by: Actor) -> FindingObjection | None:
     """Withdraw the latest objection before it is answered; twice is once."""
     finding = lock_finding(finding, *STANDING_STATES)
     objection = finding.objections.last()
     if objection and RULES.store_withdrawal(objection, by):
         note(build_finding_note("findings.withdraw-objection", finding, by))
+    return objection
 
 
 @action
-def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by: Actor) -> None:
+def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by: Actor) -> FindingObjection:
     """Decide the objection that waits. Upholding it withdraws the finding."""
     because = RULES.clean_answer(because)
     finding = lock_finding(finding, *STANDING_STATES)
@@ -93,7 +93,11 @@ def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by
         )
     namers = set(find_named(finding).values_list("by_id", flat=True))
     if needs_colleague(by.person_id, namers, list_answerers(by.on)):
-        raise Refused(OWN_NAMING, N_("Ask a colleague to answer it."), code="findings.own-naming")
+        raise Refused(
+            N_("You named these records as false, so a colleague must answer the objection."),
+            N_("Ask a colleague to answer it."),
+            code="findings.own-naming",
+        )
     RULES.store_answer(objection, upheld=upheld, answer=because, by=by)
     note(build_finding_note(ANSWER_VERB, finding, by, upheld=upheld, because=because))
     if upheld:
@@ -102,3 +106,4 @@ def answer_finding_objection(*, finding: Finding, upheld: bool, because: str, by
         notify_organization(finding, Kind.FINDING_REDUCED, by, count=count, because=because)
     else:
         notify_organization(finding, Kind.FINDING_MAINTAINED, by, because=because)
+    return objection

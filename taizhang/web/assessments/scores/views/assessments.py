@@ -115,7 +115,7 @@ def describe_assessment(choice: Choice, assessment: Assessment) -> dict[str, Any
     sealed = FrozenFacts.objects.filter(assessment=assessment, revision=assessment.revision)
     return {
         "spread": grade_distribution(scheme, dict(counts)) if choice.is_office else [],
-        "objections": Counter(map(labels.answered, objections)),
+        "objections": Counter(objection.state for objection in objections),
         "changed": describe_changes(request, assessment, changes),
         "effects": describe_effects(request, _list_own_effect(request, assessment)) if compares else None,
         "checksum": sealed.values_list("sha256", flat=True).first(),

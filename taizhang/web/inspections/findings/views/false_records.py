@@ -1,4 +1,4 @@
-"""Show and change the records that a finding names as false, and take the objections to that."""
+"""Show and change the records that a finding names as false."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -21,23 +21,15 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.duties.labels import duty_name
-from taizhang.web.inspections.findings.forms import ObjectionAnswerForm
 from taizhang.web.inspections.findings.lookups import (
     RAISE,
-    RECTIFY,
-    find_finding_to_decide,
     find_office_finding,
-    find_rectifiable_finding,
-    is_permitted,
     is_responsible_office,
 )
-from taizhang.web.ui.http import redirect_back, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, within
-
-ANSWER = Permission.SCORES_ANSWER  # The office that answers objections to results answers these too.
 
 
 def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, Any] | None:
@@ -48,6 +40,7 @@ def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, 
     named = list(Activity.objects.filter(pk__in=keys).prefetch_related("duties__fulfilment"))
     others = find_nameable_records(finding).exclude(pk__in=keys).prefetch_related("duties")
     offered = list(others) if is_responsible_office(request, finding) else []
+    raised = list(finding.objections.all())
     return {
         "name_duties": _name_duties,
         "named": named,
@@ -58,9 +51,8 @@ def describe_false_records(request: PageRequest, finding: Finding) -> dict[str, 
             row for row in _list_published(finding, named) if finding.organization_id in find_outdated_results(row, "/")
         ],
         "published": _list_published(finding, offered),
-        "objection": finding.objections.waiting().first(),
-        "may_object": objections.may_object(finding),
-        "may_answer": is_permitted(request, ANSWER),
+        "objections": raised,
+        "may_object": objections.may_object(finding) and not any(objection.is_open for objection in raised),
     }
 
 
@@ -86,38 +78,6 @@ def clearing(request: PageRequest, key: UUID) -> HttpResponse:
     record_ids = set(read_identifiers(request.POST.getlist("records")))
     clear_false_records(finding=finding, record_ids=record_ids, because=request.POST.get("because", ""), by=request.by)
     return _show_count(request, finding)
-
-
-@page(RECTIFY, methods=("POST",))
-def objection(request: PageRequest, key: UUID) -> HttpResponse:
-    """Object to the finding."""
-    finding = find_rectifiable_finding(request, key)
-    objections.object_to_finding(finding=finding, words=request.POST.get("words", ""), by=request.by)
-    show_message(
-        request, gettext("The objection awaits the assessing office. Until it is upheld, the records do not count.")
-    )
-    return see_other(reverse("findings:finding", args=[key]))
-
-
-@page(RECTIFY, methods=("POST",))
-def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
-    """Withdraw that objection."""
-    objections.withdraw_finding_objection(finding=find_rectifiable_finding(request, key), by=request.by)
-    show_message(request, gettext("The objection has been withdrawn."))
-    return see_other(reverse("findings:finding", args=[key]))
-
-
-@page(ANSWER, methods=("POST",))
-def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
-    """Uphold the objection, or maintain the finding."""
-    finding = find_finding_to_decide(request, key, ANSWER)
-    answer = clean_form(ObjectionAnswerForm(request.POST))
-    upheld = answer["verdict"] == "uphold"
-    objections.answer_finding_objection(finding=finding, upheld=upheld, because=answer["because"], by=request.by)
-    is_partial = finding.objections.latest("at", "id").count_cleared() > 0
-    maintained = gettext("Objection upheld in part") if is_partial else gettext("Finding maintained")
-    show_message(request, gettext("Finding withdrawn") if upheld else maintained)
-    return redirect_back(request, reverse("findings:finding", args=[key]))
 
 
 def _list_dependent_steps(request: PageRequest, records: Sequence[Activity]) -> Iterator[tuple[str, str]]:

@@ -1,0 +1,143 @@
+"""Describe objections to scores, for their page and for the to-do page."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+from uuid import UUID
+
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.objections import may_withdraw_objection, require_impartial
+from taizhang.domain.assessments.models import Assessment, Objection, Result
+from taizhang.domain.assessments.remedies import Effect, find_excusable
+from taizhang.domain.assessments.scores import find_part_name, find_result_of_revision
+from taizhang.domain.duties.models import Duty
+from taizhang.kernel.errors import Refused
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.effects import describe_effects
+from taizhang.web.assessments.scores.navigation import score_url
+from taizhang.web.decision_kinds import find_full_names
+from taizhang.web.decisions import Act, AnswerForm, Decision, Part
+from taizhang.web.duties.labels import full_duty_name
+from taizhang.web.objections import ObjectionPage, build_answer_form, describe_objection
+from taizhang.web.ui.formats import format_day, format_period
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class TriedAnswer:
+    """An answer whose effect is shown before it is stored."""
+
+    text: str
+    duty_ids: Sequence[UUID]
+
+
+def name_score(assessment: Assessment, code: str) -> Act:
+    """Build the link to an organisation's score."""
+    label = f"{format_period(assessment.period)} · {gettext('The score')}"
+    return Act(label, score_url(code, assessment.period, assessment.scheme))
+
+
+def describe_briefly(request: PageRequest, objections: Sequence[Objection]) -> Iterator[Decision]:
+    """Describe objections as far as their lines in a list need it."""
+    names = find_full_names(objection.organization_id for objection in objections)
+    for objection in objections:
+        period = format_period(objection.assessment.period)
+        what = gettext("Objection to the score of {period}").format(period=period)
+        yield describe_objection(objection, who=names[objection.organization_id], what=what, effect="", form=None)
+
+
+def describe_in_full(request: PageRequest, objection: Objection) -> Decision:
+    """Describe an objection with the disputed score, and with its form or the reason why the reader has none."""
+    page = build_objection_page(request, objection, [])
+    return replace(page.decision, parts=[page.subject])
+
+
+def build_objection_page(
+    request: PageRequest, objection: Objection, effects: list[Effect], tried: TriedAnswer | None = None
+) -> ObjectionPage:
+    """Build the page of an objection, given the effects of its stored or tried answer."""
+    assessment = objection.assessment
+    previewed = find_result_of_revision(assessment, objection.organization_id, objection.revision)
+    current = find_result_of_revision(assessment, objection.organization_id)
+    [decision] = describe_briefly(request, [objection])
+    decision = replace(decision, facts=list(_list_facts(objection, previewed, current)))
+
+    duties: list[Any] = list(find_excusable(objection, request.today).select_related("standard"))
+    excused = [duty.pk for duty in duties if duty.is_excused]
+    choice = {"late": [(duty.pk, _name_duty(duty)) for duty in duties], "chosen": tried.duty_ids if tried else excused}
+    is_answerer = not assessment.locked_at and _may_answer(request, objection)
+    is_impartial = is_answerer and _is_impartial(request, objection)
+    if is_impartial:
+        effect = gettext("If the objection is upheld, the score is calculated again from corrected records and marks.")
+        form = _build_form(objection, Part("assessments/scores/late_duties.html", choice) if duties else None, tried)
+        decision = replace(decision, effect=effect, form=form)
+    elif is_answerer:
+        decision = replace(decision, effect=gettext("You had a part in this matter, so a colleague must answer."))
+
+    is_unchanged = previewed and current and (previewed.units, previewed.grade) == (current.units, current.grade)
+    context = {
+        **choice,
+        "objection": objection,
+        "excused": excused,
+        "effects": describe_effects(request, effects),
+        "may_excuse": bool(objection.upheld and is_impartial and duties),
+        "is_preview": tried is not None,
+        "is_ineffective": objection.upheld and is_unchanged and not effects and not tried,
+    }
+    return ObjectionPage(
+        objection,
+        decision,
+        name_score(assessment, objection.organization.code),
+        may_withdraw_objection(objection, Authority(request.by, Permission.SCORES_OBJECT, request.account)),
+        warning=_describe_preview(effects) if tried else "",
+        outcome=Part("assessments/scores/remedies.html", context),
+        history_kind="objection",
+    )
+
+
+def _build_form(objection: Objection, duties: Part | None, tried: TriedAnswer | None) -> AnswerForm:
+    return build_answer_form(
+        reverse("scores:answering", args=[objection.pk]),
+        upheld="1",
+        dismissed="0",
+        answer_name="upheld",
+        reason_name="answer",
+        reason=tried.text if tried else "",
+        reason_fields=duties,
+    )
+
+
+def _list_facts(objection: Objection, previewed: Result | None, current: Result | None) -> Iterator[tuple[str, str]]:
+    part = find_part_name(objection.assessment.scheme, objection.node)
+    yield gettext("Part of the score"), part or gettext("the whole score")
+    if previewed:
+        yield gettext("Mark in the preview"), labels.mark(previewed.units)
+    if current and current.revision > objection.revision:
+        yield gettext("Mark now"), labels.mark(current.units)
+
+
+def _describe_preview(effects: list[Effect]) -> str:
+    if effects:
+        return gettext("Nothing has been saved yet. Check the effect below, and then confirm.")
+    return gettext("Nothing has been saved yet. With this choice, the scores and grades stay as they are now.")
+
+
+def _name_duty(duty: Duty) -> str:
+    return gettext("{duty} (due on {day})").format(duty=full_duty_name(duty, None), day=format_day(duty.due_on))
+
+
+def _may_answer(request: PageRequest, objection: Objection) -> bool:
+    return policy.may(request.account, Permission.SCORES_ANSWER, objection.organization_id, on=request.today)
+
+
+def _is_impartial(request: PageRequest, objection: Objection) -> bool:
+    try:
+        require_impartial(objection, request.by)
+    except Refused:
+        return False
+    return True

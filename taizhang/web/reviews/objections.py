@@ -1,0 +1,62 @@
+"""Select the objections of each kind that a user can answer."""
+
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Mark, Objection
+from taizhang.domain.assessments.waiting import is_outsider
+from taizhang.domain.cases.models import VerdictObjection
+from taizhang.domain.inspections.models import FindingObjection
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.false_records import FalseRecord
+from taizhang.domain.reviews.objections import AWAITS_ANSWER
+from taizhang.web.decision_kinds import Decider
+
+
+def select_to_scores(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the objections to the scores of an office's assessments.
+
+    One to a whole score is left to colleagues if the user gave a mark for it. Which marks a part of a score reads is
+    known only to its scheme, so that is checked when the objection is opened.
+    """
+    offices = Placement.objects.on(decider.on).under(decider.path).values("organization")
+    marks = Mark.objects.standing().filter(
+        by_id=decider.person_id,
+        organization=OuterRef("organization"),
+        period__startswith=OuterRef("assessment__period"),
+    )
+    objections = Objection.objects.waiting().filter(is_outsider(decider.person_id, decider.on))
+    objections = objections.filter(~Q(node="") | ~Exists(marks), assessment__organization__in=offices)
+    return _keep_others(objections, decider).select_related("assessment__scheme", "organization")
+
+
+def select_to_verdicts(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the objections to verdicts below an office."""
+    end = end_of_day(decider.on)
+    below = Placement.objects.under(decider.path).values("organization")
+    was_open = AWAITS_ANSWER | Q(answered_at__gte=end) | Q(withdrawn_at__gte=end)
+    objections = VerdictObjection.objects.filter(was_open, organization__in=below)
+    return _keep_others(objections, decider).select_related("second_look__activity", "quarter_look")
+
+
+def select_to_findings(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the objections to findings below an office, except where `needs_colleague` bars the user."""
+    named = FalseRecord.objects.standing()
+    has_named = Exists(named.filter(finding_id=OuterRef("finding_id"), by_id=decider.person_id))
+    by_colleague = named.filter(finding_id=OuterRef(OuterRef("finding_id")), by_id=OuterRef("person_id"))
+    colleagues = policy.find_grants_of_permission(Permission.SCORES_ANSWER, decider.on).filter(
+        ~Exists(by_colleague), organization=decider.office_id, reach__in=policy.DIRECT_REACHES
+    )
+    objections = FindingObjection.objects.waiting().placed(F("finding__seen_on")).under(decider.path)
+    return _keep_others(objections.filter(~has_named | ~Exists(colleagues)), decider).select_related("finding")
+
+
+def _keep_others(objections: QuerySet[Any, Any], decider: Decider) -> QuerySet[Any, Any]:
+    """Keep the objections that other people had raised by the end of the day."""
+    raised = objections.filter(at__lt=end_of_day(decider.on)).exclude(by_id=decider.person_id)
+    others: QuerySet[Any, Any] = raised.annotate(since=F("at"))
+    return others
