@@ -43,6 +43,7 @@ IN_THE_DEMO = {
     "archives",
     "books",
     "concurrent_users",
+    "to_do",
     "filling",
     "indicators",
     "reports",

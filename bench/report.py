@@ -57,6 +57,12 @@ SECTIONS = {
         "caches, and 20 times for the p95 with cached counts. The 15 slowest pages of each kind are then measured "
         "likewise in a district that holds ten copies of the demo.",
     ),
+    "to_do": Section(
+        "Home and to-do pages",
+        "Three users open their home pages, which include the badge, 30 times with cached counts and seven times with "
+        "empty caches. An earlier commit is asked in turn. Processor time is that of the program without the "
+        "database. The branches of one street then submit 2,000 records, and its clerk opens the to-do page.",
+    ),
     "dues": Section(
         "Five years of dues",
         "Every member of the demo district is assessed each year from 2018 to 2022, and pays each month. A tenth of "

@@ -27,15 +27,15 @@ from tests.web.cast import hold
 pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 OFFICE = (
-    "首页 总览 审核 台账 统计 党组织 党员 党费 督查 考核 专项台账 报表 报告 设置"  # Its committees have no recorder.
+    "首页 待办 总览 台账 统计 党组织 党员 党费 督查 考核 专项台账 报表 报告 设置"  # Its committees have no recorder.
 )
 BRANCH = ("首页 台账 党员 党费 日历 问题整改 专项台账", "首页 台账 党员 我")
 POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happened yet
     "secretary": BRANCH,
     "recorder": BRANCH,
-    "street_officer": (OFFICE, "首页 审核 台账 报告 我"),
-    "district_officer": (OFFICE, "首页 审核 台账 报告 我"),
-    "leader": ("总览 台账 党组织 督查考核 报告",) * 2,
+    "street_officer": (OFFICE, "首页 待办 台账 报告 我"),
+    "district_officer": (OFFICE, "首页 待办 台账 报告 我"),
+    "leader": ("总览 待办 台账 党组织 督查考核 报告", "总览 待办 台账 督查考核 报告"),
     "audit_admin": ("首页 审计日志", "首页 审计日志 我"),
     "member": ("我的组织生活 我的积分 我",) * 2,
 }
@@ -149,7 +149,7 @@ def test_the_footer_leads_to_the_pages_that_the_menu_does_not_offer(cast):
     listed, footer = page.split("<main")[1].split("</main>")
     assert 'href="/site-map/"' in footer
     assert {"/elections/", "/cases/", "/wall/"} <= set(re.findall(r'href="([^"]+)"', listed))
-    assert "/inbox/" not in listed
+    assert "/accounts-admin/" not in listed
 
 
 def test_a_page_is_named_by_its_way_through_the_menu():

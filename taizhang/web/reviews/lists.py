@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import cache, partial
 from typing import Any
 from uuid import UUID
@@ -11,13 +11,14 @@ from django.db.models import BooleanField, Case, Exists, Expression, F, Func, Ou
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
+from taizhang.core.cache import cached
 from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.access.staffing import list_unstaffed_offices
+from taizhang.domain.access.staffing import find_unstaffed_offices, list_unstaffed_offices
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity, ActivityQuerySet
@@ -125,13 +126,22 @@ def find_for_desk(request: PageRequest, office_id: UUID, path: str) -> Statement
     """Return what the user can review at one office: its own records, and those of offices below that have no staff."""
     strays = cached_for_user(request, ("strays",), partial(_find_strays, request))
     came = tuple(key for key, reviewer in strays.items() if reviewer == office_id)
-    rows = prepare(_select_reviewable, request, path).select_related(*RELATED)
-    return rows.then(_keep_own, bind_keys([office_id, *list_unstaffed_offices(request.today)]), came)
+    rows = prepare(_select_reviewable, request).select_related(*RELATED)
+    return rows.then(_keep_own, bind_keys([office_id, *_list_unstaffed_below(path, request.today)]), came)
 
 
-def _select_reviewable(request: PageRequest, path: str) -> ActivityQuerySet:
+@cached
+def _list_unstaffed_below(path: str, on: date) -> list[UUID]:
+    return prepare(_select_unstaffed_below, path, on).fetch_column("organization")
+
+
+def _select_unstaffed_below(path: str, on: date) -> QuerySet[Placement]:
+    return find_unstaffed_offices(on).filter(path__startswith=path)
+
+
+def _select_reviewable(request: PageRequest) -> ActivityQuerySet:
     waiting = Q(submission__state=State.SUBMITTED, submission__submitted_at__lt=end_of_day(request.on))
-    rows = find_within_reach(request).filter(waiting).under(path)
+    rows = find_within_reach(request).filter(waiting)
     return rows.exclude(submission__submitted_by_id=request.account.person_id)
 
 

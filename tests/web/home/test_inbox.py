@@ -6,6 +6,7 @@ from html import unescape
 
 import pytest
 from django.core.cache import caches
+from lxml.html import fromstring
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.burden.models import Answer
@@ -21,7 +22,7 @@ from taizhang.domain.records.planning import PlanEntry
 from taizhang.web.additions import ToDo
 from taizhang.web.home.inbox import sort_by_day
 from tests.support.factories import burden, cases, inspections, notices
-from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering, read_to_do
+from tests.support.scenarios.district import MOMENT, actor, browser_of, gathering
 from tests.web.cast import hold
 
 pytestmark = pytest.mark.slow
@@ -32,9 +33,10 @@ BADGE = re.compile(r'class="tz-bell-count"( data-badge="[^"]+")?>(\d*)<')
 
 
 def read_lines(client, address: str = "/inbox/", *, folded: bool = False) -> list[tuple[str, str, str]]:
-    """Each line with the address and the word of its button; with `folded`, also those below the list."""
-    listed = client.get(address).text.split('tz-to-do">', 1)[1].split('id="messages"' if folded else "</ul>")[0]
-    return [(what, unescape(url), act) for what, url, act in LINE.findall(listed)]
+    """Each line with the address and the word of its button; with `folded`, also the later work."""
+    listed = client.get(address).text.partition('tz-to-do">')[2].split("</ul>")[0]
+    lines = [(what, unescape(url), act) for what, url, act in LINE.findall(listed)]
+    return lines + read_lines(client, "/inbox/?view=later") if folded else lines
 
 
 def read_badge(client, address: str) -> int | None:
@@ -64,7 +66,7 @@ def test_today_comes_first_then_what_holds_somebody_up_then_the_rest_by_day():
 
 def test_the_badge_counts_the_list_and_never_shows_an_old_number(signed_in, cast):
     secretary = signed_in("secretary")
-    other_page = "/inbox/?view=messages"
+    other_page = "/ledger/"
     assert read_badge(secretary, other_page) is None
     count = len(read_lines(secretary))
     assert read_badge(secretary, other_page) == read_badge(secretary, "/") == count > 0
@@ -108,7 +110,7 @@ def test_nothing_stands_twice(signed_in, cast):
     assert [what for what, _url, _act in lines[:2]] == ["主题党日：重温入党誓词", "5月支委会"]
     assert len(read_lines(secretary)) == before  # each stands for its duty, and the plan for its draft too
     gathering(cast, "L14")
-    assert signed_in("street_officer").get("/").text.count(">1条记录待您审核<") == 1
+    assert signed_in("street_officer").get("/").text.count(">审核：1条组织生活记录<") == 1
 
 
 def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
@@ -119,14 +121,13 @@ def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
     Reading.objects.all().delete()
     Reading.objects.create(draw=sample.draw, sample=sample, person=cast.secretary.person, assigned_at=MOMENT)
     secretary = signed_in("secretary")
-    assert set(read_lines(secretary, folded=True)) >= {
-        ("困难党员摸底表", f"/forms/answers/{asked.pk}/", "填报"),
-        ("待我评阅的记录", "/samples/mine/", "阅读"),
-    }
-    assert "待我评阅的记录" not in signed_in("other_secretary").get("/inbox/").text
+    news = "/inbox/?view=messages"
+    assert ("困难党员摸底表", f"/forms/answers/{asked.pk}/", "填报") in read_lines(secretary, folded=True)
+    assert "待我评阅的记录" in secretary.get(news).text
+    assert "待我评阅的记录" not in signed_in("other_secretary").get(news).text
     Answer.objects.filter(pk=asked.pk).update(submitted_at=MOMENT)
     Reading.objects.update(declined_at=MOMENT)
-    assert not re.search("困难党员摸底表|待我评阅的记录", read_to_do(secretary))
+    assert not re.search("困难党员摸底表|待我评阅的记录", secretary.get("/inbox/?view=later").text + secretary.get(news).text)
 
 
 def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
@@ -147,8 +148,8 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
     with django_assert_max_num_queries(10):
         page = secretary.get("/inbox/").text
-    assert "六月提示" in page
-    assert "已收回的" not in page.split('id="messages"')[0]
+    assert "六月提示" not in page and "已收回的" not in page
+    assert "六月提示" in secretary.get("/inbox/?view=messages").text
     assert not re.search("党员大会缺少|补议题|修缮活动室", signed_in("other_secretary").get("/inbox/").text)
 
 
@@ -160,7 +161,8 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
     for place in {Placement.objects.get(organization=case.office), cast.street.placements.get()}:
         hold(cast.secretary, Role.OFFICE, place, Reach.SUBTREE)
     send_circular(cast, "六月提示", cast.secretary)
-    lines = read_lines(browser_of(cast.secretary), folded=True)
-    assert lines[0] == ("1条记录待您审核", "/inbox/", "审核")
-    assert ("材料重复报送", f"/cases/{case.pk}/", "答复") in lines
-    assert [what for what, _url, _act in lines].count("六月提示") == 1
+    browser = browser_of(cast.secretary)
+    titles = [link.text for link in fromstring(browser.get("/inbox/").text).find_class("tz-item-title")]
+    assert len([title for title in titles if title.startswith("审核：")]) == 1
+    assert titles.count(f"答复：{case.subject}") == 1
+    assert browser.get("/inbox/?view=messages").text.count("六月提示") == 1

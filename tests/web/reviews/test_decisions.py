@@ -1,5 +1,6 @@
-"""The page of reviews holds all that awaits an office, with the text to be judged and the answers."""
+"""The to-do page holds all that awaits an office, with the text to be judged and the answers."""
 
+import re
 from datetime import date
 
 import pytest
@@ -11,9 +12,10 @@ from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty, w
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
 from tests.support.factories import cases
-from tests.support.scenarios.district import actor
+from tests.support.scenarios.district import actor, gathering
 from tests.web.cases.samples.helpers import approve
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -22,14 +24,20 @@ WORDS = "道路中断，<b>未能</b>集中"
 
 
 def read_rows(browser, query=""):
-    return html.fromstring(browser.get(f"/reviews/{query}").text).find_class("tz-waiting-decision")
+    """Open each row of the to-do page that is a decision."""
+    links = html.fromstring(browser.get(f"/inbox/{query}").text).xpath("//li//a[starts-with(@href, '/inbox/?')][@class]/@href")
+    pages = (html.fromstring(browser.get(link).text) for link in links if "todo=" in link)
+    return [page.find_class("tz-decision")[0] for page in pages if page.find_class("tz-decision-form")]
 
 
 def press(browser, row, label):
+    """Answer, and return the page that follows."""
     form = row.find("form")
-    [verdict] = form.xpath(f".//button[normalize-space()='{label}']/@value")
-    values = {**dict(form.form_values()), form.find(".//textarea").name: "已核实", "verdict": verdict}
-    assert browser.post(form.action, values).url.startswith("/inbox/")
+    [button] = form.xpath(f".//button[normalize-space()='{label}']")
+    values = {**dict(form.form_values()), form.find(".//textarea").name: "已核实", button.get("name"): button.get("value")}
+    response = browser.post(button.get("formaction") or form.action, values, follow=True)
+    assert response.redirect_chain[-1][0].startswith("/inbox/")
+    return html.fromstring(response.text)
 
 
 def list_told(kind):
@@ -57,8 +65,7 @@ def test_one_explanation_of_two_duties_is_one_row_that_is_answered_in_place(sign
     [row] = read_rows(street)
     assert row.findtext(".//blockquote") == WORDS
     assert len(row.findall(".//li")) == 2
-    inbox = street.get("/inbox/").text
-    assert 'href="/inbox/?kind=explanations"' in inbox and 'data-decisions="1"' in inbox
+    assert 'href="/inbox/?kind=explanations"' in street.get("/").text
     press(street, row, "仍需完成")
     assert not Explanation.objects.waiting().exists()
     assert NOTHING in street.get("/inbox/").text
@@ -101,7 +108,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     district = signed_in("district_officer")
     [row] = read_rows(district)
     assert "五月的会" not in row.text_content()
-    press(district, row, "复核不属实")
+    press(district, row, "不通过")
     assert is_unchecked()
     assert not read_rows(district, "?kind=quarters&period=2018")
     look = QuarterLook.objects.get()
@@ -110,7 +117,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     assert address in secretary.get(look.get_absolute_url()).text
     secretary.post(address, {"because": WORDS})
     press(district, read_rows(district)[0], "异议成立")
-    press(district, read_rows(district, "?kind=quarters&all=1")[0], "复核属实")
+    press(district, read_rows(district, "?kind=quarters&all=1")[0], "通过")
     assert not is_unchecked()
 
 
@@ -119,7 +126,7 @@ def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_obje
     met = Fulfilment.objects.standing().filter(source_id=record.pk)
     district = signed_in("district_officer")
     both = {cast.secretary.person_id, cast.street_officer.person_id}
-    press(district, read_rows(district)[0], "维持审核")
+    press(district, read_rows(district)[0], "通过")
     assert both <= list_told("verdict-given")
     address = f"/samples/verdicts/{SecondLook.objects.get().pk}"
     district.post(f"{address}/withdrawal/")
@@ -137,3 +144,39 @@ def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_obje
     [row] = read_rows(district, "?kind=verdict-objections")
     press(district, row, "异议成立")
     assert met.exists()
+
+
+def read_numbers(browser):
+    """Read the badge, the first tab and the home page's card."""
+    inbox = html.fromstring(browser.get("/inbox/").text)
+    home = html.fromstring(browser.get("/").text)
+    places = inbox.find_class("tz-bell-count") + inbox.find_class("tz-count")[:1] + home.xpath("//*[@id='waiting']//h2")
+    return {int(re.search(r"\d+", place.text_content())[0]) for place in places}
+
+
+def test_each_decision_opens_the_next_and_all_counts_agree(signed_in, cast, missed):
+    street = signed_in("street_officer")
+    explain(cast, missed)
+    [before] = read_numbers(street)
+    plain = [gathering(cast, "L05", of=branch, topics=("学习党章",)) for branch in (cast.first, cast.second)]
+    doubtful = gathering(cast, "L02", title="没有议题的会", topics=(), minutes="", held_on=date(2018, 5, 10))
+    assert read_numbers(street) == {before + 3}
+    together, single, _explanation = read_rows(street)
+    assert together.xpath(".//input[@name='id']/@value") == [str(record.submission_id) for record in plain]
+
+    following = press(street, single, "退回")
+    assert following.findtext(".//blockquote") == WORDS
+    assert Submission.objects.get(pk=doubtful.submission_id).state == "returned"
+
+    # A matter that is finished on its own page leads on too, and a refused form does not.
+    [own_page] = together.xpath(".//li//a/@href")[:1]
+    address = own_page.partition("?")[0] + "return/"
+    assert street.post(address, {"came_from": own_page}).url == own_page
+    done = street.post(address, {"came_from": own_page, "because": "请补地点"}, follow=True)
+    assert done.redirect_chain[-1][0].startswith("/inbox/?todo=")
+    assert read_numbers(street) == {before + 1}
+
+    # The work on an unfinished matter goes on where its form leads, but only on this site.
+    mark = html.fromstring(done.text).xpath("//input[@name='came_from']/@value")[0]
+    assert street.get(f"{mark}&next=/ledger/").url.startswith("/ledger/?todo=")
+    assert street.get(f"{mark}&next=https://example.org/").status_code == 200

@@ -113,7 +113,7 @@ def find_duty(town, code):
 )
 def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_accepted, words):
     record = gathering(town, "L02", "L05", topics=("学习党章",))
-    assert "主题党日一并认可" in browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
+    assert "通过，并认可主题党日" in browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
     approve(town, record, answer=ANSWER, kinds=kinds)
     duty = find_duty(town, "L05")
     assert not hasattr(duty, "fulfilment")

@@ -28,7 +28,7 @@ def test_the_form_opens_at_the_chosen_part_and_the_reason_stays_in_sight(town):
 
     assert secretary.post(address, {"institutions": "L05", "held_on": "2018-05-16"}).status_code == 303
     review = browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
-    assert review.index(REASON) < review.index("tz-changes")
+    assert review.index(REASON) < review.index("tz-difference")
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])

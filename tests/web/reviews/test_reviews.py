@@ -35,17 +35,6 @@ def waiting(cast) -> list[Activity]:
     ]
 
 
-def test_an_empty_queue_shows_what_the_office_approved_last(signed_in, cast):
-    record = gathering(cast)
-    office = signed_in("street_officer")
-    assert "最近审核" not in office.get("/inbox/").text
-    approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
-    recent = office.get("/inbox/").text.split("最近审核")[1]
-    assert record.title in recent
-    assert "汇金社区第一支部" in recent
-    assert record.title not in signed_in("district_officer").get("/inbox/").text
-
-
 def test_an_office_elsewhere_finds_nothing_to_decide(signed_in, cast):
     unit = gathering(cast, of=cast.unit_branch)
     office = signed_in("street_officer")
@@ -63,17 +52,24 @@ def test_the_queue_holds_what_waits_for_the_office_and_is_narrowed_by_its_addres
     unit = gathering(cast, of=cast.unit_branch, title="机关支部主题党日")
 
     def list_records(client, query=""):
-        page = client.get(f"/reviews/{query}").text
+        page = client.get(f"/inbox/records/{query}").text
         return [record for record in (*waiting, unit) if record.title in page]
 
     street = signed_in("street_officer")
     assert list_records(street, "?organization=HJ2") == [second]
-    with django_assert_max_num_queries(15):
+    with django_assert_max_num_queries(18):
         assert list_records(street) == [first, second, joint]
+    former = ("", "?kind=waivers&page=2", "?kind=records&late=1", "?format=xlsx")
+    assert [street.get(f"/reviews/{query}").url for query in former] == [
+        "/inbox/",
+        "/inbox/?kind=waivers&page=2",
+        "/inbox/records/?late=1",
+        "/inbox/records/?format=xlsx",
+    ]
     assert list_records(street, "?late=1") == [joint]
     assert list_records(street, "?days=7") == list_records(street, "?institution=L04") == []
     assert list_records(signed_in("district_officer"), "?everyone=1") == [*waiting, unit]
-    assert signed_in("secretary").get("/inbox/").status_code == 403
+    assert signed_in("secretary").get("/inbox/records/").status_code == 403
 
 
 def test_nobody_approves_a_record_of_his_own(signed_in, cast):
