@@ -65,7 +65,7 @@ def refuse_locked(assessment: Assessment) -> Refused:
         N_("{name} locked the results of {period}. Locked results cannot be changed."),
         N_(
             "If a change is needed, two people can unlock it with a reason: one proposes this on the assessment "
-            "page, and the other confirms it."
+            "page, and the other approves it."
         ),
         code="assessments.locked",
         period=Period.parse(assessment.period),

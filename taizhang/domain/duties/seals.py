@@ -260,7 +260,7 @@ def _sealed(rule: str, seal: Seal, name: str, day: date) -> Refused:
         rule,
         N_(
             "If a change is needed, two people can unlock them with a reason: one proposes this on the "
-            "assessment page, and the other confirms it. A year that was locked without an assessment is unlocked "
+            "assessment page, and the other approves it. A year that was locked without an assessment is unlocked "
             "on the year-end page."
         ),
         code="duties.sealed",

@@ -6,7 +6,7 @@ from taizhang.domain.notices.kinds import Kind, Rule
 from taizhang.kernel.errors import N_
 
 RULES: Mapping[Kind, Rule] = {
-    Kind.RETURNED: Rule(N_("Record returned"), N_("The record “{about}” was returned: {because}")),
+    Kind.RETURNED: Rule(N_("Record sent back"), N_("The record “{about}” was returned: {because}")),
     Kind.DOUBTED: Rule(
         N_("Record in doubt"),
         N_("“{about}” leaves duties in doubt, which do not count as met: {because}. Open it to see what is needed."),
@@ -14,7 +14,7 @@ RULES: Mapping[Kind, Rule] = {
     Kind.APPROVAL_REVOKED: Rule(N_("Approval revoked"), N_("The approval of “{about}” was revoked: {because}")),
     Kind.CORRECTION_ACCEPTED: Rule(N_("Correction accepted"), N_("The record “{about}” was corrected as requested.")),
     Kind.CORRECTION_RETURNED: Rule(
-        N_("Correction returned"), N_("The request to correct “{about}” was returned: {because}")
+        N_("Correction sent back"), N_("The request to correct “{about}” was returned: {because}")
     ),
     Kind.WAIVED: Rule(N_("Duty waived"), N_("The duty “{about}” has been waived. You do not need to do it: {because}")),
     Kind.UNWAIVED: Rule(
@@ -24,16 +24,16 @@ RULES: Mapping[Kind, Rule] = {
     Kind.NOT_WAIVED: Rule(
         N_("Duty not waived"), N_("The waiver of “{about}” was refused. You still need to complete it: {because}")
     ),
-    Kind.WAIVERS_CONFIRMED: Rule(N_("Waivers confirmed"), N_("{name} confirmed {count} of the waivers for “{about}”.")),
+    Kind.WAIVERS_CONFIRMED: Rule(N_("Waivers approved"), N_("{name} approved {count} of the waivers for “{about}”.")),
     Kind.WAIVERS_REFUSED: Rule(
         N_("Waivers refused"), N_("{name} refused {count} of the waivers for “{about}”: {because}")
     ),
     Kind.EXEMPTIONS_CONFIRMED: Rule(
-        N_("Exemptions confirmed"), N_("The office above confirmed that {count} members of {about} need not attend.")
+        N_("Exemptions approved"), N_("The office above agreed that {count} members of {about} need not attend.")
     ),
     Kind.EXEMPTIONS_REFUSED: Rule(
-        N_("Exemptions not confirmed"),
-        N_("The {count} exempt members of {about} were not confirmed. Correct the list to ask again: {because}"),
+        N_("Exemptions not approved"),
+        N_("The {count} exempt members of {about} were not approved. Correct the list to ask again: {because}"),
     ),
     Kind.EXEMPTIONS_UNDECIDED: Rule(
         N_("Decision about exemptions withdrawn"),
@@ -71,13 +71,13 @@ RULES: Mapping[Kind, Rule] = {
         N_("Administrator left"), N_("{name} is no longer a member here, but still has the role {role}. Check it.")
     ),
     Kind.RECOVERY_REQUESTED: Rule(
-        N_("Account recovery to confirm"),
+        N_("Account recovery to review"),
         N_("{name} wants to recover the account “{about}” and needs a second person."),
         urgent=True,
         because=N_("Someone cannot sign in until this is answered."),
     ),
     Kind.RECOVERY_CONFIRMED: Rule(
-        N_("Account recovery confirmed"), N_("{name} confirmed the recovery of the account “{about}”.")
+        N_("Account recovery approved"), N_("{name} approved the recovery of the account “{about}”.")
     ),
     Kind.FACTOR_REMOVED: Rule(
         N_("Authenticator app removed"),
@@ -104,7 +104,7 @@ RULES: Mapping[Kind, Rule] = {
     Kind.REPORT_TO_CHECK: Rule(N_("Report to check"), N_("{name} asks you to check “{about}”.")),
     Kind.REPORT_TO_SIGN: Rule(N_("Report to sign"), N_("{name} asks you to sign “{about}”.")),
     Kind.REPORT_TO_ISSUE: Rule(N_("Report to issue"), N_("“{about}” has been signed. You can issue it.")),
-    Kind.REPORT_RETURNED: Rule(N_("Report returned"), N_("{name} returned “{about}”: {because}")),
+    Kind.REPORT_RETURNED: Rule(N_("Report sent back"), N_("{name} returned “{about}”: {because}")),
     Kind.CASE_OPENED: Rule(N_("Case to answer"), N_("Answer “{about}” by {due_on}.")),
     Kind.CASE_ANSWERED: Rule(N_("Case answered"), N_("“{about}” has been answered.")),
     Kind.HELP_OFFERED: Rule(
@@ -144,7 +144,7 @@ RULES: Mapping[Kind, Rule] = {
         ),
     ),
     Kind.VERDICT_WITHDRAWN: Rule(
-        N_("Verdict withdrawn"), N_("The verdict on “{about}” ({verdict}) was withdrawn. You can object on its page.")
+        N_("Verdict revoked"), N_("The verdict on “{about}” ({verdict}) was revoked. You can object on its page.")
     ),
     Kind.VERDICT_OBJECTION_ANSWERED: Rule(
         N_("Objection to a verdict answered"), N_("Your objection about “{about}” was answered ({verdict}): {because}")
@@ -218,7 +218,7 @@ RULES: Mapping[Kind, Rule] = {
         N_("Correction to accept"), N_("Correction submitted, ready for you to accept: {about}")
     ),
     Kind.FINDING_ACCEPTED: Rule(N_("Rectification accepted"), N_("Correction accepted, finding closed: {about}")),
-    Kind.FINDING_RETURNED: Rule(N_("Rectification returned"), N_("Not fully corrected, returned: {about}. {because}")),
+    Kind.FINDING_RETURNED: Rule(N_("Rectification sent back"), N_("Not fully corrected, returned: {about}. {because}")),
     Kind.LETTER_ISSUED: Rule(
         N_("Letter received"), N_("You received “{title}” about {about}. The deadline is {due_on}.")
     ),
@@ -243,7 +243,7 @@ RULES: Mapping[Kind, Rule] = {
     Kind.COURSE_SHARED: Rule(
         N_("Course places to allocate"), N_("Places reserved for your members in “{about}”: {count}.")
     ),
-    Kind.ELECTION_CONFIRMED: Rule(N_("Election confirmed"), N_("The result of “{about}” has been confirmed.")),
+    Kind.ELECTION_CONFIRMED: Rule(N_("Election approved"), N_("The result of “{about}” has been approved.")),
     Kind.APPRAISED: Rule(N_("Your appraisal"), N_("You can now read your result: {about}")),
     Kind.GRADE_CORRECTED: Rule(N_("Your grade was corrected"), N_("Your result has been corrected: {about}")),
     Kind.OWN_SCORE_SHOWN: Rule(N_("Your score"), N_("Please check your score by {until_on}: {about}")),
@@ -253,19 +253,19 @@ RULES: Mapping[Kind, Rule] = {
     Kind.OWN_SCORE_ANSWERED: Rule(
         N_("Your objection was answered"), N_("Your branch has answered your objection: {about}")
     ),
-    Kind.TO_CONFIRM: Rule(N_("Waiting for review"), N_("“{about}” is waiting for your confirmation.")),
+    Kind.TO_CONFIRM: Rule(N_("Waiting for review"), N_("“{about}” is waiting for your review.")),
     Kind.STEP_REOPENED: Rule(
         N_("Correction to review"),
-        N_("{name} submitted “{about}”. The confirmed values count until a second person agrees."),
+        N_("{name} submitted “{about}”. The approved values count until a second person agrees."),
     ),
     Kind.STEP_RETURNED: Rule(
-        N_("Returned or not confirmed"),
-        N_("{name} did not confirm “{about}”, or revoked the confirmation."),
+        N_("Sent back or not approved"),
+        N_("{name} did not approve “{about}”, or revoked the approval."),
         with_reason=N_("{name} returned “{about}”: {because}"),
     ),
-    Kind.STEP_REVOKED: Rule(N_("Confirmation revoked"), N_("{name} revoked the confirmation of “{about}”: {because}")),
+    Kind.STEP_REVOKED: Rule(N_("Approval revoked"), N_("{name} revoked the approval of “{about}”: {because}")),
     Kind.STEP_UNDONE: Rule(N_("Register step undone"), N_("{name} undid “{about}”: {because}")),
-    Kind.ENTRY_CONFIRMED: Rule(N_("Register entry confirmed"), N_("{name} confirmed “{about}”.")),
+    Kind.ENTRY_CONFIRMED: Rule(N_("Register entry approved"), N_("{name} approved “{about}”.")),
     Kind.ENTRY_RECORDED: Rule(
         N_("Recorded in a register"),
         N_("{name} recorded “{about}”."),

@@ -49,10 +49,10 @@ class Closure:
         """Return the refusal of a change by somebody below the office."""
         values = {"what": what, "step": self.step.label, "office": self.office_name}
         if self.was_confirmed and self.settled:
-            rule = N_("“{what}” is closed: {office} confirmed “{step}” on this basis.")
+            rule = N_("“{what}” is closed: {office} approved “{step}” on this basis.")
             return Refused(rule, N_("They must undo that step first."), code="registers.closed", **values)
         if self.was_confirmed:
-            rule = N_("“{what}” is closed: {office} confirmed “{step}” on this basis.")
+            rule = N_("“{what}” is closed: {office} approved “{step}” on this basis.")
             return Refused(rule, N_("Ask {office} to correct it."), code="registers.closed", **values)
         rule = N_("“{what}” is closed while “{step}” is waiting for {office}.")
         return Refused(

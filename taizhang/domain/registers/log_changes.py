@@ -192,7 +192,7 @@ def _repeats(log: LogDefinition, row: LogRow, other: LogRow | None) -> bool:
 def _waits(row: LogRow) -> Refused:
     return Refused(
         N_("A change of this row by {name} is waiting for a second person."),
-        N_("Have it confirmed, returned or withdrawn first."),
+        N_("Have it reviewed or withdrawn first."),
         code="registers.row.waiting",
         name=row.by_name,
     )

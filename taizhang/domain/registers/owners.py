@@ -163,7 +163,7 @@ def _describe_confirmations(states: Sequence[EntryState], on: date) -> dict[UUID
     sentences = {}
     for (state, step), office in zip(waiting, offices, strict=True):
         words = {"owner": names[office], "step": in_words(step.label)}
-        sentences[state.entry.pk] = gettext("Waiting for %(owner)s to confirm “%(step)s”") % words
+        sentences[state.entry.pk] = gettext("Waiting for %(owner)s to review “%(step)s”") % words
     return sentences
 
 

@@ -49,8 +49,8 @@ def require_possible(state: EntryState, step: str) -> StepDefinition:
     if state.waiting is not None:
         label = state.definition.steps[state.waiting.step].label
         raise Refused(
-            N_("“{step}” is waiting for confirmation by the office above."),
-            N_("Continue when it has been confirmed."),
+            N_("“{step}” is waiting for review by the office above."),
+            N_("Continue when it has been approved."),
             code="registers.waiting",
             step=label,
         )
@@ -74,7 +74,7 @@ def refuse_while_proposed(proposal: StepTaken) -> Refused:
     """Return the refusal of a change that must wait until a proposal is decided."""
     return Refused(
         N_("A change of this entry by {name} is waiting for a second person."),
-        N_("Have it confirmed, returned or withdrawn first."),
+        N_("Have it reviewed or withdrawn first."),
         code="registers.waiting",
         name=proposal.by_name,
     )
@@ -211,7 +211,7 @@ def require_office(state: EntryState, step: StepDefinition, reviewer_id: UUID, b
     office_id = Rights.of(by, [reviewer_id]).find_office(reviewer_id, permission)
     if office_id is None:
         raise Refused(
-            N_("Another office confirms this step."),
+            N_("Another office reviews this step."),
             N_("The review queue shows what is waiting for you."),
             code="registers.reviewer",
         )
@@ -223,7 +223,7 @@ def require_second_person(state: EntryState, taken: StepTaken, by: Actor) -> Non
     authors = find_authors(state, taken)
     if by.person_id is not None and (own := [code for code, author in authors.items() if author == by.person_id]):
         raise Refused(
-            N_("You entered {fields} yourself, so you cannot confirm “{step}”."),
+            N_("You entered {fields} yourself, so you cannot approve “{step}”."),
             N_("Another reviewer in the office must do this."),
             code="reviews.own",
             fields=[state.definition.fields[code].label for code in own],
@@ -268,7 +268,7 @@ def require_undoable(state: EntryState, taken: StepTaken, by: Actor) -> Closure 
         return None
     if not rights.acts_for(closure.office_id):
         raise Refused(
-            N_("{office} confirmed “{step}”, and only they can undo it."),
+            N_("{office} approved “{step}”, and only they can undo it."),
             N_("Ask {office} to correct it."),
             code="registers.confirmed",
             office=closure.office_name,

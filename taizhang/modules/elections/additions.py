@@ -162,10 +162,10 @@ def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
     stages = [term.election_stage for term in terms]
     url = reverse("elections:terms")
     if waiting := stages.count(ElectionStage.SUBMITTED):
-        what = gettext("Elections to confirm: {number}").format(number=waiting)
+        what = gettext("Elections to review: {number}").format(number=waiting)
         yield ToDo(
             what,
-            gettext("The elected members take over the posts when you confirm."),
+            gettext("The elected members take over the posts when you approve."),
             f"{url}?state=submitted",
             ICON,
             decisions=waiting,

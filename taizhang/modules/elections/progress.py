@@ -64,7 +64,7 @@ class Progress:
             gettext("Roll call"),
             gettext("Voting and counting"),
             gettext("Posts of those elected"),
-            gettext("Confirmation from above"),
+            gettext("Review from above"),
         )
         return [
             {"label": label, "state": "done" if step < self.step else "current" if step == self.step else "ahead"}
@@ -78,7 +78,7 @@ def find_progress(proceedings: Proceedings, today: date) -> Progress:
     if election.cancelled_on:
         return Progress(Task.RESTORE, 0, gettext("The election has been cancelled."))
     if election.confirmed_on:
-        sentence = gettext("The result was confirmed on {day}. Those elected hold their posts from that day.")
+        sentence = gettext("The result was approved on {day}. Those elected hold their posts from that day.")
         return Progress(Task.REVOKE, 7, sentence.format(day=format_day(election.confirmed_on)))
     if has_lapsed(proceedings, today):
         return Progress(Task.NOTHING, 0, lapsed_error(proceedings).sentence(gettext))
@@ -87,7 +87,7 @@ def find_progress(proceedings: Proceedings, today: date) -> Progress:
 
 def _find_conclusion(proceedings: Proceedings) -> Progress | None:
     if proceedings.election.stage == ElectionStage.SUBMITTED:
-        return Progress(Task.CONFIRM, 6, gettext("The result waits for the office above to confirm it."))
+        return Progress(Task.CONFIRM, 6, gettext("The result waits for the office above to approve it."))
     if proceedings.is_complete:
         return Progress(Task.SUBMIT, 6, gettext("The result is complete. It can be submitted to the office above."))
     if proceedings.next_round is None:

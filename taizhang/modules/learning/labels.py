@@ -57,7 +57,7 @@ def describe_progress(progress: Progress) -> str:
 def describe_doubt(lesson: Lesson) -> str:
     """Say why the times of a lesson need checking; empty if they are ordinary."""
     doubts = find_time_doubts(lesson.starts.time(), lesson.ends.time())
-    return gettext("Needs checking") + gettext(": ") + describe_doubts(doubts) if doubts else ""
+    return gettext("In doubt") + gettext(": ") + describe_doubts(doubts) if doubts else ""
 
 
 def explain_row(row: StudyRow) -> str:

@@ -47,7 +47,7 @@ STEPS = (
     Step(
         Role.OFFICE,
         _("The street checks a request for a subsidy"),
-        _("Open the Party centre that waits for the street. Propose a grade, and submit it for confirmation."),
+        _("Open the Party centre that waits for the street. Propose a grade, and submit it for approval."),
         "/registers/building-sites/",
     ),
     Step(
@@ -60,7 +60,7 @@ STEPS = (
     Step(
         Role.DISTRICT_OFFICE,
         _("The district grades the centre"),
-        _("Open the centre, and enter a grade and its cost. The subsidy is calculated; a colleague confirms it later."),
+        _("Open the centre, and enter a grade and its cost. The subsidy is calculated; a colleague approves it later."),
         "/registers/building-sites/?step=checked",
         [Link(_("To-do list"), "/inbox/")],
     ),

@@ -43,8 +43,8 @@ def list_waivers(request: PageRequest, assessed: AssessedPeriod) -> Iterator[Add
 
 def _describe_requests(duties: list[Counted]) -> Iterator[ToDo]:
     if duties:
-        what = gettext("Waivers that await confirmation: {count}").format(count=format_number(len(duties)))
-        note = gettext("These duties count as missed unless their waivers are confirmed before publication.")
+        what = gettext("Waivers that await review: {count}").format(count=format_number(len(duties)))
+        note = gettext("These duties count as missed unless their waivers are approved before publication.")
         yield ToDo(what, note, reverse("inbox", query={"kind": "waivers"}), "inspect")
 
 

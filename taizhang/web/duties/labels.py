@@ -129,7 +129,7 @@ class DutyDetail:
         if self.duty.is_reminder:
             return gettext("View details"), self.url
         if self.duty.source_id:
-            return gettext("Close it"), f"{self.url}#close"
+            return gettext("Mark as done"), f"{self.url}#close"
         return self._offer_recording(code)
 
     def _offer_recording(self, code: str) -> tuple[str, str]:

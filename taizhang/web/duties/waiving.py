@@ -55,19 +55,19 @@ def describe_ending(judgement: Judgement) -> str:
         if find_refusals(key).filter(at_end, details__because=judgement.ended_because).exists():
             return gettext("{name} refused the waiver on {at}.")
         if Waiver.objects.filter(at_end, Q(duty=key) | Q(was_of=key), requested_at=judgement.at).exists():
-            return gettext("{name} confirmed the waiver on {at}.")
+            return gettext("{name} approved the waiver on {at}.")
     return gettext("Ended on {at} by {name}.")
 
 
 def describe_ground(ground: str) -> str:
     """Say why a waiver will await the district office."""
-    sentence = gettext("The {district} office must confirm this waiver, because {ground}.")
+    sentence = gettext("The {district} office must approve this waiver, because {ground}.")
     return sentence.format(district=DistrictWord(), ground=gettext(ground))
 
 
 def describe_pending(count: int) -> str:
     """Say that some waivers were sent for confirmation."""
-    sentence = gettext("Waivers sent to the {district} office: {count}. The duties count until it confirms them.")
+    sentence = gettext("Waivers sent to the {district} office: {count}. The duties count until it approves them.")
     return sentence.format(district=DistrictWord(), count=count)
 
 

@@ -59,7 +59,7 @@ def list_task_lines(membership: Any) -> Iterator[Line]:
         due_on = date.fromisoformat(task["due_on"])
         url = reverse("duties:assigned", args=[task["id"]])
         note = gettext("by %(day)s") % {"day": format_day(due_on, "short")}
-        yield Line(gettext("Assigned to me"), task["title"], url, note, gettext("Close it"), day=due_on)
+        yield Line(gettext("Assigned to me"), task["title"], url, note, gettext("Mark as done"), day=due_on)
 
 
 def build_column(request: PageRequest, membership: Any) -> Column:

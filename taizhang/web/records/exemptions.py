@@ -95,14 +95,14 @@ def list_unconfirmed_exemptions(request: PageRequest, assessed: AssessedPeriod) 
 
 def _describe_share(code: str, shares: list[Share]) -> Iterator[ToDo]:
     for share in shares:
-        what = gettext("The office above has not confirmed that {count} members need not attend")
+        what = gettext("The office above has not agreed that {count} members need not attend")
         yield ToDo(what.format(count=share.exempt), gettext(EFFECT), _build_roster_url(code), "people")
 
 
 def _describe_decision(code: str, may_withdraw: bool, decisions: list[Decided]) -> Iterator[ToDo]:
     for decision in decisions:
-        confirmed = gettext("{name} confirmed that {count} members need not attend")
-        refused = gettext("{name} refused to confirm that {count} members need not attend")
+        confirmed = gettext("{name} agreed that {count} members need not attend")
+        refused = gettext("{name} did not agree that {count} members need not attend")
         what = (confirmed if decision.confirmed else refused).format(name=decision.by_name, count=decision.exempt)
         line = ToDo(what, decision.because, _build_roster_url(code), "people")
         url = reverse("reviews:exemption_withdrawal", args=[code], query={"decision": str(decision.id)})
@@ -125,7 +125,7 @@ def _suggest_exemptions(members: list[Named]) -> Iterator[ToDo]:
 
 def _describe_branches(rows: list[Named]) -> Iterator[ToDo]:
     if names := list({row.key: row.name for row in rows}.values()):
-        what = gettext("Branches whose exempt members are not confirmed: {count}").format(count=len(names))
+        what = gettext("Branches whose exempt members are not approved: {count}").format(count=len(names))
         named = gettext("They include {names}.").format(names=gettext(", ").join(names[:MOST_NAMED]))
         url = reverse("inbox", query={"kind": "exemptions"})
         yield ToDo(what, join_sentences(named, gettext(EFFECT)), url, "people")

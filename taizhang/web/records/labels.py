@@ -325,7 +325,7 @@ def describe_corrections(corrections: Iterable[Correction]) -> Iterator[dict[str
         if row.state == CorrectionState.ACCEPTED:
             yield build_event(row.decided_at, row.decided_by_name, gettext("Correction accepted"), row.answer, "good")
         elif row.decided_at:
-            yield build_event(row.decided_at, row.decided_by_name, gettext("Correction returned"), row.answer, "warn")
+            yield build_event(row.decided_at, row.decided_by_name, gettext("Correction sent back"), row.answer, "warn")
         yield build_event(row.at, row.by_name, gettext("Correction requested"), row.because)
 
 

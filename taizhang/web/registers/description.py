@@ -32,7 +32,7 @@ ACT_LABELS = {
     Act.SEE: pgettext_lazy("responsibility", "see"),
     Act.ADD: pgettext_lazy("responsibility", "add"),
     Act.FILL: pgettext_lazy("responsibility", "fill in"),
-    Act.CONFIRM: pgettext_lazy("responsibility", "confirm"),
+    Act.CONFIRM: pgettext_lazy("responsibility", "review"),
     Act.UNDO: pgettext_lazy("responsibility", "undo"),
 }
 TYPE_LABELS = {

@@ -83,7 +83,7 @@ def _describe_totals(request: PageRequest, table: LogTable, asked: LogFilter, ro
     omissions = (
         (
             totals.waiting if totals.sums else 0,
-            gettext("Rows that wait for confirmation and are not counted: {count}."),
+            gettext("Rows that wait for review and are not counted: {count}."),
         ),
         (sum(totals.skipped.values()), gettext("Cells that hold text and are not counted: {count}.")),
     )

@@ -246,7 +246,7 @@ def get_waiting_step(request: PageRequest, key: UUID) -> StepTaken:
     if not _find_waiting_steps(request).filter(pk=key).exists():
         is_decided = step.confirmed or step.removed_at is not None
         raise Refused(
-            N_("This step no longer waits for a decision.") if is_decided else N_("Another office confirms this step."),
+            N_("This step no longer waits for a decision.") if is_decided else N_("Another office reviews this step."),
             N_("The review queue shows what is waiting for you."),
             code="registers.reviewer",
         )

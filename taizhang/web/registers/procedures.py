@@ -39,8 +39,8 @@ EFFECTS = {
     Effect.PASSED: _("Entries that are already past “{name}” and need not record it: {count}."),
     Effect.FINISHED: _("Entries that have no step left to take: {count}."),
     Effect.REOPENED: _("Finished entries that can be continued again: {count}."),
-    Effect.STILL_WAITING: _("Entries whose “{name}” still waits for the office that was asked to confirm it: {count}."),
-    Effect.UNCONFIRMED: _("Entries whose “{name}” is recorded and needs no confirmation afterwards: {count}."),
+    Effect.STILL_WAITING: _("Entries whose “{name}” still waits for the office that was asked to approve it: {count}."),
+    Effect.UNCONFIRMED: _("Entries whose “{name}” is recorded and needs no review afterwards: {count}."),
     Effect.LACKS_VALUE: _("Entries that lack “{name}”, which a step that they took now requires: {count}."),
     Effect.SHARED: _("Entries that the organisation in “{name}” can read from now on: {count}."),
 }
@@ -119,7 +119,7 @@ def name_taker(definition: RegisterDefinition, part: StepDefinition | LogDefinit
 def _describe_terms(definition: RegisterDefinition, step: StepDefinition) -> str:
     terms = [gettext("{who} takes it").format(who=name_taker(definition, step))]
     if step.review and not step.owner:
-        terms.append(gettext("{who} confirms it").format(who=name_level(step.review)))
+        terms.append(gettext("{who} reviews it").format(who=name_level(step.review)))
     if step.due:
         terms.append(gettext("by the day in “{field}”").format(field=in_words(definition.fields[step.due].label)))
     if step.within:

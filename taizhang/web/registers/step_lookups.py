@@ -26,5 +26,5 @@ def get_step_to_return(request: PageRequest, key: UUID) -> StepTaken:
     if step.confirmed:
         return step
     if not policy.may(request.account, REVIEW, step.entry.organization_id, on=request.today):
-        raise Refused(N_("Another office confirms this step."), N_("Open the entry again."), code="registers.reviewer")
+        raise Refused(N_("Another office reviews this step."), N_("Open the entry again."), code="registers.reviewer")
     return get_waiting_step(request, key)

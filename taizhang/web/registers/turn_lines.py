@@ -22,12 +22,12 @@ from taizhang.web.ui.formats import format_day, format_number
 ICON = "ledger"
 OF_LOGS = (TurnKind.ROW, TurnKind.REPORT, TurnKind.CONFIRM_ROW, TurnKind.RETURNED_ROW)
 CONFIRMATIONS = {
-    TurnKind.CONFIRM_STEP: N_("Waiting for your confirmation"),
-    TurnKind.RECEIVE: N_("Waiting for your confirmation"),
+    TurnKind.CONFIRM_STEP: N_("Waiting for your review"),
+    TurnKind.RECEIVE: N_("Waiting for your review"),
     TurnKind.CONFIRM_ROW: N_("Waiting for you as the second person"),
-    TurnKind.CONFIRM_CHANGE: N_("A correction is waiting for your confirmation"),
-    TurnKind.CONFIRM_UNDOING: N_("A revocation is waiting for your confirmation"),
-    TurnKind.CONFIRM_REMOVAL: N_("A removal is waiting for your confirmation"),
+    TurnKind.CONFIRM_CHANGE: N_("A correction is waiting for your review"),
+    TurnKind.CONFIRM_UNDOING: N_("A revocation is waiting for your review"),
+    TurnKind.CONFIRM_REMOVAL: N_("A removal is waiting for your review"),
 }
 
 

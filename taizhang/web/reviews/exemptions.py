@@ -52,8 +52,8 @@ def exemption_decision(request: PageRequest, code: str) -> HttpResponse:
         by=request.by,
     )
     undo = reverse("reviews:exemption_withdrawal", args=[code], query={"decision": str(decision.pk)})
-    confirmed = gettext("Confirmed. These members do not lower the branch's attendance.")
-    refused = gettext("Not confirmed. The branch's attendance counts these members as expected.")
+    confirmed = gettext("Approved. These members do not lower the branch's attendance.")
+    refused = gettext("Not approved. The branch's attendance counts these members as expected.")
     show_message(request, confirmed if decision.confirmed else refused, undo=undo)
     return redirect_back(request, build_kind_url("exemptions"))
 
@@ -114,7 +114,7 @@ def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Deci
     for row in rows:
         members = list(_list_members(rosters, row, today))
         remarks = {
-            gettext("Confirmed earlier: {count}.").format(count=row.accepted): row.accepted,
+            gettext("Approved earlier: {count}.").format(count=row.accepted): row.accepted,
             gettext("That number is from a submitted record. The roster now has {count}.").format(
                 count=len(members)
             ): len(members) != row.exempt,
@@ -125,7 +125,7 @@ def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Deci
             what=gettext("{count} of {members} members need not attend").format(count=row.exempt, members=row.members),
             url=f"/organizations/{row.organization.code}/",
             effect=gettext(
-                "Until you confirm, the branch's attendance counts them as expected. The members themselves lose "
+                "Until you approve, the branch's attendance counts them as expected. The members themselves lose "
                 "nothing. Do not ask for a diagnosis."
             ),
             since=row.since,

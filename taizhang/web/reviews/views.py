@@ -107,8 +107,7 @@ def reopened(request: PageRequest, key: UUID) -> HttpResponse:
     undo_approvals(submission_ids=[key], because=request.POST.get("because", ""), by=request.by)
     show_message(
         request,
-        gettext("The approval has been withdrawn. “%(title)s” is waiting for review again.")
-        % {"title": activity.title},
+        gettext("The approval has been revoked. “%(title)s” is waiting for review again.") % {"title": activity.title},
     )
     return see_other(reverse("reviews:review", args=[key]))
 
@@ -162,7 +161,7 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
         because=in_site_language(N_("Withdrawn by the reviewer immediately after approval.")),
         by=request.by,
     )
-    message = ngettext("%(n)s approval has been withdrawn.", "%(n)s approvals have been withdrawn.", result.count) % {
+    message = ngettext("%(n)s approval has been revoked.", "%(n)s approvals have been revoked.", result.count) % {
         "n": result.count
     }
     show_message(request, join_sentences(message, *(skipped.why.sentence(gettext) for skipped in result.skipped)))

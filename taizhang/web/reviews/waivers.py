@@ -36,7 +36,7 @@ def waiver_decision(request: PageRequest) -> HttpResponse:
     because = request.POST.get("because", "")
     if request.POST.get("verdict") == CONFIRM:
         count = confirm_waivers(duty_ids=keys, because=because, by=request.by)
-        message = gettext("Waivers confirmed: {count}.")
+        message = gettext("Waivers approved: {count}.")
     else:
         count = refuse_waivers(duty_ids=keys, because=because, by=request.by)
         message = gettext("Waivers refused: {count}. The duties are still to be done.")
@@ -75,7 +75,7 @@ def describe_waiting(request: PageRequest, rows: Sequence[Any]) -> Iterator[Deci
             text=own[0].because,
             author=own[0].by_name,
             effect=gettext(
-                "A confirmed waiver costs nobody any points. After a refusal, the duty is still to be done. "
+                "An approved waiver costs nobody any points. After a refusal, the duty is still to be done. "
                 "Duties that are not ticked go on waiting."
             ),
             since=row["since"],

@@ -107,7 +107,7 @@ def test_whoever_entered_a_value_does_not_confirm_it(offices):
     graded = take_step(entry=centre, step="graded", on=DAY, by=acting(offices.district_colleague))
     with pytest.raises(Refused, match="You entered Grade, Audited cost"):
         confirm_step(step=graded, by=acting(offices.district))
-    with pytest.raises(Refused, match="Another office confirms"):
+    with pytest.raises(Refused, match="Another office reviews"):
         confirm_step(step=graded, by=acting(offices.street))
     with pytest.raises(Refused, match="closed while “Graded by the district” is waiting"):
         change_entry(entry=centre, values={"payee": "别人"}, by=acting(offices.street))
@@ -139,10 +139,10 @@ def test_paid_money_leaves_the_sums_only_by_its_repayment(offices, centre):
     district = acting(offices.district)
     removal = remove_entry(entry=centre, because="重复", by=district)
     offices.pay(centre, 720_000)
-    with pytest.raises(Refused, match="has confirmed rows"):
+    with pytest.raises(Refused, match="has approved rows"):
         confirm_step(step=removal, by=acting(offices.district_colleague))
     undo_step(step=removal, because="", by=district)
-    with pytest.raises(Refused, match="has confirmed rows"):
+    with pytest.raises(Refused, match="has approved rows"):
         remove_entry(entry=centre, because="重复", by=district)
     with pytest.raises(Refused, match="paid after grading"):
         undo_step(step=standing(centre, "graded"), because="重来", by=district)

@@ -112,7 +112,7 @@ def test_a_member_moves_when_the_other_branch_receives_and_it_alone_undoes_that(
     letter = send(cast, branch=cast.second.code)
     assert home(cast) == [cast.first]
     assert Notice.objects.get(kind="to-confirm").person_id == cast.other_secretary.person_id
-    with pytest.raises(Refused, match="Another office confirms"):
+    with pytest.raises(Refused, match="Another office reviews"):
         confirm_step(step=standing(letter, "received"), by=acting(cast.recorder))
     late = date(2018, 9, 1)  # A letter is valid for three months.
     with refused("registers.late"):

@@ -261,7 +261,7 @@ def _refuse_administrators(accounts: Sequence[Account], on: date) -> None:
 def second_person_error(name: str) -> Refused:
     """Return the refusal of a code for an administrator that no second person has confirmed."""
     return Refused(
-        N_("{name} is an administrator, so a second person must confirm a new sign-in code."),
+        N_("{name} is an administrator, so a second person must approve a new sign-in code."),
         N_("Request it on the account's page."),
         code="access.second-person",
         name=name,

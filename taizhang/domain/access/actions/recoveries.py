@@ -77,7 +77,7 @@ def request_recovery(*, account: Account, loss: Loss, by: Actor) -> Recovery:
         _require_second_factor(account)
     if by.person_id is None or not list_confirmers(account, by):
         raise Refused(
-            N_("There is no other security or audit administrator who could confirm this."),
+            N_("There is no other security or audit administrator who could approve this."),
             N_("The operator can run “taizhang account recover” on the server."),
             code="access.no-confirmer",
         )
@@ -99,7 +99,7 @@ def confirm_recovery(*, recovery_id: UUID, by: Actor) -> Recovery:
     recovery = _lock_waiting(recovery_id, by)
     if by.person_id in (recovery.requested_by_id, recovery.account.person_id):
         raise Refused(
-            N_("You cannot confirm a request that you made or that is about your own account."),
+            N_("You cannot approve a request that you made or that is about your own account."),
             N_("Ask another security or audit administrator."),
             code="access.second-person",
         )
@@ -125,7 +125,7 @@ def remove_second_factor(*, account: Account, by: Actor) -> Account:
     """Remove a lost second factor without a second person: only the operator can, who controls the data anyway."""
     if by.channel not in OPERATOR_CHANNELS:
         raise Refused(
-            N_("A second person must confirm this."),
+            N_("A second person must approve this."),
             N_("Request it on the account's page."),
             code="access.second-person",
         )

@@ -300,8 +300,8 @@ def _refuse_unanswered(assessment: Assessment) -> None:
 def _refuse_proposed(assessment: Assessment) -> None:
     if Override.objects.waiting().filter(assessment=assessment).exists():
         raise Refused(
-            N_("A special decision for {period} is waiting for a second person to confirm it."),
-            N_("Confirm or reject it first."),
+            N_("A special decision for {period} is waiting for a second person to approve it."),
+            N_("Review it first."),
             code="assessments.proposed",
             period=Period.parse(assessment.period),
         )

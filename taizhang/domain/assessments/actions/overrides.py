@@ -178,8 +178,8 @@ def _refuse_second(assessment: Assessment, entry: OverrideEntry) -> None:
     existing = rows.first()
     if existing is not None:
         raise Refused(
-            N_("{name} has already proposed a decision of this type. It is waiting for a second person to confirm it."),
-            N_("Confirm or reject that decision first."),
+            N_("{name} has already proposed a decision of this type. It is waiting for a second person to approve it."),
+            N_("Review that decision first."),
             code="assessments.proposed-already",
             name=existing.proposed_by_name,
         )
@@ -199,7 +199,7 @@ def _require_second(override: Override, by: Actor) -> None:
     if by.person_id is None or by.person_id == override.proposed_by_id:
         raise Refused(
             N_("{name} proposed this, so a second person must decide."),
-            N_("Ask a colleague with permission to decide to confirm it."),
+            N_("Ask a colleague with permission to decide to approve it."),
             code="assessments.same-person",
             name=override.proposed_by_name,
         )

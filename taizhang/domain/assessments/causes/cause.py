@@ -46,7 +46,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     Outcome.WAITING: (N_("{count} not yet reviewed"), N_("records that await review")),
     Outcome.DOUBTED: (N_("{count} with a doubted record"), N_("doubted records")),
     Outcome.FALSE: (N_("{count} with a false record"), N_("records that are false")),
-    Outcome.WAIVER_PENDING: (N_("{count} with an unconfirmed waiver"), N_("unconfirmed waivers")),
+    Outcome.WAIVER_PENDING: (N_("{count} with an unapproved waiver"), N_("unapproved waivers")),
     Outcome.ENTERED_LATE: (N_("{count} entered after the deadline"), N_("entries after the deadline")),
     Outcome.MADE_UP: (N_("{count} held after the grace period"), N_("gatherings after the grace period")),
     OPEN: (N_("duties still to do"),),

@@ -98,7 +98,7 @@ def require_standing(look: SecondLook | QuarterLook) -> None:
     """Refuse a verdict that has been withdrawn."""
     if look.withdrawn_at is not None:
         raise Refused(
-            N_("This verdict has already been withdrawn."),
+            N_("This verdict has already been revoked."),
             N_("No further action is needed."),
             code="second-looks.withdrawn",
         )
@@ -134,7 +134,7 @@ def _refuse_settled(activity: Activity, seen_round: int) -> None:
     if look := activity.second_looks.standing().filter(round=seen_round).first():
         raise Refused(
             N_("{name} has already taken a second look at this approval."),
-            N_("If the verdict is wrong, withdraw it on the record's page."),
+            N_("If the verdict is wrong, revoke it on the record's page."),
             code="second-looks.judged",
             name=look.by_name,
         )

@@ -54,7 +54,7 @@ def _lock_requests(duty_ids: Collection[UUID], by: Actor) -> list[Judgement]:
     authority = Authority(by, Permission.DUTIES_WAIVE)
     if authority.held and not is_district_office(authority):
         raise Refused(
-            N_("Only the {district} office can confirm or refuse this waiver."),
+            N_("Only the {district} office can review this waiver."),
             N_("Ask that office."),
             code="duties.waiver-not-district",
             district=DistrictWord(),
@@ -63,7 +63,7 @@ def _lock_requests(duty_ids: Collection[UUID], by: Actor) -> list[Judgement]:
     requests = list(find_open_requests(by.on).filter(duty__in=duty_ids).select_related("duty"))
     if not requests:
         raise Refused(
-            N_("No waiver that awaits confirmation is selected."),
+            N_("No waiver that awaits review is selected."),
             N_("Open the page again. It may be out of date."),
             code="duties.waiver-decided",
         )

@@ -199,7 +199,7 @@ def _find_requested(duties: Sequence[Duty], by: Actor) -> dict[UUID, Refused]:
     if not keys or is_district_office(Authority(by, Permission.DUTIES_WAIVE)):
         return {}
     refusal = Refused(
-        N_("The waiver of this duty already awaits confirmation."),
+        N_("The waiver of this duty already awaits review."),
         N_("To change the reason, revoke the waiver first."),
         code="duties.waiver-pending",
     )

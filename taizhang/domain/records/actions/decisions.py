@@ -54,7 +54,7 @@ def reopen_decision(*, duty: Duty, by: Actor) -> Duty:
     fulfilment = Fulfilment.objects.filter(duty=duty, source_kind=CLOSING_SOURCE).first()
     if fulfilment is None:
         raise Refused(
-            N_("This decision is not closed."),
+            N_("This decision is not marked as done."),
             N_("Open the list again. It may be out of date."),
             code="duties.not-closed",
         )
@@ -68,7 +68,9 @@ def _check_closing(duty: Duty, done_on: date, words: str, needs_words: bool, by:
     """Return the sentence; refuse a missing or long one, an invalid day, or a duty that needs a gathering."""
     if duty.source_id is None:
         raise Refused(
-            N_("Only decisions can be closed directly."), N_("Record the gathering instead."), code="duties.no-decision"
+            N_("Only decisions can be marked as done directly."),
+            N_("Record the gathering instead."),
+            code="duties.no-decision",
         )
     if duty.is_reminder:
         raise Refused(
@@ -97,7 +99,7 @@ def _check_closing(duty: Duty, done_on: date, words: str, needs_words: bool, by:
 
 def _already_closed_error(fulfilment: Fulfilment) -> Refused:
     return Refused(
-        N_("{name} has already closed this."),
+        N_("{name} has already marked this as done."),
         N_("To change it, withdraw it first."),
         code="duties.closed-already",
         name=fulfilment.by_name,

@@ -178,8 +178,8 @@ def require_unpaid(entries: Sequence[Entry], by: Actor) -> None:
     reviewed = [entry for entry in entries if any(log.review for log in entry.register.definition.logs.values())]
     faults = {
         state.entry.pk: Refused(
-            N_("“{name}” cannot be removed, because it has confirmed rows in “{log}”."),
-            N_("First record the repayment, or remove these rows; a second person confirms that."),
+            N_("“{name}” cannot be removed, because it has approved rows in “{log}”."),
+            N_("First record the repayment, or remove these rows; a second person approves that."),
             code="registers.paid",
             name=state.entry.name,
             log=log.label,

@@ -57,7 +57,7 @@ def withdraw_log_row(*, row: LogRow, because: str, by: Actor) -> None:
     waiting = lock_row(row, LogRow.objects.waiting())
     if waiting.by_person_id != by.person_id and not Rights.of(by, ()).operator:
         rule = N_("Only {name}, who entered this, can withdraw it.")
-        remedy = N_("Return it instead.")
+        remedy = N_("Send it back instead.")
         raise Refused(rule, remedy, code="registers.row.author", name=waiting.by_name)
     _end_waiting(waiting, "registers.log-withdraw", because, by)
 
@@ -68,10 +68,10 @@ def _lock_for_second_person(row: LogRow, by: Actor) -> LogRow:
     require_filler(waiting, rights)
     if waiting.reviewer_id and not rights.acts_for(waiting.reviewer_id):
         remedy = N_("The review queue shows what is waiting for you.")
-        raise Refused(N_("Another office confirms this step."), remedy, code="registers.reviewer")
+        raise Refused(N_("Another office reviews this step."), remedy, code="registers.reviewer")
     if not may_confirm(waiting, rights, by.person_id):
         rule = N_("You entered this yourself.")
-        remedy = N_("Another person who maintains this log confirms or returns it.")
+        remedy = N_("Another person who maintains this log reviews it.")
         raise Refused(rule, remedy, code="registers.row.own")
     return waiting
 

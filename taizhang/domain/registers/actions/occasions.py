@@ -27,7 +27,7 @@ def store_occasion(state: EntryState, step: StepDefinition, when: date | Occasio
 def find_meeting_doubts(state: EntryState, *steps: StepTaken) -> Iterator[Doubt]:
     """Doubt the confirmation of steps whose records no longer say the same."""
     meetings = load_meetings([state], state.on)
-    remedy = N_("Compare the step with the record before you confirm it.")
+    remedy = N_("Compare the step with the record before you approve it.")
     for taken in steps:
         if (meeting := meetings.get(taken.pk)) and meeting.change:
             differences = str(meeting.differences)

@@ -88,7 +88,7 @@ def withdraw_proposal(proposal: StepTaken, because: str, by: Actor) -> None:
     """Take back one's own proposal."""
     if proposal.by_person_id != by.person_id and not Rights.of(by, ()).operator:
         rule = N_("Only {name}, who entered this, can withdraw it.")
-        raise Refused(rule, N_("Return it instead."), code="registers.row.author", name=proposal.by_name)
+        raise Refused(rule, N_("Send it back instead."), code="registers.row.author", name=proposal.by_name)
     _require_reversible(proposal)
     withdraw_step(proposal, REGISTER_REASON.clean(because), by)
     note_proposal("registers.withdraw-proposal", proposal, proposal.removed_because, by)
@@ -99,6 +99,6 @@ def _require_reversible(proposal: StepTaken) -> None:
     if proposal.proposes == Proposal.CORRECTION and not (proposal.proposed_fields or read_columns(proposal)):
         raise Refused(
             N_("Rows were changed too, and these cannot be returned."),
-            N_("Correct the rows, then confirm the step."),
+            N_("Correct the rows, then approve the step."),
             code="registers.rows-changed",
         )

@@ -63,7 +63,7 @@ def find_day_lock(state: EntryState, taken: StepTaken, closures: Sequence[Closur
         return not_yours(step.label, step.filled_by)
     if not taken.day_unknown and _is_day_settled(state, taken):
         return Refused(
-            N_("The day of “{step}” belongs to a confirmation, a meeting or the roster."),
+            N_("The day of “{step}” belongs to an approval, a meeting or the roster."),
             N_("Undo that step first, and take it again afterwards."),
             code="registers.closed",
             step=step.label,

@@ -162,8 +162,8 @@ def _refuse_overtaking(steps: Sequence[StepTaken]) -> None:
         definition = step.entry.register.definition
         if not definition.any_order and step.place > waiting[step.entry_id].place:
             faults[step.entry_id] = Refused(
-                N_("“{step}” is waiting for confirmation by the office above."),
-                N_("Continue when it has been confirmed."),
+                N_("“{step}” is waiting for review by the office above."),
+                N_("Continue when it has been approved."),
                 code="registers.waiting",
                 step=definition.steps[waiting[step.entry_id].step].label,
             )
@@ -240,7 +240,7 @@ def _find_vouched_steps(entries: Collection[Entry]) -> dict[UUID, list[str]]:
 
 def _not_passable(step: StepDefinition) -> Refused:
     return Refused(
-        N_("“{step}” comes first, and another office confirms it."),
+        N_("“{step}” comes first, and another office reviews it."),
         N_("Enter only the steps before it, or ask that office to enter the matter."),
         code="registers.not-imported",
         step=step.label,

@@ -143,7 +143,7 @@ def _follow_roster(plan: EntryPlan, changes: Mapping[UUID, EntryChange], by: Act
 
 def _note_proposals(plan: EntryPlan, count: int) -> None:
     if count:
-        text = gettext("Entries whose change takes effect only when a second person has confirmed it: %(count)s.")
+        text = gettext("Entries whose change takes effect only when a second person has approved it: %(count)s.")
         plan.reading.notes.append(text % {"count": count})
 
 

@@ -269,7 +269,7 @@ def _require_confirmable(proceedings: Proceedings, seen: str, by: Actor) -> None
     submitter = _get_record(proceedings).submission.submitted_by_id
     if by.person_id is not None and by.person_id in {submitter, *proceedings.posts}:
         raise Refused(
-            N_("You cannot confirm an election that you submitted, or in which you were elected."),
+            N_("You cannot approve an election that you submitted, or in which you were elected."),
             N_("Another reviewer in the office must do this."),
             code="elections.own",
         )
@@ -277,7 +277,7 @@ def _require_confirmable(proceedings: Proceedings, seen: str, by: Actor) -> None
     if seen and seen != proceedings.digest:
         raise Refused(
             N_("The result was changed after you opened this page."),
-            N_("Read it again before you confirm."),
+            N_("Read it again before you approve."),
             code="elections.changed",
         )
 
@@ -289,7 +289,7 @@ def _require_unchanged(proceedings: Proceedings, organization: Organization, con
     is_last = organization.elected_on == proceedings.election.held_on and not is_followed
     if not is_last or len(holders) < len(posts) or holders != set(_find_holders(proceedings, confirmed_on).items()):
         raise Refused(
-            N_("Since the confirmation, posts have changed or another election has been opened."),
+            N_("Since the approval, posts have changed or another election has been opened."),
             N_("Change the posts and the day of the last election on the organisation's page."),
             code="elections.changed-since",
         )

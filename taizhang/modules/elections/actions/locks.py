@@ -16,8 +16,8 @@ OPEN_AGAIN = N_("Open the page again to see where it stands.")
 STAGE_REFUSALS = {
     ElectionStage.SUBMITTED: (N_("The result has been submitted."), N_("Withdraw it first if it must be changed.")),
     ElectionStage.CONFIRMED: (
-        N_("The election has been confirmed."),
-        N_("If it is wrong, ask the office above to revoke the confirmation."),
+        N_("The election has been approved."),
+        N_("If it is wrong, ask the office above to revoke the approval."),
     ),
     ElectionStage.CANCELLED: (N_("The election has been cancelled."), N_("Restore it, or open a new one.")),
 }

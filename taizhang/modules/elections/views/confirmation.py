@@ -40,7 +40,7 @@ def result_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     confirmation.confirm_election(
         election=find_election(request, key), seen=request.POST.get("seen", ""), by=request.by
     )
-    return return_to_election(request, key, gettext("Confirmed. The elected members now hold the posts."))
+    return return_to_election(request, key, gettext("Approved. The elected members now hold the posts."))
 
 
 @page(REVIEW, methods=("POST",))

@@ -68,7 +68,7 @@ class SeatsForm(forms.Form):
             text = gettext("Already on the committee: %(names)s.")
             sentences.append(text % {"names": gettext(", ").join(names)})
         if self.proposal:
-            text = gettext("The proposal of %(name)s is filled in, and awaits confirmation.")
+            text = gettext("The proposal of %(name)s is filled in, and awaits review.")
             sentences.append(text % {"name": self.proposal.actor_name})
         return sentences
 
@@ -119,10 +119,10 @@ def proposal(request: PageRequest, code: str) -> HttpResponse:
 
     def act(_data: dict[str, Any]) -> str:
         propose_committee(organization=place.organization, seats=form.list_seats(), by=request.by)
-        return gettext("The names have been sent. They count once the office above confirms them.")
+        return gettext("The names have been sent. They count once the office above approves them.")
 
     title = gettext("Propose the committee")
-    rule = gettext("Choose the members who were elected. The office above confirms them.")
+    rule = gettext("Choose the members who were elected. The office above approves them.")
     lead = join_sentences(rule, *form.describe_state())
     back = organization_url(code, "profile/")
     return handle_form(request, form, FormPage(title, lead, title, back, act, trail=build_breadcrumbs(place, title)))

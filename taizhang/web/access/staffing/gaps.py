@@ -83,7 +83,7 @@ def _list_roll_gaps() -> dict[str, Gap]:
     return {
         "proposals": Gap(
             find_branches_with_proposal,
-            _("Proposed committees to confirm"),
+            _("Proposed committees to review"),
             _("The secretaries have sent the names. You can change them before you save."),
             _("Check the proposed names"),
             "organization_committee",

@@ -124,7 +124,7 @@ def _find(key: UUID) -> Account:
 
 def _ask_second_person(request: PageRequest, user_account: Account, loss: Loss) -> HttpResponse:
     ask_second_person(account=user_account, loss=loss, by=request.by)
-    show_message(request, gettext("The security or audit administrator has been asked to confirm this."))
+    show_message(request, gettext("The security or audit administrator has been asked to approve this."))
     return HttpResponseRedirect(reverse("access_account", args=[user_account.pk]))
 
 

@@ -33,7 +33,7 @@ def answer(request: PageRequest, key: UUID) -> HttpResponse:
     confirm = "confirm" in request.POST
     recovery = answer_recovery(recovery_id=key, confirm=confirm, by=request.by)
     if confirm:
-        sentence = gettext("Confirmed. %(name)s has been notified.")
+        sentence = gettext("Approved. %(name)s has been notified.")
     else:
         sentence = gettext("Rejected. %(name)s has been notified.")
     show_message(request, sentence % {"name": recovery.requested_by_name})

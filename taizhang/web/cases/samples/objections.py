@@ -79,7 +79,7 @@ def objection_answer(request: PageRequest, key: UUID) -> HttpResponse:
 def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) -> Iterator[Decision]:
     """Describe each objection with the verdict that it disputes."""
     names = find_full_names(key for row in rows for key in (row.organization_id, row.look.organization_id))
-    restores = gettext("The verdict was withdrawn. If the objection is upheld, it applies again.")
+    restores = gettext("The verdict was revoked. If the objection is upheld, it applies again.")
     for objection in rows:
         look = objection.look
         facts = [(gettext("Second look"), f"{_describe_verdict(look)} · {look.by_name}")]
@@ -89,7 +89,7 @@ def describe_objections(request: PageRequest, rows: Sequence[VerdictObjection]) 
             objection,
             who=names[objection.organization_id],
             what=gettext("Objection to the second look at “{title}”").format(title=look.title),
-            effect=restores if look.withdrawn_at else gettext("If the objection is upheld, the verdict is withdrawn."),
+            effect=restores if look.withdrawn_at else gettext("If the objection is upheld, the verdict is revoked."),
             form=build_answer_form(
                 reverse("verdict_objection_answer", args=[objection.pk]), upheld="upheld", dismissed="dismissed"
             ),
@@ -104,4 +104,4 @@ def _name_subject(look: objections.Look) -> Act:
 
 def _describe_verdict(look: objections.Look) -> str:
     verdict = gettext(look.label)
-    return f"{verdict} · {gettext('Verdict withdrawn')}" if look.withdrawn_at else verdict
+    return f"{verdict} · {gettext('Verdict revoked')}" if look.withdrawn_at else verdict

@@ -84,9 +84,9 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw a verdict, and show what it was about."""
     look = objections.withdraw_look(find_look(request, key), request.by)
     if Activity.objects.waiting().filter(second_looks=look.pk).exists():
-        message = gettext("The verdict has been withdrawn. The record must be approved again; you can do so now.")
+        message = gettext("The verdict has been revoked. The record must be approved again; you can do so now.")
     else:
-        message = gettext("The verdict has been withdrawn.")
+        message = gettext("The verdict has been revoked.")
     show_message(request, message)
     return see_other(look.get_absolute_url())
 

@@ -62,7 +62,7 @@ def assigned_reopening(request: PageRequest, key: UUID) -> HttpResponse:
     duty = _find_assigned(request, key)
     if hasattr(duty, "fulfilment") and not _has_closed(request, duty):
         raise Refused(
-            N_("{name} has already closed this."),
+            N_("{name} has already marked this as done."),
             N_("Ask your branch to reopen it."),
             code="duties.closed-already",
             name=duty.fulfilment.by_name,
@@ -99,7 +99,7 @@ def close_duty(request: PageRequest, duty: Duty, *, undo: str) -> None:
         answer_assignment(duty=duty, **form.cleaned_data, by=request.by)
     else:
         close_decision(duty=duty, **form.cleaned_data, by=request.by)
-    show_message(request, gettext("It has been closed."), undo=undo)
+    show_message(request, gettext("It is marked as done."), undo=undo)
 
 
 def reopen_duty(request: PageRequest, duty: Duty) -> None:

@@ -56,7 +56,7 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     others = _list_requested_with(request, duty) if request.POST.get("whole") else []
     if not (others and withdraw_requests(duty_ids=others, because=because, by=request.by)):
         withdraw_waiver(duty=duty, because=because, by=request.by)
-    show_message(request, gettext("The waiver has been withdrawn. The duty is required again."))
+    show_message(request, gettext("The waiver has been revoked. The duty is required again."))
     return _back_to(duty.pk)
 
 
@@ -85,14 +85,14 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
     keys = list(within(request, waived_duties).values_list("pk", flat=True))
     if not keys:
         raise Refused(
-            N_("You have given no such waiver. It may already have been withdrawn."),
+            N_("You have given no such waiver. It may already have been revoked."),
             N_("Open the duty to see its current status."),
             code="duties.unknown",
         )
     because = in_site_language(N_("Withdrawn immediately by the person who gave the waiver."))
     result = withdraw_waivers(at=at, duty_ids=keys, because=because, by=request.by)
     n = len(result.possible)
-    words_ = ngettext("%(n)s waiver has been withdrawn.", "%(n)s waivers have been withdrawn.", n) % {"n": n}
+    words_ = ngettext("%(n)s waiver has been revoked.", "%(n)s waivers have been revoked.", n) % {"n": n}
     show_message(request, join_sentences(words_, *(why.sentence(gettext) for _duty, why in result.refused)))
     return _to_list(request)
 

@@ -146,7 +146,7 @@
     en: Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Doubted duties count in a score once the approval is upheld. An overturned record goes back to its branch and counts against the office that approved it. Nobody judges a record that they had a part in. An approval on which locked results rest can be overturned only after unlocking.
   steps:
     - {zh: "在[/inbox/]打开该记录，点击“{decision|Approve}”或“{Send back}”。", en: "Open the record in [/inbox/], and press “{decision|Approve}” or “{Send back}”."}
-    - {zh: "结论有误的，在记录页面点击“{Withdraw the verdict}”。", en: "If the verdict was wrong, press “{Withdraw the verdict}” on the record's page."}
+    - {zh: "结论有误的，在记录页面点击“{Revoke the verdict}”。", en: "If the verdict was wrong, press “{Revoke the verdict}” on the record's page."}
 
 - code: feeds
   pages: [/me/feeds/]

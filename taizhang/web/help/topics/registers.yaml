@@ -21,7 +21,7 @@
     en: You set steps, takers and deadlines in a register's settings. You see first what happens to its entries, and you can undo the change.
   steps:
     - {zh: "在[/registers/]打开台账，从“{More}”进入“{Register settings}”，展开一个环节或点击“{Add a step}”。", en: "Open a register in [/registers/], then “{Register settings}” under “{More}”. Open a step, or press “{Add a step}”."}
-    - {zh: "选择“{Who takes it}”和“{Who confirms it}”，填写期限，勾选或新增本环节的栏目。", en: "Choose “{Who takes it}” and “{Who confirms it}”. Enter a deadline, and tick or add the step's columns."}
+    - {zh: "选择“{Who takes it}”和“{Who reviews it}”，填写期限，勾选或新增本环节的栏目。", en: "Choose “{Who takes it}” and “{Who reviews it}”. Enter a deadline, and tick or add the step's columns."}
     - {zh: "牵头单位等需要查看或填报的，在“{Other organisations that take part}”中勾选。", en: "Under “{Other organisations that take part}”, let a lead unit read or report."}
     - {zh: "自带台账有新版时，点击“{Adopt the newer edition}”，核对现有事项和本地设置的处理方式后采用。", en: "When a supplied register has a new version, press “{Adopt the newer edition}”, and check what becomes of your entries and settings."}
 

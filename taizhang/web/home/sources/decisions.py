@@ -61,7 +61,7 @@ def _select_assigned(person_id: UUID, branch_id: UUID | None, today: date) -> Qu
 def _describe(may_close: bool, duties: list[OpenDecision]) -> Iterator[ToDo]:
     for duty in duties:
         url = f"/duties/{duty.pk}/"
-        action = gettext("Close it") if may_close else ""
+        action = gettext("Mark as done") if may_close else ""
         yield ToDo(
             duty.title, _write_note(duty), url, "calendar", action, f"{url}#close", due_on=duty.due_on, about=duty.pk
         )
@@ -71,7 +71,7 @@ def _describe_assigned(duties: list[OpenDecision]) -> Iterator[ToDo]:
     for duty in duties:
         url = reverse("duties:assigned", args=[duty.pk])
         yield ToDo(
-            duty.title, _write_note(duty), url, "calendar", gettext("Close it"), due_on=duty.due_on, about=duty.pk
+            duty.title, _write_note(duty), url, "calendar", gettext("Mark as done"), due_on=duty.due_on, about=duty.pk
         )
 
 

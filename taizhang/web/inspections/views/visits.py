@@ -194,7 +194,7 @@ def conclusion_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     existing = Conclusion.objects.filter(visit=visit).first()
     if existing is not None:
         reopen_visit(conclusion=existing, by=request.by)
-    show_message(request, gettext("The conclusion has been withdrawn. The inspection record has been kept."))
+    show_message(request, gettext("The conclusion has been revoked. The inspection record has been kept."))
     return see_other(reverse("inspections:visit", args=[visit.pk]))
 
 

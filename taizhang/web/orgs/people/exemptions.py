@@ -9,9 +9,9 @@ from taizhang.core.language import join_sentences
 from taizhang.domain.records.exemptions import find_unconfirmed_roster
 from taizhang.kernel.errors import N_
 
-EFFECT = N_("The branch's attendance counts unconfirmed members as expected. They lose nothing themselves.")
-WAITING = N_("The branch's {exempt} exempt members need the confirmation of the office above.")
-REFUSED = N_("The office above refused to confirm the branch's {exempt} exempt members ({because}).")
+EFFECT = N_("The branch's attendance counts unapproved members as expected. They lose nothing themselves.")
+WAITING = N_("The branch's {exempt} exempt members need the approval of the office above.")
+REFUSED = N_("The office above refused to approve the branch's {exempt} exempt members ({because}).")
 
 
 def describe_unconfirmed(person_id: UUID, on: date) -> str:

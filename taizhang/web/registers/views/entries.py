@@ -187,7 +187,7 @@ def _is_proposed(entry: Entry, changes: Mapping[str, Any]) -> bool:
 
 def describe_proposal() -> str:
     """Say that a change of something confirmed does not count yet."""
-    return gettext("Submitted. It takes effect when a second person has confirmed it.")
+    return gettext("Submitted. It takes effect when a second person has approved it.")
 
 
 @page(WRITE, methods=("POST",))

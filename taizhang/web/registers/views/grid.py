@@ -93,7 +93,7 @@ def _describe_saved(rows: Sequence[Row], count: int) -> str:
     entries = [row.entry for row in rows if row.entry and row.form.has_changed()]
     waiting = StepTaken.objects.proposals().filter(entry__in=entries).count()
     saved = gettext("%(count)s rows have been saved.") % {"count": count}
-    remark = gettext("Entries whose change takes effect only when a second person has confirmed it: %(count)s.")
+    remark = gettext("Entries whose change takes effect only when a second person has approved it: %(count)s.")
     return join_sentences(saved, remark % {"count": waiting} if waiting else "")
 
 

@@ -38,7 +38,7 @@ from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
-WAITS = N_("The change counts once a second person confirms it.")
+WAITS = N_("The change counts once a second person approves it.")
 
 
 @page(WRITE, methods=("POST",))
@@ -95,7 +95,7 @@ def describe_saved(rows: Sequence[LogRow]) -> str:
         return gettext("Nothing was changed.")
     if all(row.confirmed for row in rows):
         return gettext("%(count)s rows have been saved.") % {"count": len(rows)}
-    return gettext("%(count)s rows have been saved. They count once a second person confirms them.") % {
+    return gettext("%(count)s rows have been saved. They count once a second person approves them.") % {
         "count": len(rows)
     }
 
@@ -161,7 +161,7 @@ def log_row_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a change as the second person."""
     row = get_log_row(request, key)
     taken = confirm_row_with_steps(row=row, steps=read_ticked_steps(request), by=request.by)
-    message = join_sentences(gettext("The change has been confirmed."), *map(describe_outcome, taken))
+    message = join_sentences(gettext("The change has been approved."), *map(describe_outcome, taken))
     return _return_to_entry(request, row, message)
 
 
@@ -170,7 +170,7 @@ def log_row_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send a change back as the second person."""
     row = get_log_row(request, key)
     return_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
-    return _return_to_entry(request, row, gettext("The change has been returned."))
+    return _return_to_entry(request, row, gettext("The change has been sent back."))
 
 
 @page(WRITE, methods=("POST",))

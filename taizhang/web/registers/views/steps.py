@@ -126,7 +126,7 @@ def step_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a step as the office above."""
     step = get_waiting_step(request, key)
     confirm_step(step=step, by=request.by)
-    show_message(request, gettext("The step has been confirmed."))
+    show_message(request, gettext("The step has been approved."))
     return see_other(reverse("registers:entry", args=[step.entry_id]))
 
 
@@ -135,11 +135,11 @@ def step_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send a step back."""
     step = get_step_to_return(request, key)
     return_step(step=step, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("The step has been returned."))
+    show_message(request, gettext("The step has been sent back."))
     return see_other(reverse("registers:entry", args=[step.entry_id]))
 
 
 def describe_outcome(taken: StepTaken) -> str:
     """Say whether a step that was just recorded counts or waits."""
-    text = gettext("“%(step)s” is done.") if taken.confirmed else gettext("“%(step)s” is waiting for confirmation.")
+    text = gettext("“%(step)s” is done.") if taken.confirmed else gettext("“%(step)s” is waiting for review.")
     return text % {"step": in_words(taken.entry.register.definition.steps[taken.step].label)}

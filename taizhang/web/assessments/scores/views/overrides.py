@@ -38,7 +38,7 @@ def override_create(request: PageRequest, key: UUID) -> HttpResponse:
         "because": data.get("because", ""),
     }
     form_actions.propose(assessment, proposal, request.by)
-    show_message(request, gettext("Proposed. Another person with the same permission must confirm or reject it."))
+    show_message(request, gettext("Proposed. Another person with the same permission must approve or reject it."))
     return _to_assessment(assessment)
 
 
