@@ -64,7 +64,8 @@ def _ask_in_turn(sites: list[Site], verb: str, username: str, rounds: int) -> li
 def _measure_queue() -> Figure:
     username = page_timer.find_username(Role.OFFICE.value)
     grant = Grant.objects.on(settings.TODAY).get(person__account__username=username, role=Role.OFFICE)
-    entries = list(islice(_plan_records(Placement.objects.on(settings.TODAY).get(organization=grant.organization_id)), WAITING))
+    office = Placement.objects.on(settings.TODAY).get(organization=grant.organization_id)
+    entries = list(islice(_plan_records(office), WAITING))
     submit_records(entries=entries, by=entries[-1][1])
     analyze()
     page_timer.user_cost(username, "/inbox/")  # This loads the code, and fails unless the page opens.

@@ -136,7 +136,7 @@ def find_full_names(organization_ids: Iterable[UUID]) -> dict[UUID, str]:
 
 
 def _describe_day(decision: Decision, on: date) -> str:
-    """Name a deadline that is still ahead, or else the wait. The list has its own words for a deadline that has come."""
+    """Name a deadline that is still ahead, or else the wait. The list has its own words for any other deadline."""
     if decision.due_on:
         return gettext("by {day}").format(day=format_day(decision.due_on, "short")) if decision.due_on > on else ""
     return describe_wait(decision.since, on) if decision.since else ""

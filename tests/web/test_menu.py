@@ -36,7 +36,7 @@ POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happen
     "street_officer": (OFFICE, "首页 待办 台账 报告 我"),
     "district_officer": (OFFICE, "首页 待办 台账 报告 我"),
     "leader": ("总览 待办 台账 党组织 督查考核 报告", "总览 待办 台账 督查考核 报告"),
-    "audit_admin": ("首页 审计日志", "首页 审计日志 我"),
+    "audit_admin": ("首页 待办 审计日志", "首页 待办 审计日志 我"),
     "member": ("我的组织生活 我的积分 我",) * 2,
 }
 

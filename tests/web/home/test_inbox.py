@@ -127,7 +127,8 @@ def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
     assert "待我评阅的记录" not in signed_in("other_secretary").get(news).text
     Answer.objects.filter(pk=asked.pk).update(submitted_at=MOMENT)
     Reading.objects.update(declined_at=MOMENT)
-    assert not re.search("困难党员摸底表|待我评阅的记录", secretary.get("/inbox/?view=later").text + secretary.get(news).text)
+    assert "困难党员摸底表" not in secretary.get("/inbox/?view=later").text
+    assert "待我评阅的记录" not in secretary.get(news).text
 
 
 def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(

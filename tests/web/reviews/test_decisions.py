@@ -25,7 +25,7 @@ WORDS = "道路中断，<b>未能</b>集中"
 
 def read_rows(browser, query=""):
     """Open each row of the to-do page that is a decision."""
-    links = html.fromstring(browser.get(f"/inbox/{query}").text).xpath("//li//a[starts-with(@href, '/inbox/?')][@class]/@href")
+    links = html.fromstring(browser.get(f"/inbox/{query}").text).xpath("//li//a[starts-with(@href, '/inbox/?')]/@href")
     pages = (html.fromstring(browser.get(link).text) for link in links if "todo=" in link)
     return [page.find_class("tz-decision")[0] for page in pages if page.find_class("tz-decision-form")]
 
@@ -34,7 +34,8 @@ def press(browser, row, label):
     """Answer, and return the page that follows."""
     form = row.find("form")
     [button] = form.xpath(f".//button[normalize-space()='{label}']")
-    values = {**dict(form.form_values()), form.find(".//textarea").name: "已核实", button.get("name"): button.get("value")}
+    values = dict(form.form_values()) | {form.find(".//textarea").name: "已核实"}
+    values[button.get("name")] = button.get("value")
     response = browser.post(button.get("formaction") or form.action, values, follow=True)
     assert response.redirect_chain[-1][0].startswith("/inbox/")
     return html.fromstring(response.text)
