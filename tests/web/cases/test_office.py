@@ -24,9 +24,15 @@ def now(case: Case) -> Case:
     return Case.objects.standing().get(pk=case.pk)
 
 
+def find_main_links(browser) -> list[str]:
+    return html.fromstring(browser.get("/cases/").text).xpath("//main//a[contains(@class, 'tz-button-primary')]/@href")
+
+
 def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, filed):
     office = signed_in("street_officer")
     assert "2018-0001" in office.get("/cases/").content.decode()
+    assert find_main_links(office) == [f"/cases/{filed.pk}/"]
+    assert find_main_links(signed_in("district_officer")) == []  # It is the street's to answer.
     assert cases.WORDS in office.get(f"/cases/{filed.pk}/").content.decode()
     for part in ("secretary", "leader", "system_admin"):
         assert signed_in(part).post(f"/cases/{filed.pk}/answer/", {"words": "好"}).status_code == 403, part
@@ -37,6 +43,7 @@ def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, file
     assert answered.status_code == 303
     assert f"/cases/{filed.pk}/taking-back/" in office.get(answered.url).content.decode()
     assert now(filed).state is CaseState.ANSWERED
+    assert find_main_links(office) == []
     office.post(f"/cases/{filed.pk}/taking-back/")
     assert now(filed).state is CaseState.OPEN
 

@@ -95,7 +95,9 @@ def render_cases(request: PageRequest, context: Mapping[str, Any]) -> HttpRespon
     keys = count_key_numbers(request, find_visible_cases(request), selections)
     table = narrow_table(request, _build_case_table(request.today), ("number", "subject", "due_on", "state"))
     listing = Listing(_("Cases"), table, "cases/list.html", urgent=(IS_OPEN,))
-    context = {**context, "keys": keys, "names": find_distinct_names(request)}
+    own = find_visible_cases(request).unanswered().filter(office__in=reach.values("organization")[:1])
+    first_due = own.order_by("due_on", "id").values_list("pk", flat=True).first() if keys["open"].rows.number else None
+    context = {**context, "keys": keys, "names": find_distinct_names(request), "first_due": first_due}
     return render_list(request, listing, filters, rows, options=options, context=context)
 
 
