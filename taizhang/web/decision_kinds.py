@@ -63,6 +63,12 @@ class DecisionKind:
     export_route: str = ""
     needs_office: bool = False  # it concerns organisations below, which a post for only its own does not reach
     describe_open: Callable[[PageRequest, Any], Decision] | None = None  # if the open row needs queries of its own
+    find_barred: Callable[[Decider], list[UUID]] | None = None  # the selected rows that a rule beyond SQL excludes
+
+    def find_rows(self, decider: Decider) -> QuerySet[Any, Any]:
+        """Find the rows that a user can decide, the oldest first."""
+        rows = self.select(decider).order_by("since")
+        return rows.exclude(pk__in=self.find_barred(decider)) if self.find_barred else rows
 
     def is_for(self, desk: Desk) -> bool:
         """Check whether such decisions are taken at a desk."""
@@ -153,6 +159,8 @@ def _count_waiting(kind: DecisionKind, request: PageRequest, desk: Desk) -> Iter
 
 
 def _describe_count(kind: DecisionKind, decider: Decider, rows: list[WaitingDecision]) -> Iterator[ToDo]:
+    if rows and kind.find_barred:
+        rows = [WaitingDecision(since) for since in kind.find_rows(decider).values_list("since", flat=True)]
     if rows:
         subject = gettext("{matters} ({count})").format(matters=kind.label, count=format_number(len(rows)))
         yield ToDo(
@@ -171,4 +179,4 @@ def _describe_count(kind: DecisionKind, decider: Decider, rows: list[WaitingDeci
 
 def _split(code: str, decider: Decider, request: PageRequest, part: slice) -> list[ToDo]:
     kind = KINDS[code]
-    return kind.list_lines(request, list(kind.select(decider).order_by("since")[part]))
+    return kind.list_lines(request, list(kind.find_rows(decider)[part]))

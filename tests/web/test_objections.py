@@ -101,6 +101,7 @@ def test_users_are_not_asked_to_answer_what_they_raised_marked_or_named(signed_i
     officer = actor(cast.district_officer)
     assessments.objection(preview, cast.first, by_id=officer.person_id)
     assessments.objection(preview, cast.first, node="")
+    assessments.mark(cast.first, period="2017-Q4", by_id=officer.person_id)
     assert count_waiting(district, "objections") == 1
     assessments.mark(cast.first, period=preview.period, by_id=officer.person_id)
     assert count_waiting(district, "objections") == 0

@@ -4,6 +4,8 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
+from django.db.models import Exists, OuterRef, Q
+
 from taizhang.core.actor import Actor
 from taizhang.domain.access.authority import Authority, own_matter_error
 from taizhang.domain.access.roles import Permission
@@ -256,6 +258,15 @@ def find_scorers(objection: Objection, result: Result) -> set[UUID]:
     found = {key for key, period in marks if key and whole_period.contains(Period.parse(period))}
     found |= _visitors(result.organization_id, whole_period) if VISIT_MARK in reads else set()
     return found | _deciders(result) if objection.node in ("", tree.code) else found
+
+
+def has_scored(person_id: UUID) -> Q:
+    """Build the condition without which `find_scorers` cannot name a person: they have judged a row's organisation."""
+    same = Q(organization=OuterRef("organization"))
+    marks = Mark.objects.standing().filter(same, by_id=person_id)
+    visits = Visit.objects.filter(same, Q(conclusion__concluded_by_id=person_id) | Q(assignments__person=person_id))
+    overrides = Override.objects.filter(same, Q(proposed_by_id=person_id) | Q(confirmed_by_id=person_id))
+    return Q(Exists(marks)) | Q(Exists(visits)) | Q(Exists(overrides))
 
 
 def _visitors(organization_id: UUID, period: Period) -> set[UUID]:

@@ -80,6 +80,7 @@ OTHER_KINDS = (
         score_objections.describe_briefly,
         action=_("Answer"),
         describe_open=score_objections.describe_in_full,
+        find_barred=objections.find_own_scores,
     ),
     DecisionKind(
         "overrides",

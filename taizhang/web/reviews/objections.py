@@ -1,13 +1,16 @@
 """Select the objections of each kind that a user can answer."""
 
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assessments.models import Mark, Objection
+from taizhang.domain.assessments.models import Objection
+from taizhang.domain.assessments.rules import find_scorers, has_scored
+from taizhang.domain.assessments.scores import find_result_of_revision
 from taizhang.domain.assessments.waiting import is_outsider
 from taizhang.domain.cases.models import VerdictObjection
 from taizhang.domain.inspections.models import FindingObjection
@@ -18,20 +21,21 @@ from taizhang.web.decision_kinds import Decider
 
 
 def select_to_scores(decider: Decider) -> QuerySet[Any, Any]:
-    """Select the objections to the scores of an office's assessments.
-
-    One to a whole score is left to colleagues if the user gave a mark for it. Which marks a part of a score reads is
-    known only to its scheme, so that is checked when the objection is opened.
-    """
+    """Select the objections to the scores of an office's assessments, including those of `find_own_scores`."""
     offices = Placement.objects.on(decider.on).under(decider.path).values("organization")
-    marks = Mark.objects.standing().filter(
-        by_id=decider.person_id,
-        organization=OuterRef("organization"),
-        period__startswith=OuterRef("assessment__period"),
-    )
     objections = Objection.objects.waiting().filter(is_outsider(decider.person_id, decider.on))
-    objections = objections.filter(~Q(node="") | ~Exists(marks), assessment__organization__in=offices)
+    objections = objections.filter(assessment__organization__in=offices)
     return _keep_others(objections, decider).select_related("assessment__scheme", "organization")
+
+
+def find_own_scores(decider: Decider) -> list[UUID]:
+    """Find the objections to what the user has scored. Only a scheme knows which marks a part of a score reads."""
+    own = []
+    for objection in select_to_scores(decider).filter(has_scored(decider.person_id)):
+        result = find_result_of_revision(objection.assessment, objection.organization_id)
+        if result and decider.person_id in find_scorers(objection, result):
+            own.append(objection.pk)
+    return own
 
 
 def select_to_verdicts(decider: Decider) -> QuerySet[Any, Any]:

@@ -67,7 +67,8 @@ def test_an_excuse_is_shown_first_and_reaches_the_year_through_the_corrected_qua
     address = f"/scores/objections/{objection.pk}/"
     form = {"upheld": "1", "answer": "书记住院属实", "duties": late, "seen": ""}
 
-    page = office.post(f"{address}answer/", form).text
+    page = office.post(f"{address}answer/", {**form, "came_from": "/inbox/?todo=1"}).text
+    assert "书记住院属实</textarea>" in page and 'name="came_from" value="/inbox/?todo=1"' in page
     assert "100.00 好" in page.partition("已公布结果有待更正")[2]
     assert Objection.objects.waiting().exists() and not find_excuses(objection)
     office.post(f"{address}answer/", {**form, "seen": " ".join(late)})
