@@ -35,6 +35,7 @@ STAGE_NAMES = {
     Stage.LOCKED: N_("locked"),
 }
 UNLOCKED = (Stage.PREVIEW, Stage.SECOND, Stage.PUBLISHED)
+LONGEST_TEXT = 2000
 
 
 def lock_assessment(assessment: Assessment | UUID) -> Assessment:
@@ -288,7 +289,7 @@ def _deciders(result: Result) -> set[UUID]:
     return {person for pair in pairs for person in pair if person is not None}
 
 
-def require_text(text: str, most: int) -> str:
+def require_text(text: str, most: int = LONGEST_TEXT) -> str:
     """Return the text without surrounding spaces; refuse if it is missing or too long."""
     text = text.strip()
     if not text or len(text) > most:

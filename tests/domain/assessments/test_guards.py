@@ -290,10 +290,10 @@ def test_neither_person_behind_an_override_answers_the_objection_to_the_total(of
 
 
 def test_a_text_has_1_to_2000_characters():
-    assert len(require_text("长" * 2000, 2000)) == 2000
+    assert len(require_text("长" * 2000)) == 2000
     for text in (" ", "长" * 2001):
         with refused("assessments.text"):
-            require_text(text, 2000)
+            require_text(text)
 
 
 @pytest.mark.parametrize(("units", "grade"), [(0, "fair"), (100_000_000, ""), (None, "fairly")])
