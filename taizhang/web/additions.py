@@ -68,6 +68,7 @@ class ToDo:
     urgent: bool = False  # somebody is held up by it
     section: Section = Section.WAITING
     is_appointment: bool = False  # it takes place on `due_on`, which is then no deadline
+    begins_on: date | None = None  # before this day it cannot be done, so it is later work
     when: str = ""  # words in place of its day
     links: tuple[Act, ...] = ()  # other ways to deal with it, after the note
     about: UUID | None = None  # of several lines about one row, the list shows the first
@@ -91,7 +92,7 @@ class ToDo:
         Work without a day has been begun, by the reader or by somebody who now waits for them. What the light
         counts is always on the list, even if it is planned for a later day.
         """
-        if self.section in (Section.OTHERS, Section.NEWS):
+        if self.section in (Section.OTHERS, Section.NEWS) or on < (self.begins_on or on):
             return False
         return self.is_draft or self.affects_light or self.is_pressing(on) or (self.due_on or on) <= on + HORIZON
 

@@ -78,9 +78,8 @@ def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:
         day = meeting.meeting_sheet__planned_on
         what = gettext("Committee meeting on %(day)s") % {"day": format_day(day, "short")}
         note = gettext("The agenda is ready to print.") if day > today else gettext("Record that it was held.")
-        yield ToDo(
-            what, note, reverse("committees:meeting", args=[meeting.pk]), "calendar", due_on=day, is_appointment=True
-        )
+        url = reverse("committees:meeting", args=[meeting.pk])
+        yield ToDo(what, note, url, "calendar", due_on=day, is_appointment=True, begins_on=day)
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:

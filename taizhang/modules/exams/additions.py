@@ -29,7 +29,7 @@ from taizhang.modules.exams.sitting_lookups import HOLD, VIEW, find_visible_exam
 from taizhang.web.additions import Act, Addition, Lookup, Section, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.orgs.people.additions import learning_page
-from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.page_views import PageView, register_view
 from taizhang.web.ui.pages import PageRequest
@@ -103,7 +103,8 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the open exams that a branch hands out slips for, or that an office has set itself."""
     if desk.may(HOLD):
         exams = prepare(_select_open_exams, desk.place.pk, desk.place.organization_id, request.on)
-        yield Lookup(exams.limit(MAX_HOME_LINES), OpenExam, _describe_open_exams)
+        section = Section.WAITING if desk.view is View.OWN else Section.OTHERS
+        yield Lookup(exams.limit(MAX_HOME_LINES), OpenExam, partial(_describe_open_exams, section=section))
 
 
 def _offer_exam(request: PageRequest) -> Act | None:
@@ -129,7 +130,8 @@ def _select_open_exams(place_id: UUID, organization_id: UUID, on: date) -> Query
     return exams.placed(on).filter(Q(organization=organization_id) | is_for_branch).order_by("ends_on", "id")
 
 
-def _describe_open_exams(exams: list[OpenExam]) -> Iterator[ToDo]:
+def _describe_open_exams(exams: list[OpenExam], section: Section = Section.WAITING) -> Iterator[ToDo]:
+    """Describe the required exams for a section of the to-do list, and the voluntary ones as news."""
     for exam in exams:
         what = gettext("The exam “{title}” is open until {day}").format(
             title=exam.title, day=format_day(exam.ends_on, "short")
@@ -140,7 +142,7 @@ def _describe_open_exams(exams: list[OpenExam]) -> Iterator[ToDo]:
             reverse("exams:exam", args=[exam.id]),
             "learn",
             due_on=exam.ends_on,
-            section=Section.WAITING if exam.basis else Section.NEWS,
+            section=section if exam.basis else Section.NEWS,
         )
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -19,10 +20,10 @@ from taizhang.kernel.measures import Measure
 from taizhang.modules.surveys.labels import format_share
 from taizhang.modules.surveys.lookups import HOLD, MARK, VIEW
 from taizhang.modules.surveys.models import Audience, Survey
-from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.me.cards import Line
 from taizhang.web.orgs.context import has_permission_over
-from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -45,7 +46,8 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.may(HOLD):
         today = request.today
         surveys = prepare(_select_open, desk.place.organization_id, desk.place.path, desk.may(MARK), today)
-        yield Lookup(surveys.limit(MOST_LINES), SurveyRow, lambda rows: (_describe_open(row, today) for row in rows))
+        describe = partial(_describe_open, desk, today)
+        yield Lookup(surveys.limit(MOST_LINES), SurveyRow, lambda rows: map(describe, rows))
 
 
 def _select_open(organization_id: UUID, path: str, may_mark: bool, today: date) -> QuerySet[Any, Any]:
@@ -85,12 +87,14 @@ def _select_own_surveys(person_id: UUID, on: date) -> QuerySet[Any, Any]:
     return surveys.values_list("link", "last_day")
 
 
-def _describe_open(row: SurveyRow, today: date) -> ToDo:
+def _describe_open(desk: Desk, today: date, row: SurveyRow) -> ToDo:
+    """Describe a survey that is to be closed, or one for whose answers an office can only wait."""
     url = reverse("surveys:survey", args=[row.id])
     if row.last_day < today:
         return ToDo(row.title, gettext("The last day has passed. Close it to see the result."), url, "star")
     note = gettext("People can answer until {day}. Put up the poster.").format(day=date_format(row.last_day))
-    return ToDo(row.title, note, url, "star", due_on=row.last_day)
+    section = Section.WAITING if desk.view is View.OWN else Section.OTHERS
+    return ToDo(row.title, note, url, "star", due_on=row.last_day, section=section)
 
 
 def _describe_result(row: SurveyRow) -> ToDo:

@@ -82,7 +82,7 @@ def register_sources() -> None:
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Offer the page from 1 December until the office has closed the year."""
+    """Offer the page from 1 December until the office has closed the year, which it can do from New Year."""
     if desk.may(OFFICES) and request.on == request.today:
         closing = OfficeYear(desk, find_closing_year(request.today))
         facts = prepare(select_year_facts, desk.place.pk, desk.place.organization_id, desk.place.path, closing.year)
@@ -102,7 +102,7 @@ def _describe_offer(closing: OfficeYear, rows: list[YearFacts]) -> Iterator[ToDo
             note = gettext("Some registers or rules end with the year. Decide whether they go on.")
             yield replace(line, note=note, section=Section.ALERT)
         else:
-            yield from (line, replace(line, section=Section.SHORTCUT))
+            yield from (replace(line, begins_on=closing.new_year_on), replace(line, section=Section.SHORTCUT))
 
 
 def list_holidays(_request: PageRequest, closing: OfficeYear) -> Iterator[Addition]:

@@ -65,7 +65,8 @@ def _describe_own(visit: ComingVisit) -> ToDo:
     }
     what = gettext("You are going on a visit")
     action = pgettext("inbox", "Checklist")
-    return ToDo(what, note, f"/field/#{visit.pk}", "inspect", action, due_on=visit.visits_on, is_appointment=True)
+    day = visit.visits_on
+    return ToDo(what, note, f"/field/#{visit.pk}", "inspect", action, due_on=day, is_appointment=True, begins_on=day)
 
 
 def _describe_awaited(visit: ComingVisit) -> ToDo:
