@@ -20,10 +20,10 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.assessments.models import Result
-from taizhang.domain.assignments.models import Assignment, Origin, Recipient, Repetition, WatchedRow
+from taizhang.domain.assignments.models import Assignment, Origin, Repetition, WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.explanations import accounted_for
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.models import Duty, is_reminder
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.orgs.models import Membership, PlacedQuerySet, Placement
 from taizhang.domain.orgs.names import office_name
@@ -40,7 +40,6 @@ from taizhang.web.additions import (
     home_page,
     offer_once_used,
 )
-from taizhang.web.assignments.lists import is_awaited
 from taizhang.web.assignments.lookups import ANSWER, GIVE, find_visible_duties
 from taizhang.web.duties.reminders import asks_for_duties_below
 from taizhang.web.reports.lookups import visible_reports
@@ -136,14 +135,8 @@ class OwedAssignment:
     wants_words: bool
     returned_because: str
     open_rows: int
+    waits_for_others: bool
     repeated: int | None  # by so many further documents
-
-
-@dataclass(frozen=True, slots=True)
-class GivenAssignment:
-    """An assignment of the reader's office that somebody else has yet to do."""
-
-    next_day: date  # A returned answer may have more time than the assignment gave.
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,14 +166,13 @@ def register_sources() -> None:
 
 
 def list_assignments(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield what the desk's organisation owes, and one line about what others owe it."""
+    """Yield what the desk's organisation owes. What others owe it is in web/inbox/owed_work.py."""
     if request.on != request.today:
         return
     own_id = desk.place.organization_id
     if policy.scope(request.account, ANSWER, on=request.today).covers(desk.place.path):
         yield Lookup(prepare(_select_owed, own_id, request.today), OwedAssignment, _describe_owed)
     if desk.view is not View.OWN and desk.may(GIVE):
-        yield Lookup(prepare(_select_given, own_id, request.today), GivenAssignment, _describe_given)
         address = reverse("assignments:new", query={"organization": desk.code})
         line = ToDo(gettext("Create an assignment"), "", address, "flag", section=Section.SHORTCUT)
         yield offer_once_used(line, Assignment)
@@ -218,11 +210,19 @@ def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
         .annotate(
             office=office_name("recipient__assignment__organization", today),
             repeated=_count_later_documents(),
+            waits_for_others=_waits_for_others(organization_id),
             returned_because=F("recipient__returned_because"),
             **{name: F(f"recipient__assignment__{name}") for name in names},
             **count_columns({"open_rows": WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True)}),
         )
     )
+
+
+def _waits_for_others(organization_id: UUID) -> Q:
+    """Build the condition that a demand ends only when other organisations have dealt with their rows."""
+    codes = sorted(code for code, watch in WATCHES.items() if watch.holder == "organization_id")
+    rows = WatchedRow.objects.filter(recipient__duty=OuterRef("pk"), is_open=True).exclude(organization=organization_id)
+    return is_reminder() & Q(Exists(rows), recipient__assignment__watch__in=codes)
 
 
 def _count_later_documents() -> Subquery:
@@ -231,18 +231,14 @@ def _count_later_documents() -> Subquery:
     return Subquery(repetitions.values(count=Count("report_id", distinct=True, filter=is_later)))
 
 
-def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
-    owing = Recipient.objects.owing(today).filter(assignment=OuterRef("pk")).order_by("duty__due_on")
-    assignments = Assignment.objects.filter(is_awaited(today), organization=office_id).order_by()
-    return assignments.annotate(next_day=Subquery(owing.values("duty__due_on")[:1]))
-
-
 def _describe_owed(duties: list[OwedAssignment]) -> Iterator[ToDo]:
     """Offer to close an assignment in the list only if it wants no answer and the line says everything."""
     for duty in sorted(duties, key=lambda duty: (duty.due_on, duty.pk)):
         what = Assignment(text=duty.text).shorten(LINE_LENGTH)
         line = ToDo(what, _write_note(duty), f"/duties/{duty.pk}/", "flag", due_on=duty.due_on, about=duty.pk)
-        if duty.wants_file:
+        if duty.waits_for_others:
+            yield replace(line, action=gettext("View details"), section=Section.OTHERS)
+        elif duty.wants_file:
             yield replace(line, action=gettext("Send the file"))
         elif duty.wants_words:
             yield replace(line, action=pgettext("assignment", "Reply"))
@@ -262,14 +258,6 @@ def _write_note(duty: OwedAssignment) -> str:
     if duty.returned_because:
         parts.append(gettext("Sent back: %(because)s") % {"because": shorten_reason(duty.returned_because)})
     return " · ".join(filter(None, parts))
-
-
-def _describe_given(assignments: list[GivenAssignment]) -> Iterator[ToDo]:
-    if assignments:
-        first = min(assignment.next_day for assignment in assignments)
-        what = gettext("Our assignments that others have yet to do: {count}").format(count=len(assignments))
-        note = gettext("The first is due on %(day)s.") % {"day": format_day(first, "short")}
-        yield ToDo(what, note, reverse("assignments:list", query={"side": "awaited"}), "flag", due_on=first)
 
 
 def _describe_rows(kind: RowKind, rows: list[ListedRow]) -> Iterator[ToDo]:

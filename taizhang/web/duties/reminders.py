@@ -9,7 +9,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.models import WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
-from taizhang.domain.duties.models import Duty, DutyQuerySet, is_within_reach
+from taizhang.domain.duties.models import Duty, is_within_reach
 from taizhang.domain.duties.packs import find_pack
 from taizhang.web.duties.labels import DutyDetail, describe_duty, name_with_period
 from taizhang.web.reminders.lists import MOST_LISTED, OwedItem, ReminderList, build_reminder_list, may_remind
@@ -18,7 +18,7 @@ from taizhang.web.ui.pages import PageRequest
 REMINDED_STATES = ("undone", "open", "overdue")  # of the list of duties
 
 
-def describe_owed_duties(request: PageRequest, keys: Collection[UUID] | DutyQuerySet) -> list[OwedItem]:
+def describe_owed_duties(request: PageRequest, keys: Collection[UUID]) -> list[OwedItem]:
     """Describe some duties as of today; one query."""
     today = request.today
     rules = find_pack(today)

@@ -18,6 +18,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Placement, Post
 from taizhang.web.additions import Act
 from taizhang.web.orgs.acts import offer_call
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 MOST_LISTED = 500  # items; a longer list is no message
@@ -94,7 +95,7 @@ def group_by_organization(items: Iterable[OwedItem], today: date) -> list[OwingO
 
 def write_reminder(organizations: Iterable[OwingOrganization]) -> str:
     """Name each organisation once, with what it has to do; "" if nobody is to be reminded."""
-    owed = ((row.name, [item.reminder for item in row.items if item.reminder]) for row in organizations)
+    owed = ((row.name, [_word_item(item) for item in row.items if item.reminder]) for row in organizations)
     lines = [name + gettext(": ") + gettext(", ").join(words) for name, words in owed if words]
     return number_lines(gettext("Please see to these soon, and record what is already done:"), lines)
 
@@ -119,6 +120,12 @@ def with_contacts(rows: Any, on: date) -> Any:
 def list_calls(row: Any) -> list[Act]:
     """Offer to ring the organisation of a row from `with_contacts`, naming the contact unless it is the secretary."""
     return offer_call(row.contact_phone, "" if row.contact_name == row.secretary else row.contact_name)
+
+
+def _word_item(item: OwedItem) -> str:
+    if item.is_overdue or item.due_on is None:
+        return item.reminder
+    return gettext("{what} (by {day})").format(what=item.reminder, day=format_day(item.due_on, "short"))
 
 
 def _describe_organization(place: Any, items: list[OwedItem], today: date) -> OwingOrganization:

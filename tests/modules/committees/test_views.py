@@ -47,8 +47,8 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
     for _twice in range(2):
         assert office.post(first + "decisions/", decision | {"due_on": "2018-05-30"}).status_code == 303
     second = plan(office, "研究奖补", "2018-06-06")
-    home = read(office, "/")
-    assert "1项尚未完成" in home and second in home
+    assert "完成选址" in read(office, "/inbox/?view=others")
+    assert second in read(office, "/inbox/?view=later") and second not in read(office, "/")
     assert read(street, "/").split('id="waiting"')[1].count(">完成选址") == 1
     agenda = read_word(office, second + "agenda.docx")
     assert "完成选址" in agenda and ">1. 听取汇报<" in agenda

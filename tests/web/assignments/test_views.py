@@ -145,13 +145,12 @@ def test_the_form_warns_before_it_refuses_and_keeps_what_was_entered(town):
     assert not Assignment.objects.exists()
 
 
-def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
+def test_the_awaited_assignments_are_listed_without_demands(town):
     assignment(town.street, town.first, text="支部的事")
     unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
     required = demand(town.street, "duties", [unrecorded])
     office = browser_of(town.street_officer)
-    address = re.findall(r'href="([^"]+)"[^>]*>本单位交办的事项中，1项尚未完成', office.get("/inbox/").text)[0]
-    page = office.get(address).text
+    page = office.get("/assignments/?side=awaited").text
     assert "支部的事" in page
     assert str(required.pk) not in page
     received = assignment(town.district, town.street)
@@ -179,7 +178,9 @@ def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
         duty = duty_of(demand(town.district, watch, [row]), town.street)
         page = office.get(f"/duties/{duty.pk}/").text
         assert f'href="{link}"' in page and "/answer/" not in page
-    assert office.get("/inbox/").text.count("还有1项未办") == len(links)
+    # Only the reviews are the office's own work.
+    assert office.get("/inbox/?view=others").text.count("还有1项未办") == len(links) - 1
+    assert "还有1项未办" in office.get("/inbox/").text
     assert "自动记为完成" in office.post(f"/duties/{duty.pk}/answer/", follow=True).text
     assert not Duty.objects.met().filter(pk=duty.pk).exists()
 

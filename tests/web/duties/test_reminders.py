@@ -57,4 +57,4 @@ def test_an_organisation_is_listed_once_with_all_that_it_owes(signed_in, cast, m
 
     monkeypatch.setattr("taizhang.web.reminders.lists.MOST_LISTED", 1)
     message, rows = read_list(office, COUNTED)
-    assert (message, len(rows)) == ("", 2)
+    assert (message, len(rows)) == ("", 3)

@@ -23,6 +23,14 @@
     - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见；核心制度或当季过半任务须报上级审核。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason. Essential duties, or most of a quarter, await a review."}
     - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
 
+- code: reminding
+  pages: ["/inbox/?view=others"]
+  posts: [office, district_office]
+  question: {zh: "如何催办？", en: "How do I remind those who are behind?"}
+  answer:
+    zh: "点击首页的“{Remind those who are behind}”，可查看各党组织尚未完成的事项、书记和电话；再点击“{Copy the reminder}”，即可粘贴到工作群。"
+    en: "“{Remind those who are behind}” on the home page lists what each organisation owes, and whom to ring. Press “{Copy the reminder}”, and paste it into the chat group."
+
 - code: organizations
   pages: [/organizations/, "/settings/?view=staffing", /staffing/]
   posts: [office, district_office]

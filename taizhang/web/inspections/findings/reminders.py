@@ -6,13 +6,12 @@ from uuid import UUID
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.inspections.findings.models import FindingQuerySet
 from taizhang.domain.inspections.models import Finding
 from taizhang.web.reminders.lists import OwedItem
 from taizhang.web.ui.pages import PageRequest
 
 
-def describe_owed_findings(request: PageRequest, keys: Collection[UUID] | FindingQuerySet) -> list[OwedItem]:
+def describe_owed_findings(request: PageRequest, keys: Collection[UUID]) -> list[OwedItem]:
     """Describe some open findings; one query. The message has only their numbers, as their words may name people."""
     findings = Finding.objects.filter(pk__in=keys).select_related("rectification").order_by("year", "serial")
     return [

@@ -1,0 +1,169 @@
+"""Find what other organisations owe an office today. Work below another office is that office's to follow up."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.db.models import Count, F, Q
+from django.db.models.functions import Greatest, Least
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.staffing import find_unstaffed_offices
+from taizhang.domain.assignments.models import Assignment
+from taizhang.domain.burden.models import Answer
+from taizhang.domain.duties.indicators.reminders import DAYS_AHEAD
+from taizhang.domain.duties.models import Duty, is_within_reach
+from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.reviews.models import LATE_AFTER, Submission
+from taizhang.kernel import trees
+from taizhang.kernel.periods import Period
+from taizhang.web.assignments.additions import LINE_LENGTH
+from taizhang.web.duties.lists import DutyFilter
+from taizhang.web.duties.reminders import describe_owed_duties
+from taizhang.web.inspections.findings.lookups import find_visible_findings
+from taizhang.web.inspections.findings.reminders import describe_owed_findings
+from taizhang.web.reminders.lists import OwedItem
+from taizhang.web.ui.desk import Desk, View
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest, within
+
+
+def list_owed_work(request: PageRequest, desks: Sequence[Desk]) -> list[OwedItem]:
+    """List what is owed to the reader's offices, each item once. What has over a week left is in no reminder yet."""
+    offices = [desk for desk in desks if desk.view in (View.BELOW, View.DISTRICT) and request.on == request.today]
+    items = (item for desk in offices for item in _list_for_desk(request, desk))
+    distinct = {(item.organization_id, item.url, item.what): item for item in items}.values()
+    soon = request.today + DAYS_AHEAD
+    return [item if (item.due_on or soon) <= soon else replace(item, reminder="") for item in distinct]
+
+
+def _list_for_desk(request: PageRequest, desk: Desk) -> Iterator[OwedItem]:
+    offices = _list_offices_below(request, desk)
+    if desk.may(Permission.DUTIES_VIEW):
+        yield from _list_duties(request, desk, offices)
+        yield from _count_overdue_duties(request, offices)
+        yield from _pass_to_offices(_list_assignments(request, desk), offices)
+    if desk.may(Permission.RECORDS_VIEW):
+        yield from _count_late_reviews(request, offices)
+    if desk.may(Permission.FINDINGS_VIEW):
+        yield from _list_findings(request, desk)
+    if desk.may(Permission.FORMS_VIEW):
+        yield from _pass_to_offices(_list_forms(request, desk), offices)
+
+
+def _list_offices_below(request: PageRequest, desk: Desk) -> list[Placement]:
+    """List the nearest offices below a desk. One without staff has nobody to pass a reminder on."""
+    below = Placement.objects.under(desk.place.path).filter(kind__in=REVIEWING).exclude(path=desk.place.path)
+    staffed = below.exclude(organization__in=find_unstaffed_offices(request.today).values("organization"))
+    offices = within(request, staffed, Permission.ORGS_VIEW).select_related("organization")
+    paths = {office.path for office in offices}
+    return [office for office in offices if paths.isdisjoint(trees.above(office.path))]
+
+
+def _list_duties(request: PageRequest, desk: Desk, offices: Sequence[Placement]) -> list[OwedItem]:
+    """List the duties of requirements that are overdue or due within a week, where no other office is between."""
+    today = request.today
+    places = Placement.objects.on(today).under(desk.place.path).exclude(path=desk.place.path)
+    for office in offices:
+        places = places.exclude(path__startswith=office.path)
+    duties = Duty.objects.filter(standard__isnull=False, organization__in=places.values("organization"))
+    duties = duties.filter(due_on__lte=today + DAYS_AHEAD).begun(today).within_reach(today).to_do(today)
+    visible = within(request, duties.placed(today), Permission.DUTIES_VIEW)
+    return describe_owed_duties(request, list(visible.values_list("pk", flat=True)))
+
+
+def _count_overdue_duties(request: PageRequest, offices: Sequence[Placement]) -> Iterator[OwedItem]:
+    """Count the overdue duties at and below each office, since the first that can still be recorded."""
+    if not offices:
+        return
+    today = request.today
+    first = Period.of_year(today.year - 1).first  # The duties of earlier years have closed.
+    duties = Duty.objects.filter(build_state_filters(today)["overdue"], standard__isnull=False, due_on__gte=first)
+    placed: Any = within(request, duties.placed(F("due_on")), Permission.DUTIES_VIEW)
+    groups = placed.order_by().values_list("org_path", "due_on", is_within_reach(today)).annotate(Count("pk"))
+    by_label = defaultdict[str, list[tuple[date, bool, int]]](list)
+    for path, due_on, is_open, count in groups:
+        for label in path.strip("/").split("/"):
+            by_label[label].append((due_on, is_open, count))
+    for office in offices:
+        rows = by_label[trees.label(office.path)]
+        if since := min((due_on for due_on, is_open, _count in rows if is_open), default=None):
+            total = sum(count for due_on, _is_open, count in rows if due_on >= since)
+            text = ngettext("Follow up {count} overdue duty", "Follow up {count} overdue duties", total)
+            url = DutyFilter(organization=office.organization.code, state="overdue", since=since).build_url()
+            yield _describe_count(office, text.format(count=format_number(total)), url)
+
+
+def _count_late_reviews(request: PageRequest, offices: Sequence[Placement]) -> Iterator[OwedItem]:
+    """Count the records that have waited at each office for over a week."""
+    before = request.today - LATE_AFTER
+    by_id = {office.organization_id: office for office in offices}
+    late = Submission.objects.waiting().of_records().filter(reviewer__in=by_id, submitted_at__date__lt=before)
+    for office_id, count in late.order_by().values_list("reviewer").annotate(Count("pk")):
+        office = by_id[office_id]
+        query = {"view": "records", "state": "submitted", "reviewer": office.organization.code}
+        url = reverse("ledger:ledger", query={**query, "submitted_before": before.isoformat()})
+        text = ngettext("Review {count} waiting record", "Review {count} waiting records", count)
+        yield _describe_count(office, text.format(count=format_number(count)), url)
+
+
+def _describe_count(office: Placement, what: str, url: str) -> OwedItem:
+    return OwedItem(office.pk, office.organization_id, what, url, what, is_overdue=True)
+
+
+def _pass_to_offices(placed: Iterable[tuple[str, OwedItem]], offices: Sequence[Placement]) -> Iterator[OwedItem]:
+    """Yield items with their paths as they are, but count as one those of one matter below the same office."""
+    by_path = {office.path: office for office in offices}
+    below = defaultdict[tuple[str, str], list[OwedItem]](list)
+    for path, item in placed:
+        if office_path := next((above for above in trees.above(path) if above in by_path), None):
+            below[office_path, item.url].append(item)
+        else:
+            yield item
+    for (office_path, _url), items in below.items():
+        first = min(items, key=lambda item: item.due_on or date.max)
+        text = ngettext("Follow up {count} organisation: {what}", "Follow up {count} organisations: {what}", len(items))
+        what = text.format(count=format_number(len(items)), what=first.what)
+        yield replace(first, organization_id=by_path[office_path].organization_id, what=what, reminder=what)
+
+
+def _list_assignments(request: PageRequest, desk: Desk) -> Iterator[tuple[str, OwedItem]]:
+    """List the unanswered assignments. Demands are left out, because they only repeat other work."""
+    today = request.today
+    office_id = desk.place.organization_id
+    duties = Duty.objects.filter(recipient__assignment__organization=office_id, recipient__assignment__watch="")
+    duties = duties.exclude(organization=office_id).within_reach(today).to_do(today).placed(today)
+    visible: Any = within(request, duties, Permission.DUTIES_VIEW).order_by("due_on", "id")
+    columns = ("org_path", "pk", "organization", "due_on", "source_id", "recipient__assignment__text")
+    for path, key, organization_id, due_on, assignment_id, text in visible.values_list(*columns):
+        what = Assignment(text=text).shorten(LINE_LENGTH)
+        url = reverse("assignments:assignment", args=[assignment_id])
+        yield path, OwedItem(key, organization_id, what, url, what, due_on, is_overdue=due_on < today)
+
+
+def _list_findings(request: PageRequest, desk: Desk) -> list[OwedItem]:
+    """List the open findings that the office deals with, and the overdue ones of all below it."""
+    office_id = desk.place.organization_id
+    is_followed = Q(dealing=office_id) | Q(rectification__due_on__lt=request.today)
+    findings = find_visible_findings(request).in_state(*OPEN_STATES).under(desk.place.path).filter(is_followed)
+    keys = findings.exclude(organization=office_id).values_list("pk", flat=True)
+    return describe_owed_findings(request, list(keys))
+
+
+def _list_forms(request: PageRequest, desk: Desk) -> Iterator[tuple[str, OwedItem]]:
+    """List the missing answers to the office's forms, while they can be given."""
+    office_id = desk.place.organization_id
+    answers = Answer.objects.waiting(request.today).filter(sending__form__organization=office_id)
+    visible: Any = within(request, answers.exclude(organization=office_id), Permission.FORMS_VIEW)
+    last_day = Least(Greatest("sending__due_on", "reopened_until"), "sending__form__expires_on")
+    columns = ("org_path", "pk", "organization", "sending", "sending__form__title", last_day)
+    for path, key, organization_id, sending_id, title, due_on in visible.order_by("sending").values_list(*columns):
+        what = gettext("Fill in “{title}”").format(title=title)
+        yield path, OwedItem(key, organization_id, what, reverse("form_answers", args=[sending_id]), what, due_on)
