@@ -40,7 +40,6 @@ MOST_FULL_NAMES = 9  # With more columns, the names lose the endings that they s
 LEAST_SHARING = 3
 SHORTEST_WORD = 2
 FIRST_DAYS = 5  # of a month, in which a home still shows the month before
-LAST_DAYS = 7  # Earlier in a month, a requirement without records has not fallen behind.
 
 
 class Part(NamedTuple):
@@ -88,7 +87,6 @@ class MonthProgress:
     def heading(self) -> str:
         """Where the month stands. It states no rate, because the first key number does."""
         total = self.parts.total
-        gap = self.find_main_gap()
         if not total.owed:
             text = gettext("No duties are due in {month}")
         elif total.is_complete:
@@ -99,15 +97,9 @@ class MonthProgress:
             text = gettext("No duty of {month} is recorded yet")
         elif not total.unrecorded:
             text = gettext("Some duties of {month} do not count yet")
-        elif self.days_left <= LAST_DAYS and gap:
-            text = ngettext(
-                "{month}: {count} duty to record; “{name}” lags",
-                "{month}: {count} duties to record; “{name}” lags",
-                total.unrecorded,
-            )
         else:
             text = ngettext("{month}: {count} duty to record", "{month}: {count} duties to record", total.unrecorded)
-        return text.format(month=self.name, count=format_number(total.unrecorded), name=gap and gap[0])
+        return text.format(month=self.name, count=format_number(total.unrecorded))
 
     def find_main_gap(self) -> tuple[str, int, str] | None:
         """Find the requirement that has most of the unrecorded duties: its name, their number and their address."""

@@ -47,12 +47,13 @@ def approve(cast, record) -> None:
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
 
 
-def test_the_heading_names_the_main_gap_only_at_the_end_of_the_month(signed_in, cast):
+def test_the_heading_counts_what_is_unrecorded_and_states_no_rate(signed_in, cast):
     gathering(cast, "L05")
     Duty.objects.exclude(institution="L14").exclude(institution="L05", organization=cast.first).delete()
     office = signed_in("street_officer")
-    assert "缺口" not in heading(office)
-    assert heading(office, "/?on=2018-05-31").endswith("，党费收缴是主要缺口")
+    path = cast.street.placements.get().path
+    unrecorded = Duty.objects.in_period(MAY).filter(institution="L14").within(path, MAY.last)
+    assert heading(office) == f"5月还有{unrecorded.count()}项任务未登记"
 
     # A month that has hardly begun gives way to the one before.
     assert [heading(office, f"/?on=2018-05-0{day}")[:2] for day in (5, 6)] == ["4月", "5月"]
