@@ -23,7 +23,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByCount, ByRate, ByVotes, Scheme, evaluate, walk
 from taizhang.kernel.scoring.grading import Judged, grade, vetoed
 from taizhang.modules.appraisal.facts import MemberFacts, find_group, find_members, load_facts
-from taizhang.modules.appraisal.models import MemberMark, MemberScore, ScoreRound
+from taizhang.modules.appraisal.models import LONGEST_TEXT, MemberMark, MemberScore, ScoreRound
 
 MOST_MARK = 1000
 OWN_PAGE = "/me/points/?period={period}"
@@ -151,7 +151,7 @@ def set_objection(*, score: MemberScore, text: str | None, by: Actor) -> None:
             code="member-scores.late",
             day=score_round.objections_until,
         )
-    score.objection = "" if text is None else require_text(text)
+    score.objection = "" if text is None else require_text(text, LONGEST_TEXT)
     score.save(update_fields=["objection"])
     if score.objection:
         keepers = policy.holders(Permission.RECORDS_WRITE, on=by.on, organization_id=score_round.organization_id)
@@ -177,7 +177,7 @@ def answer_objection(*, score: MemberScore, is_upheld: bool, answer: str, by: Ac
             code="member-scores.own",
         )
     score.is_upheld = is_upheld
-    score.answer = require_text(answer)
+    score.answer = require_text(answer, LONGEST_TEXT)
     score.answered_by_id = by.person_id
     if is_upheld:
         current = next((new for new in _calculate(score_round, by.on) if new.person_id == score.person_id), None)
