@@ -41,7 +41,11 @@ class Decider:
     @classmethod
     def at(cls, request: PageRequest, desk: Desk) -> "Decider":
         """Describe the user of a request at one of their desks."""
-        place = desk.place
+        return cls.of(request, desk.place)
+
+    @classmethod
+    def of(cls, request: PageRequest, place: Placement) -> "Decider":
+        """Describe the user of a request who acts for an organisation."""
         return cls(request.account.person_id, place.organization_id, place.path, place.parent_id is None, request.on)
 
 
@@ -96,10 +100,19 @@ class WaitingDecision:
     since: datetime
 
 
-def register_kind(kind: DecisionKind, *, order: int = 4, reads: tuple[str, ...] = FACTS) -> None:
-    """Put a kind on the to-do list; `order` and `reads` are those of `Slot.register`."""
+def register_kind(
+    kind: DecisionKind,
+    *,
+    order: int = 4,
+    reads: tuple[str, ...] = FACTS,
+    count: Callable[[DecisionKind, PageRequest, Desk], Iterable[Addition]] | None = None,
+) -> None:
+    """Put a kind on the to-do list; `order` and `reads` are those of `Slot.register`.
+
+    `count` replaces the source of its line, if its query alone cannot tell what waits.
+    """
     KINDS[kind.code] = kind
-    home_page.register(f"decisions: {kind.code}", partial(_count_waiting, kind), order=order, reads=reads)
+    home_page.register(f"decisions: {kind.code}", partial(count or _count_waiting, kind), order=order, reads=reads)
 
 
 def build_kind_url(code: str) -> str:
@@ -122,6 +135,14 @@ def build_line(action: str, decision: Decision, on: date) -> ToDo:
     )
 
 
+def build_count_line(kind: DecisionKind, count: int, split: Callable[[PageRequest, slice], list[ToDo]]) -> ToDo:
+    """Make the line that counts the waiting decisions of a kind."""
+    action = str(kind.action)
+    subject = gettext("{matters} ({count})").format(matters=kind.label, count=format_number(count))
+    what = begin_with_verb(action, subject)
+    return ToDo(what, "", kind.url, ICON, action, urgent=True, decisions=count, kind=kind.code, split=split)
+
+
 def begin_with_verb(action: str, subject: str) -> str:
     """Write the title of a line: what the reader is to do, and with what."""
     return f"{action}{gettext(': ')}{subject}"
@@ -135,6 +156,11 @@ def describe_wait(since: datetime, on: date) -> str:
     return ngettext("waiting %(count)s day", "waiting %(count)s days", days) % {"count": days}
 
 
+def describe_deadline(due_on: date, on: date) -> str:
+    """Name a deadline that is still ahead. The list has its own words for one that has come."""
+    return gettext("by {day}").format(day=format_day(due_on, "short")) if due_on > on else ""
+
+
 def find_full_names(organization_ids: Iterable[UUID]) -> dict[UUID, str]:
     """Find the latest full names of organisations. Many branches of one street share their short name."""
     places = Placement.objects.filter(organization__in=set(organization_ids)).order_by("starts_on")
@@ -142,9 +168,8 @@ def find_full_names(organization_ids: Iterable[UUID]) -> dict[UUID, str]:
 
 
 def _describe_day(decision: Decision, on: date) -> str:
-    """Name a deadline that is still ahead, or else the wait. The list has its own words for any other deadline."""
     if decision.due_on:
-        return gettext("by {day}").format(day=format_day(decision.due_on, "short")) if decision.due_on > on else ""
+        return describe_deadline(decision.due_on, on)
     return describe_wait(decision.since, on) if decision.since else ""
 
 
@@ -162,19 +187,8 @@ def _describe_count(kind: DecisionKind, decider: Decider, rows: list[WaitingDeci
     if rows and kind.find_barred:
         rows = [WaitingDecision(since) for since in kind.find_rows(decider).values_list("since", flat=True)]
     if rows:
-        subject = gettext("{matters} ({count})").format(matters=kind.label, count=format_number(len(rows)))
-        yield ToDo(
-            begin_with_verb(str(kind.action), subject),
-            "",
-            kind.url,
-            ICON,
-            str(kind.action),
-            urgent=True,
-            when=describe_wait(min(row.since for row in rows), decider.on),
-            decisions=len(rows),
-            kind=kind.code,
-            split=partial(_split, kind.code, decider),
-        )
+        line = build_count_line(kind, len(rows), partial(_split, kind.code, decider))
+        yield replace(line, when=describe_wait(min(row.since for row in rows), decider.on))
 
 
 def _split(code: str, decider: Decider, request: PageRequest, part: slice) -> list[ToDo]:

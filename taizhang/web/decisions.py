@@ -34,9 +34,9 @@ class Part:
     template: str
     context: Mapping[str, Any]
 
-    def render(self, request: HttpRequest) -> Markup:
+    def render(self, request: HttpRequest, **more: object) -> Markup:
         """Render the template, which escapes its values."""
-        return Markup(render_to_string(self.template, self.context, request))  # noqa: S704
+        return Markup(render_to_string(self.template, {**self.context, **more}, request))  # noqa: S704
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +78,7 @@ class AnswerForm:
     fields: Part | None = None  # further inputs, which are always shown and are required only for the first answer
     reason_fields: Part | None = None  # further inputs that stand with the reason
     has_files: bool = False
-    further: Part | None = None  # a rare outcome with a form of its own, below the answers
+    further: Part | None = None  # a rare outcome with a form of its own, below the answers; it gets `came_from`
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,11 +17,13 @@ from taizhang.domain.access import policy
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.talks import list_talk_codes
+from taizhang.modules.appraisal.decisions import find_objection, name_objection
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, keeps
 from taizhang.modules.appraisal.models import Appraisal, DiscardedSheet, MemberScore, ScoreRound
 from taizhang.modules.appraisal.queries import find_talk_status, find_ungraded_gatherings
 from taizhang.modules.appraisal.rules import is_appraisal
 from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.decision_kinds import begin_with_verb
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
@@ -48,7 +50,15 @@ class OpenRound:
     period: str
     objections_until: date
     is_disputed: bool
-    can_answer: bool  # nobody answers their own objection
+
+
+@dataclass(frozen=True, slots=True)
+class DisputedScore:
+    """A score whose member waits for the answer to an objection."""
+
+    id: UUID
+    person__name: str
+    round__period: str
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -58,8 +68,9 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     branch = desk.place.organization_id
     day = request.on
     yield Lookup(prepare(find_ungraded_gatherings, branch, day).limit(1), Key, _describe_ungraded)
-    rounds = prepare(_select_open_rounds, branch, request.account.person_id)
+    rounds = prepare(_select_open_rounds, branch)
     yield Lookup(rounds, OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
+    yield Lookup(prepare(_select_disputed, branch, request.account.person_id), DisputedScore, _describe_objections)
 
 
 def add_to_duty(request: PageRequest, duty: Duty) -> Iterator[Addition]:
@@ -71,10 +82,16 @@ def add_to_duty(request: PageRequest, duty: Duty) -> Iterator[Addition]:
         yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), duty.organization.code))
 
 
-def _select_open_rounds(branch_id: UUID, person_id: UUID) -> QuerySet[Any, Any]:
+def _select_open_rounds(branch_id: UUID) -> QuerySet[Any, Any]:
     disputed = MemberScore.objects.disputed().filter(round=OuterRef("pk"))
     rounds = ScoreRound.objects.filter(organization=branch_id, closed_at=None)
-    return rounds.annotate(is_disputed=Exists(disputed), can_answer=Exists(disputed.exclude(person=person_id)))
+    return rounds.annotate(is_disputed=Exists(disputed))
+
+
+def _select_disputed(branch_id: UUID, person_id: UUID) -> QuerySet[Any, Any]:
+    """Select the objections of the other members; nobody answers their own."""
+    scores = MemberScore.objects.disputed().filter(round__organization=branch_id, round__closed_at=None)
+    return scores.exclude(person=person_id).order_by("id")
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -130,10 +147,16 @@ def _describe_discarded(activity_id: UUID, sheets: list[Key]) -> Iterator[ToDo]:
 def _describe_rounds(rounds: list[OpenRound], code: str, day: date) -> Iterator[ToDo]:
     for score_round in rounds:
         url = f"{reverse('appraisal:branch_scores', args=[code])}?period={score_round.period}"
-        if score_round.can_answer:
-            yield ToDo(gettext("A member objects to their score"), "", url, "score", gettext("Answer"))
-        elif day > score_round.objections_until and not score_round.is_disputed:
+        if day > score_round.objections_until and not score_round.is_disputed:
             yield ToDo(gettext("The members' scores can be closed"), "", url, "score")
+
+
+def _describe_objections(scores: list[DisputedScore]) -> Iterator[ToDo]:
+    action = gettext("Answer")
+    for score in scores:
+        what = begin_with_verb(action, name_objection(score.person__name, score.round__period))
+        url = reverse("appraisal:member_score", args=[score.id])
+        yield ToDo(what, "", url, "score", action, decide=partial(find_objection, score.id))
 
 
 def _describe_talks(waiting: int, code: str) -> Iterator[ToDo]:

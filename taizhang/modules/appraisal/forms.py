@@ -149,7 +149,5 @@ class AnswerForm(forms.Form):
         label=_("Decision on the objection"),
         choices=[("yes", _("The member is right: calculate the score again")), ("no", _("The score stays as it is"))],
         coerce=lambda value: value == "yes",
-        widget=forms.RadioSelect,
-        help_text=_("Correct the mark, the record or the register first."),
     )
-    answer = forms.CharField(label=_("Reason"), max_length=LONGEST_TEXT, widget=FEW_LINES)
+    answer = forms.CharField(label=_("Reason"), max_length=LONGEST_TEXT)

@@ -8,9 +8,9 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, Exists, F, OuterRef, QuerySet, Sum, Value
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.urls import reverse
-from django.utils.translation import gettext, ngettext, pgettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
@@ -22,24 +22,16 @@ from taizhang.domain.records.models import Activity
 from taizhang.kernel.dues.amounts import format_yuan
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.actions.payments import find_dues_requirement
-from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
+from taizhang.modules.dues.lookups import COLLECT, VIEW, may
 from taizhang.modules.dues.members import Entries, load_member, select_entries, select_rows
 from taizhang.modules.dues.models import Assessment, Payment, Relief
-from taizhang.modules.dues.waiting import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
+from taizhang.modules.dues.waiting import with_lapse
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest, within
 
 ICON = "ledger"
-
-
-@dataclass(frozen=True, slots=True)
-class Total:
-    """How many rows or people, and their amount."""
-
-    number: int
-    total: Decimal | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,18 +89,11 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Add the month's roll of a branch that keeps its dues here, money to confirm, and relief to decide on."""
+    """Add the month's roll of a branch that keeps its dues here."""
     key = desk.place.organization_id
-    url = reverse("dues:account", args=[desk.code])
     if desk.may(COLLECT) and request.on == request.today:
         unticked = prepare(_find_unticked, key, request.on).then(select_entries)
         yield Lookup(unticked, Entries, partial(_describe_open_roll, desk.code, key, request.on))
-    if desk.may(REMIT):
-        rows = prepare(find_remittances_to_confirm, key, request.account.person_id, request.on)
-        yield Lookup(rows.then(_total), Total, partial(_describe_incoming, url))
-    if desk.may(APPROVE):
-        requests = prepare(find_reliefs_to_decide, key, request.account.person_id)
-        yield Lookup(requests.then(_total), Total, partial(_describe_requests, url))
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -150,10 +135,6 @@ def _find_unticked(organization_id: UUID, on: date) -> QuerySet[Person]:
     )
 
 
-def _total(rows: Any) -> Any:
-    return rows.order_by().values(all=Value(1)).annotate(number=Count("pk"), total=Sum("amount"))
-
-
 def _describe_open_roll(code: str, organization_id: UUID, on: date, members: list[Entries]) -> Iterator[ToDo]:
     payable = (entries.build_ledger().build_schedule(on).list_payable(on, organization_id) for entries in members)
     if any(months and months[0].first <= on for months in payable):
@@ -161,23 +142,6 @@ def _describe_open_roll(code: str, organization_id: UUID, on: date, members: lis
         note = gettext("Members who have an account see their payment once you have ticked it.")
         meets = tuple(filter(None, [find_dues_requirement(on)]))
         yield ToDo(what, note, reverse("dues:roll", args=[code]), ICON, gettext("Tick who paid"), meets=meets)
-
-
-def _describe_incoming(url: str, totals: list[Total]) -> Iterator[ToDo]:
-    for row in totals:
-        if row.total:
-            what = ngettext("%(count)s remittance to confirm", "%(count)s remittances to confirm", row.number)
-            note = gettext("Party dues, %(amount)s yuan") % {"amount": format_yuan(row.total)}
-            yield ToDo(what % {"count": row.number}, note, url, ICON, decisions=row.number)
-
-
-def _describe_requests(url: str, totals: list[Total]) -> Iterator[ToDo]:
-    for row in totals:
-        if row.number:
-            what = ngettext(
-                "%(count)s request for relief to decide", "%(count)s requests for relief to decide", row.number
-            )
-            yield ToDo(what % {"count": row.number}, gettext("Party dues"), url, ICON, decisions=row.number)
 
 
 def _describe_roll(day: date, rows: list[Collecting]) -> Iterator[ToDo]:

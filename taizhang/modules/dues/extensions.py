@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.modules.dues import additions, asking, columns
+from taizhang.modules.dues import additions, asking, columns, decisions
 from taizhang.web.additions import gathering_page, home_page, organization_page
 from taizhang.web.me.cards import register_lines, register_sheets
 from taizhang.web.orgs.people.additions import member_page
@@ -20,6 +20,7 @@ HOME_TABLES = (
 register_lines("dues", additions.list_own_lines, order=20, is_permanent=True)
 register_sheets("dues", additions.list_own_sheets)
 home_page.register("dues", additions.add_to_home, order=40, reads=HOME_TABLES)
+decisions.register_kinds(HOME_TABLES)
 gathering_page.register("dues", additions.add_to_gathering, order=40)
 organization_page.register("dues", additions.add_to_organization, order=40)
 member_page.register("dues", additions.add_to_member, order=40)

@@ -43,7 +43,7 @@ class ElectionRow:
 
 @dataclass(frozen=True, slots=True)
 class TermRow:
-    """An organisation below an office whose election is due or under way."""
+    """An organisation below an office whose election is due."""
 
     election_stage: ElectionStage | None
 
@@ -67,7 +67,7 @@ class EndingTerms:
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Remind a secretary six months ahead, and tell an office what waits and whose term ends."""
+    """Remind a secretary six months ahead, and tell an office whose term ends."""
     if desk.may(WRITE):
         own = prepare(_select_own_term, desk.place.pk, request.on)
         yield Lookup(own, OwnTermRow, partial(_describe_own, request, desk.place))
@@ -80,8 +80,7 @@ def _select_own_term(place_id: UUID, on: date) -> QuerySet[Any, Any]:
 
 
 def _select_terms_below(path: str, on: date) -> QuerySet[Any, Any]:
-    submitted = Election.objects.under_way().filter(activity__isnull=False).values("organization")
-    return with_terms(Placement.objects.on(on).under(path)).filter(is_due(on) | Q(organization__in=submitted))
+    return with_terms(Placement.objects.on(on).under(path)).filter(is_due(on))
 
 
 def add_to_year_end(request: PageRequest, closing: OfficeYear) -> Iterator[Addition]:
@@ -161,15 +160,6 @@ def _describe_own(request: PageRequest, place: Placement, terms: list[OwnTermRow
 def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
     stages = [term.election_stage for term in terms]
     url = reverse("elections:terms")
-    if waiting := stages.count(ElectionStage.SUBMITTED):
-        what = gettext("Elections to review: {number}").format(number=waiting)
-        yield ToDo(
-            what,
-            gettext("The elected members take over the posts when you approve."),
-            f"{url}?state=submitted",
-            ICON,
-            decisions=waiting,
-        )
     if unprepared := stages.count(None):
         what = gettext("Elections due within six months and not yet opened: {number}").format(number=unprepared)
         yield ToDo(

@@ -1,10 +1,11 @@
 """Add elections to the homes, to gatherings, organisations and the year end, to a member's own page and to search."""
 
-from taizhang.modules.elections import additions, asking
+from taizhang.modules.elections import additions, asking, decisions
 from taizhang.web.additions import OWN_FACTS, gathering_page, home_page, organization_page, year_end_page
 from taizhang.web.me.cards import register_lines, register_sheets
 
 home_page.register("elections", additions.add_to_home, order=10, reads=OWN_FACTS)
+decisions.register_results()
 gathering_page.register("elections", additions.add_to_gathering, order=10)
 organization_page.register("elections", additions.add_to_organization, order=10)
 year_end_page.register("elections", additions.add_to_year_end, order=10)

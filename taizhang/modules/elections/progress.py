@@ -174,6 +174,13 @@ def list_omissions(proceedings: Proceedings) -> Iterator[str]:
         yield warning.format(names=election.scrutineers)
 
 
+def list_all_warnings(proceedings: Proceedings, today: date) -> list[str]:
+    """List all that is amiss with an election that is not yet confirmed."""
+    if proceedings.election.confirmed_on:
+        return []
+    return [*list_departures(proceedings, today), *list_omissions(proceedings), *list_warnings(proceedings)]
+
+
 def list_departures(proceedings: Proceedings, today: date) -> Iterator[str]:
     """Yield who was elected but has left since, before anybody confirms the result."""
     if gone := find_non_members(proceedings.election.organization_id, proceedings.elected, today):

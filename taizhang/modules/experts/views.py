@@ -15,7 +15,6 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -35,11 +34,11 @@ from taizhang.modules.experts.actions import (
     withdraw_consultation,
     withdraw_diagnosis,
 )
+from taizhang.modules.experts.decisions import build_entrusting_form, describe_request
 from taizhang.modules.experts.forms import (
     ConferenceForm,
     ConsultationForm,
     DiagnosisForm,
-    EntrustingForm,
     ExpertForm,
     FindingsForm,
     FollowUpForm,
@@ -150,26 +149,13 @@ def _build_forms(request: PageRequest, found: Any, submitted: forms.Form | None)
     answers = found.expert is not None and (leads or found.expert.person_id == request.account.person_id)
     waits = found.stage in (Stage.ASKED, Stage.ENTRUSTED)
     available = {
-        "entrusting": EntrustingForm(choices={"expert": list_expert_choices(request, found)})
-        if leads and waits
-        else None,
+        "entrusting": build_entrusting_form(found, request.today) if leads and waits else None,
         "diagnosing": DiagnosisForm(auto_id="diagnosis_%s") if answers and waits else None,
         "following": FollowUpForm(auto_id="follow_%s") if may_ask and found.diagnosed else None,
     }
     shown = {name: submitted if form and type(submitted) is type(form) else form for name, form in available.items()}
-    return {**shown, "asks": may_ask and waits, "may_remove": answers and found.diagnosed}
-
-
-def list_expert_choices(request: PageRequest, found: Consultation) -> list[tuple[Any, str]]:
-    """List the panel as choices, first those whose fields the problem touches."""
-    names = dict(list_field_choices(request.today))
-    rows = Expert.objects.on(request.today).select_related("person").order_by("person__sort_key")
-    ordered = sorted(rows, key=lambda expert: not set(expert.institutions) & set(found.institutions))
-    person_names = distinct_names(expert.person for expert in ordered)
-    return [
-        (expert.pk, f"{person_names[expert.person_id]} · {describe_fields(expert.institutions, names)}")
-        for expert in ordered
-    ]
+    decision = describe_request(found, shown["entrusting"]) if shown["entrusting"] else None
+    return {**shown, "decision": decision, "asks": may_ask and waits, "may_remove": answers and found.diagnosed}
 
 
 @page(ASK, methods=("GET", "POST"))
@@ -206,7 +192,7 @@ def consultation_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 def expert_assignment(request: PageRequest, key: UUID) -> HttpResponse:
     """Assign an expert of the panel."""
     consultation = find_own_consultation(request, key, LEAD)
-    form = EntrustingForm(request.POST, choices={"expert": list_expert_choices(request, consultation)})
+    form = build_entrusting_form(consultation, request.today, request.POST)
     if form.is_valid():
         expert = Expert.objects.select_related("person").get(pk=form.cleaned_data["expert"])
         with catch_refusal(form):

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, QuerySet
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.statements import prepare
@@ -71,7 +71,7 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield an office's rolls to take, or the places that a branch has to give."""
     key = desk.place.organization_id
     if desk.may(OFFER):
-        yield Lookup(prepare(_select_open_rolls, key, request.on).limit(SHOWN), OpenRoll, _describe_rolls)
+        yield Lookup(prepare(_select_open_rolls, key, request.on), OpenRoll, _describe_rolls)
     elif desk.view is View.OWN and desk.may(INVITE):
         yield Lookup(prepare(_select_open_shares, key, request.on).limit(SHOWN), OpenShare, _describe_shares)
 
@@ -114,7 +114,7 @@ def _select_open_shares(branch_id: UUID, on: date) -> QuerySet[Any, Any]:
 def _describe_rolls(rolls: list[OpenRoll]) -> Iterator[ToDo]:
     for roll in rolls:
         what = gettext("Take the attendance of %(day)s") % {"day": format_day(roll.held_on, "short")}
-        yield ToDo(what, roll.name, reverse("learning:roll", args=[roll.id]), "learn")
+        yield ToDo(what, roll.name, reverse("learning:roll", args=[roll.id]), "learn", pgettext("action", "Record"))
 
 
 def _describe_shares(shares: list[OpenShare]) -> Iterator[ToDo]:

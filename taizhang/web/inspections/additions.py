@@ -38,7 +38,7 @@ def describe_unnamed(findings: list[UnnamedFinding]) -> Iterator[ToDo]:
     """Ask for the records of each such finding."""
     for finding in findings:
         what = gettext("Say which records of {name} are false").format(name=finding.org_name or "")
-        yield ToDo(what, finding.words, reverse("findings:finding", args=[finding.pk]), "flag", decisions=1)
+        yield ToDo(what, finding.words, reverse("findings:finding", args=[finding.pk]), "flag")
 
 
 def list_inspection_shortcuts(request: PageRequest, desk: Desk) -> Iterator[Addition]:

@@ -15,7 +15,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.inspections.models import ObservationTour
 from taizhang.domain.inspections.tours.models import TourState
 from taizhang.domain.inspections.tours.queries import select_short_name, select_stops
-from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.inspections.lookups import PLAN, VIEW
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
@@ -60,4 +60,4 @@ def _describe(desk: Desk, today: date, tours: list[OpenTour]) -> Iterator[ToDo]:
         if tour.held_on <= today and tour.office == desk.place.organization_id and desk.may(PLAN):
             yield line(gettext("Record the tour"))
         elif tour.held_on >= today:
-            yield line(pgettext("inbox", "View"), is_appointment=True)
+            yield line(pgettext("inbox", "View"), is_appointment=True, section=Section.NEWS)

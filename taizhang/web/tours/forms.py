@@ -14,7 +14,7 @@ from taizhang.domain.inspections.models import ObservationTour, Severity, Shortf
 from taizhang.domain.inspections.tours.entries import OVERALL_COMMENTS, Problem, StopEntry, TourEntry
 from taizhang.kernel.ids import uuid7
 from taizhang.web.duties.labels import institution_choices
-from taizhang.web.inspections.findings.detail import suggest_due_date
+from taizhang.web.inspections.findings.deadlines import suggest_due_date
 from taizhang.web.inspections.findings.forms import FindingForm
 from taizhang.web.tours.lookups import list_rectifiers
 from taizhang.web.ui.formats import format_day

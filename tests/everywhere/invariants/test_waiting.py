@@ -28,6 +28,7 @@ from taizhang.web.additions import home_page, read_lines
 from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.inbox import LISTED
 from taizhang.web.home.sources.notices import list_messages
+from taizhang.web.inbox.rows import split_lines
 from taizhang.web.ui import clock
 from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
@@ -55,10 +56,9 @@ class LazyCopy:
 
 
 @pytest.fixture
-def waiting_town(db, settings, monkeypatch):
+def waiting_town(db, settings):
     """The district in which one matter of every kind waits."""
     settings.TODAY = TODAY
-    monkeypatch.setattr("taizhang.web.home.sources.cases.MOST_CASES", 3)  # Each of the street's cases needs a line.
     return once_built("waiting", build_district)
 
 
@@ -154,7 +154,9 @@ def find_addresses(town, matter, request) -> set[str]:
         return {notice.link for notice in Notice.objects.filter(pk__in=keys, kind=matter.source, link__contains=mark)}
     source = partial(add_duties, lines=[]) if matter.source == DUTIES else home_page.sources[matter.source][1]
     lines = [line for desk in desks(request) for line in read_lines(source(request, desk)) if line.section in LISTED]
-    marked = [line for line in lines if mark in line.what + line.note + line.url + line.action_url]
+    marked = [
+        line for line in split_lines(request, lines) if mark in line.what + line.note + line.url + line.action_url
+    ]
     return {line.action_url if line.action_url and line.post is None else line.url for line in marked}
 
 
@@ -227,5 +229,5 @@ def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(
     town = waiting_town
     matters = {matter.source: matter for matter in MATTERS}
     transfer_member(person=town.colleague.person, to=town.first, **dated())
-    assert not find_addresses(town, matters["objections"], build_request(town, "colleague"))
+    assert not find_addresses(town, matters["decisions: objections"], build_request(town, "colleague"))
     assert not find_addresses(town, matters["appraisal"], build_request(town, "recorder"))

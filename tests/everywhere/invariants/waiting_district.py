@@ -18,6 +18,7 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.actions.escalation import LetterEntry, issue_letter
+from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
 from taizhang.domain.notices.actions.recoveries import ask_second_person
@@ -92,6 +93,7 @@ def build_district() -> SimpleNamespace:
     continue_remaining(year=2018, by=OPERATOR)
     for add in (
         _add_records,
+        _add_office_decisions,
         _add_inspections,
         _add_scores,
         _add_dues,
@@ -174,6 +176,17 @@ def _add_inspections(town) -> None:
     town.visit = plan_visit(plan=plan, entry=entry, by=OPERATOR)
     inspections.assignment(town.visit, town.colleague.person)
     inspections.assignment(town.visit, town.district_officer.person, leads=False)
+
+
+def _add_office_decisions(town) -> None:
+    """Add a rectification to accept, one to check again, and the result of an election."""
+    visit = inspections.visited(town.second)
+    begun = inspections.undertaken(inspections.finding(visit))
+    town.handed_in = submit_rectification(finding=begun, words="已补记", by=OPERATOR)
+    town.closed = inspections.closed(inspections.finding(visit, item="A2"))
+    held = elections.meeting(town.new_branch, by=OPERATOR, held_on=OPERATOR.on)
+    town.elected = held.nominate(*held.now.eligible[:4]).call_roll().count().assign().submit().now.election
+    approve_records(submission_ids=[town.elected.activity.submission_id], by=_by(town.new_officer))
 
 
 def _add_scores(town) -> None:

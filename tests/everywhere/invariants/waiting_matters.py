@@ -19,7 +19,12 @@ from taizhang.domain.cases.models import Verdict
 from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
 from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty, withdraw_waiver
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
-from taizhang.domain.inspections.findings.actions.findings import withdraw_finding
+from taizhang.domain.inspections.findings.actions.findings import (
+    RecheckEntry,
+    accept_rectification,
+    store_recheck,
+    withdraw_finding,
+)
 from taizhang.domain.inspections.findings.actions.objections import answer_finding_objection
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification
 from taizhang.domain.inspections.tours.actions import cancel_tour
@@ -47,6 +52,7 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution
 from taizhang.modules.dues.actions import reliefs, remittances
+from taizhang.modules.elections.actions.confirmation import confirm_election, return_election
 from taizhang.modules.elections.actions.preparation import cancel_election
 from taizhang.modules.exams.actions.exams import withdraw_exam
 from taizhang.modules.experts.actions import DiagnosisEntry, assign_expert, diagnose, withdraw_consultation
@@ -60,17 +66,19 @@ from tests.support.factories import dues, inspections, notices
 from tests.support.scenarios.district import gathering
 
 WHY = "情况有变"
-# The sources that yield only links below the list, and the one whose rows are the kinds of notice.
-WITHOUT_ROW = {"inspections", "register shortcuts", "shortcuts", "messages"}
+# The sources that yield only links below the list, the one whose rows are the kinds of notice, and the monthly roll
+# of dues, which waits for no one subject.
+WITHOUT_ROW = {"dues", "inspections", "register shortcuts", "shortcuts", "messages"}
 DUTIES = "duties"  # the lines that the list adds to those of its sources
 # The matters of these sources name no ordinary member. When one has left, it is enough that they are still listed.
 APART_FROM_MEMBERS = {
     *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
-    *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, "objections", "overrides", "quarters", "verdict objections"),
-    *("finding objections", Kind.IMPORT_TO_REVIEW, Kind.ENTRY_DAYS),
-    *("corrections", Kind.CORRECTION_RETURNED),
-    *("year end", "drafts", "help", "explanations", "second looks", "findings", "visits", "tours", "reports"),
-    *("decisions", "assigned", "readings", "assignments", "committees", "experts", "matches", "waivers", "exemptions"),
+    *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, Kind.IMPORT_TO_REVIEW, Kind.ENTRY_DAYS, Kind.CORRECTION_RETURNED),
+    *("year end", "drafts", "help", "findings", "visits", "tours", "reports"),
+    *("decisions", "assigned", "readings", "assignments", "committees", "matches"),
+    *(f"decisions: {code}" for code in ("objections", "verdict-objections", "finding-objections", "overrides")),
+    *(f"decisions: {code}" for code in ("quarters", "corrections", "explanations", "second-looks", "waivers")),
+    *(f"decisions: {code}" for code in ("exemptions", "consultations", "acceptances", "rechecks", "elections")),
 }
 FOLLOWS_BRANCH = {"branch moved": "new_officer", "office merged": "new_officer"}
 FOLLOWS_MEMBER = {**FOLLOWS_BRANCH, "member moved": "new_officer"}
@@ -163,13 +171,13 @@ MATTERS = [
         after=EXPIRES,
     ),
     Matter(
-        "objections",
+        "decisions: objections",
         "colleague",
         lambda town, by: objections.answer_objection(objection=town.objection, upheld=False, answer=WHY, by=by),
         lambda town, by: objections.withdraw_objection(objection=town.objection, by=by),
     ),
     Matter(
-        "overrides",
+        "decisions: overrides",
         "colleague",
         lambda town, by: overrides.confirm_override(override=town.override, by=by),
         lambda town, by: overrides.reject_override(override=town.override, by=by),
@@ -236,7 +244,7 @@ MATTERS = [
     ),
     Matter(Kind.STEP_RETURNED, "secretary", _read, mark="{town.refused_step.entry_id}"),
     Matter(
-        "experts",
+        "decisions: consultations",
         "district_officer",
         _assign_experts,
         lambda town, by: withdraw_consultation(consultation=town.request, by=by),
@@ -275,48 +283,48 @@ MATTERS = [
         {"locked": None},
     ),
     Matter(
-        "cases",
+        "decisions: cases",
         "street_officer",
         lambda town, by: answer_case(case=town.offer, words=WHY, by=by),
         after={**FOLLOWS_BRANCH, **ENDS_WITH_BRANCH, "locked": None},
         mark="{town.offer.pk}",
     ),
     Matter(
-        "cases",
+        "decisions: cases",
         "street_officer",
         lambda town, by: answer_case(case=town.case, words=WHY, by=by),
         after={"office merged": "new_officer"},
         mark="{town.case.pk}",
     ),
     Matter(
-        "cases",
+        "decisions: cases",
         "street_officer",
         lambda town, by: answer_case(case=town.correction, words=WHY, by=by),
         after=FOLLOWS_MEMBER,
         mark="{town.correction.pk}",
     ),
     Matter(
-        "waivers",
+        "decisions: waivers",
         "district_officer",
         lambda town, by: confirm_waivers(duty_ids=[town.essential.pk], by=by),
         lambda town, by: withdraw_waiver(duty=town.essential, because=WHY, by=by),
         {"locked": None},
     ),
     Matter(
-        "exemptions",
+        "decisions: exemptions",
         "street_officer",
         lambda town, by: decide_exemptions(organization_id=town.aged.pk, confirmed=True, by=by),
         after={"office merged": "new_officer"},
     ),
     Matter(
-        "explanations",
+        "decisions: explanations",
         "street_officer",
         lambda town, by: answer_explanations(duties=[town.missed.pk], words=WHY, by=by),
         lambda town, by: gathering(town, "L05", held_on=town.missed.starts_on, at=by.at),
         {**FOLLOWS_BRANCH, "locked": None},
     ),
     Matter(
-        "quarters",
+        "decisions: quarters",
         "district_officer",
         lambda town, by: judge_quarter(
             organization_id=town.second.pk, quarter=Period.parse("2018-Q3"), verdict=Verdict.UPHELD, reason=WHY, by=by
@@ -324,13 +332,13 @@ MATTERS = [
         after={"locked": None},
     ),
     Matter(
-        "verdict objections",
+        "decisions: verdict-objections",
         "district_officer",
         lambda town, by: answer_verdict_objection(objection=town.verdict_objection, upheld=False, words=WHY, by=by),
         lambda town, by: withdraw_look(town.verdict_objection.look, by),
     ),
     Matter(
-        "corrections",
+        "decisions: corrections",
         "street_officer",
         lambda town, by: return_correction(correction=town.requested, because=WHY, by=by),
         lambda town, by: withdraw_correction(correction=town.requested, by=by),
@@ -343,7 +351,7 @@ MATTERS = [
         lambda town, by: undo_approvals(submission_ids=[town.declined.activity.submission_id], because=WHY, by=by),
     ),
     Matter(
-        "second looks",
+        "decisions: second-looks",
         "district_officer",
         lambda town, by: give_verdict(activity=town.doubted, entry=VerdictEntry(Verdict.UPHELD, 1, WHY), by=by),
         lambda town, by: undo_approvals(submission_ids=[town.doubted.submission_id], because=WHY, by=by),
@@ -358,10 +366,27 @@ MATTERS = [
         lambda town, by: withdraw_finding(finding=town.finding, because=WHY, by=by),
     ),
     Matter(
-        "finding objections",
+        "decisions: finding-objections",
         "district_officer",
         lambda town, by: answer_finding_objection(finding=town.untrue, upheld=False, because=WHY, by=by),
         lambda town, by: withdraw_finding(finding=town.untrue, because=WHY, by=by),
+    ),
+    Matter(
+        "decisions: acceptances",
+        "district_officer",
+        lambda town, by: accept_rectification(finding=town.handed_in, by=by),
+        lambda town, by: withdraw_finding(finding=town.handed_in, because=WHY, by=by),
+    ),
+    Matter(
+        "decisions: rechecks",
+        "district_officer",
+        lambda town, by: store_recheck(finding=town.closed, entry=RecheckEntry(by.on, True, "", None), by=by),
+    ),
+    Matter(
+        "decisions: elections",
+        "new_officer",
+        lambda town, by: confirm_election(election=town.elected, by=by),
+        lambda town, by: return_election(election=town.elected, because=WHY, by=by),
     ),
     Matter(
         "visits",
@@ -431,7 +456,7 @@ MATTERS = [
         lambda town, by: store_reading(reading=town.reading, entry=ReadingEntry(True, True, True), by=by),
     ),
     Matter(
-        "dues",
+        "decisions: reliefs",
         "street_officer",
         lambda town, by: reliefs.decide_relief(relief=town.relief, accept=True, by=by),
         lambda town, by: reliefs.withdraw_relief(relief=town.relief, by=by),
@@ -439,7 +464,7 @@ MATTERS = [
         "减免",
     ),
     Matter(
-        "dues",
+        "decisions: remittances",
         "street_officer",
         lambda town, by: remittances.decide_remittance(remittance=town.remittance, accept=True, by=by),
         lambda town, by: remittances.withdraw_remittance(remittance=town.remittance, by=by),

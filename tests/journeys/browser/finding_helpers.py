@@ -40,19 +40,17 @@ def put_right(screen: Page, live: str, photograph) -> None:
 
 def accept(screen: Page, live: str, photograph) -> None:
     """The first page of the office says that something waits; another person accepts it."""
-    screen.get_by_role("link", name="1项整改待验收", exact=True).click()
-    screen.locator("#list tbody a").first.click()
+    screen.locator("main").get_by_role("link", name="验收：问题整改").click()
     photograph("finding-handed-in")
     screen.get_by_label("验收意见").fill("看了会议记录，票数清楚")
     press(screen, "验收销号")
-    expect(screen.get_by_text("已销号", exact=True).first).to_be_visible()
+    expect(screen.get_by_text("已销号").first).to_be_visible()
 
 
 def look_again(screen: Page, live: str, address: str, photograph) -> None:
     screen.goto(address)
-    screen.get_by_label("保持良好").check()
     photograph("finding-again")
-    press(screen, "保存")
+    press(screen, "保持良好")
     expect(screen.get_by_text("回头看：保持良好")).to_be_visible()
     assert violations(screen) == []
     photograph("finding-holds")

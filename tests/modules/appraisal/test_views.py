@@ -14,6 +14,7 @@ from taizhang.kernel.scoring import POINT
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, ScoreRound, TalkNote
 from tests.support.factories.schemes import published
 from tests.support.scenarios.district import browser_of, gathering
+from tests.support.to_do import decide, open_row
 from tests.web.api.programs import Program, key_of, new
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -113,7 +114,9 @@ def test_the_branch_sees_a_score_only_after_an_objection_or_the_close(town, sett
     assert "请您核对" in read(member, "/me/")
     assert member.post(at("own_score"), {"text": "少记一次"}).status_code == 303
     assert "少记一次" in read(secretary, at("member_score", score.pk))
-    assert secretary.post(at("member_score", score.pk), {"is_upheld": "no", "answer": "已核对"}).status_code == 303
+    assert "123.00" in open_row(secretary, "答复：王师傅").text_content()
+    decide(secretary, "答复：王师傅", "维持原积分", answer="已核对")
+    assert MemberScore.objects.get(pk=score.pk).is_upheld is False
     settings.TODAY = date(2018, 12, 28)
     assert browser_of(town.secretary).post(at("step", "HJ1"), {"step": "close"}).status_code == 303
     assert "123.00" in read(browser_of(town.secretary), at("branch_scores", "HJ1"))

@@ -14,10 +14,11 @@ from docx import Document
 from taizhang.kernel.dues.bands import find_table
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.additions import list_own_sheets
-from taizhang.modules.dues.models import Assessment, BandTable, Payment
+from taizhang.modules.dues.models import Assessment, BandTable, Payment, Relief
 from tests.modules.dues.steps import upload_sheet
 from tests.support.factories import dues
 from tests.support.scenarios.district import actor, browser_of, gathering
+from tests.support.to_do import decide, list_rows, open_row
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 INCOME = "7319.47"
@@ -133,9 +134,12 @@ def test_offices_and_the_statement_have_sums_and_no_names_within_the_budget_of_q
     office = browser_of(town.street_officer)
     secretary = browser_of(town.secretary)
     street = town.street.code
-    assert all(words in office.get("/").text for words in ("1笔党费待确认", "1项党费减免待审核"))
-    assert "申请免交李小川的党费" in office.get(at("home")).text
-    office.post(at("remittance_decision", sent.pk), {"decision": "accept"})
+    assert at("remittance_decision", sent.pk) in office.get(at("home")).text
+    [relief] = [title for title in list_rows(office) if title.startswith("审核：李小川的党费减免")]
+    assert "免交党费" in open_row(office, relief).text_content()
+    assert decide(office, "确认收到", "确认收到") == relief.removeprefix("审核：")
+    sent.refresh_from_db()
+    assert sent.state == "accepted"
     pages = [
         (office, at(name, code))
         for name in ("account", "collections", "remittances", "reliefs")
@@ -148,6 +152,8 @@ def test_offices_and_the_statement_have_sums_and_no_names_within_the_budget_of_q
         assert (answer.status_code, len(queries) <= 15) == (200, True), (address, len(queries))
         assert client is secretary or "王师傅" not in answer.text
     assert office.get(at("member", key)).status_code == 403
+    decide(office, relief, "确定不批准", answer="请补充支委会意见")
+    assert Relief.objects.values_list("state", "answer").get() == ("declined", "请补充支委会意见")
     assert browser_of(town.other_secretary).get(at("member", key)).status_code == 404
     document = Document(BytesIO(secretary.get(at("statement", "HJ1", "docx")).content)).element.xml
     assert ("1,150.00" in document, "全部上缴中央" in document, "王师傅" in document) == (True, True, False)

@@ -19,6 +19,7 @@ from tests.support.factories.elections import DAY, Meeting, meeting
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, seen_lately
 from tests.support.snapshots import built_once
+from tests.support.to_do import decide, list_rows, open_row
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAPERS = {"number": 1, "handed_out": 17, "returned": 17, "valid": 16, "spoilt": 1}
@@ -56,7 +57,7 @@ def test_the_home_reminds_six_months_ahead_and_leads_to_what_is_known(town, secr
     officer = browser_of(town.street_officer)
     assert opening not in read(secretary, "/?on=2018-03-14")
     assert opening in read(secretary, "/?on=2018-03-15")
-    assert "?state=unprepared" in read(officer, "/")
+    assert "?state=unprepared" in read(officer, "/inbox/?view=messages")
     listed = read(officer, at("terms") + "?state=unprepared")
     assert "汇金社区第一支部" in listed and "汇金社区第二支部" not in listed
     page = read(secretary, opening)
@@ -64,7 +65,7 @@ def test_the_home_reminds_six_months_ahead_and_leads_to_what_is_known(town, secr
     for _twice in range(2):
         assert secretary.post(opening, {"held_on": "2018-09-15", "seats": 3}).status_code == 303
     assert at("election", Meeting(Election.objects.get())) in read(secretary, "/")
-    assert "?state=unprepared" not in read(officer, "/")
+    assert "?state=unprepared" not in read(officer, "/inbox/?view=messages")
 
 
 def test_the_requirement_applies_in_the_year_of_an_open_election(town, secretary):
@@ -149,7 +150,12 @@ def test_documents_and_pages_tell_the_result_but_grounds_reach_few(
     form = {"held_on": DAY, "seats": 3, "scrutineers": "王宁"}
     assert secretary.post(at("details", held), form).status_code == 303
     secretary.post(at("submission", held))
-    readers["street_officer"].post(at("confirmation", held))
+    office = readers["street_officer"]
+    [title] = [title for title in list_rows(office) if title.startswith("审核") and title.endswith("日换届选举")]
+    matter = open_row(office, title)
+    assert "得票数" in matter.text_content() and matter.xpath(".//input[@name='seen']/@value") == [held.now.digest]
+    decide(office, title, "通过")
+    assert title not in list_rows(office)
     assert "监票人：王宁" in held.now.election.activity.minutes and held.now.election.stage == "confirmed"
 
 

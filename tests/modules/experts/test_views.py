@@ -10,6 +10,7 @@ from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
 from tests.support.factories.experts import PROBLEM
 from tests.support.scenarios.district import actor, browser_of, gathering
 from tests.support.snapshots import built_once
+from tests.support.to_do import decide, open_row
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ANSWER = {"words": "时间定在工作日下午", "words_1": "把党日改到晚上，连试两个月", "due_1": "2018-07-31"}
@@ -42,7 +43,9 @@ def expert(town, asked) -> Expert:
     form = {"person": name, "about": "当了十二年书记", "institutions": ["L05", "L04"]}
     assert district.post(at("joining"), form).status_code == 303
     found = Expert.objects.get()
-    assert district.post(at("entrusting", asked.pk), {"expert": found.pk}).status_code == 303
+    assert PROBLEM in open_row(district, "指定专家").text_content()
+    decide(district, "指定专家", "指定该专家", expert=found.pk)
+    assert Consultation.objects.get().expert == found
     return found
 
 

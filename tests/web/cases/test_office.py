@@ -10,6 +10,7 @@ from taizhang.domain.cases.models import Case
 from taizhang.web.cases.labels import build_filer_detail
 from tests.support.factories import cases
 from tests.support.snapshots import built_once
+from tests.support.to_do import decide, list_rows, open_row
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -28,7 +29,7 @@ def find_main_links(browser) -> list[str]:
     return html.fromstring(browser.get("/cases/").text).xpath("//main//a[contains(@class, 'tz-button-primary')]/@href")
 
 
-def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, filed):
+def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, cast, filed):
     office = signed_in("street_officer")
     assert "2018-0001" in office.get("/cases/").content.decode()
     assert find_main_links(office) == [f"/cases/{filed.pk}/"]
@@ -46,6 +47,18 @@ def test_the_street_finds_it_answers_it_and_may_take_a_slip_back(signed_in, file
     assert find_main_links(office) == []
     office.post(f"/cases/{filed.pk}/taking-back/")
     assert now(filed).state is CaseState.OPEN
+
+    # Each case is a row of the to-do page, except the reader's own, and each outcome opens the next.
+    later = [cases.case(cast.member.person, subject=subject) for subject in ("会议太多", "表格太多")]
+    cases.case(cast.street_officer.person, subject="本人的建议")
+    titles = [title for title in list_rows(office) if title.startswith("答复")]
+    assert titles == [f"答复：{case.subject}" for case in (filed, *later)]
+    assert cases.WORDS in open_row(office, titles[0]).text_content()
+    assert decide(office, titles[0], "发送答复", words="下月起只报一次。") == "会议太多"
+    assert decide(office, titles[1], "不答复直接办结", words="已电话答复") == "表格太多"
+    decide(office, titles[2], "转办", office=cast.district.pk, words="请区里统筹")
+    assert [now(case).state for case in (filed, *later)] == [CaseState.ANSWERED, CaseState.CLOSED, CaseState.OPEN]
+    assert now(later[1]).office == cast.district
 
 
 def test_a_complaint_about_the_street_is_not_there_for_the_street(signed_in, cast):

@@ -75,12 +75,12 @@ def test_a_plan_reaches_its_hosts_until_it_is_cancelled(town, village, villager)
     assert [office.post("/tours/new/", plan).status_code for _click in range(2)] == [303, 303]
     tour = ObservationTour.objects.get()
     assert [stop.organization for stop in tour.stops.all()] == [village, town.community]
-    assert LINE in villager.get("/inbox/").text
-    assert LINE in host.get("/inbox/").text
+    assert LINE in villager.get("/inbox/?view=messages").text
+    assert LINE in host.get("/inbox/?view=messages").text
     assert (find_state(town), count(town.district)) == ("planned", [0, 0, 2])
     assert host.post(at("cancellation", tour), {"because": "暴雨"}).status_code == 404
     office.post(at("cancellation", tour), {"because": "暴雨"})
-    assert LINE not in villager.get("/inbox/").text
+    assert LINE not in villager.get("/inbox/?view=messages").text
     assert "暴雨" in villager.get(at("tour", tour)).text
     assert find_state(town) is None
     office.post(at("restoration", tour))
@@ -146,7 +146,7 @@ def test_a_stop_that_has_moved_is_skipped_and_a_tour_ends_with_its_host(town, vi
     tour = observation_tour(village, town.community, on=TODAY)
     other = orgs.street(town.district)
     move_organization(organization=village, under=other, **REORGANIZED)
-    assert LINE not in villager.get("/inbox/").text
+    assert LINE not in villager.get("/inbox/?view=messages").text
     assert "已撤并或划出" in villager.get(at("tour", tour)).text
     with refused("inspections.not-below"):
         tour_stop(tour)

@@ -17,6 +17,7 @@ from taizhang.domain.orgs.queries import distinct_names
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores
+from taizhang.modules.appraisal.decisions import describe_objection
 from taizhang.modules.appraisal.facts import find_marks
 from taizhang.modules.appraisal.forms import AnswerForm, MarksForm
 from taizhang.modules.appraisal.lists import ROUNDS, BranchFilter
@@ -118,7 +119,9 @@ def member_score(request: PageRequest, key: UUID) -> HttpResponse:
         scores.answer_objection(score=score, **form.cleaned_data, by=request.by)
         return back
 
-    return handle_form(request, form, save, "member_score", back=back, **describe_stored_score(request, score))
+    explanation = describe_stored_score(request, score)
+    decision = describe_objection(score, explanation) if score.is_disputed else None
+    return handle_form(request, form, save, "member_score", back=back, decision=decision, **explanation)
 
 
 def _address(organization: Organization, period: Period | str) -> str:

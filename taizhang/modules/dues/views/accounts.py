@@ -22,10 +22,10 @@ from taizhang.modules.dues.accounts import (
     find_senders,
     load_accounts,
     load_with_lower,
-    select_name,
 )
 from taizhang.modules.dues.actions import remittances
 from taizhang.modules.dues.deciders import is_on_receiving_side
+from taizhang.modules.dues.decisions import describe_reliefs, describe_remittances, select_reliefs, select_remittances
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.forms import RemittanceForm, ReturnForm
 from taizhang.modules.dues.lookups import (
@@ -44,10 +44,11 @@ from taizhang.modules.dues.members import (
     load_ever_members,
     load_tables,
 )
-from taizhang.modules.dues.models import Relief, Remittance
+from taizhang.modules.dues.models import Remittance
 from taizhang.modules.dues.statements import compose_statement, list_items
 from taizhang.modules.dues.views.context import account_url, build_context, submit
-from taizhang.modules.dues.waiting import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
+from taizhang.web.decision_kinds import Decider
+from taizhang.web.decisions import Decision
 from taizhang.web.reports.views.printouts import list_years, requested_year
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.http import redirect_back, see_other, show_message
@@ -197,16 +198,15 @@ def _list_left_over(lower: list[tuple[Placement, Account]], on: date) -> list[tu
     return [(row, account.total.held) for row, account in lower if not row.holds(on) and account.total.held > 0]
 
 
-def _find_incoming(request: PageRequest, place: Placement) -> list[Remittance]:
-    rows = find_remittances_to_confirm(place.organization_id, request.account.person_id, request.today)
-    named = rows.annotate(sender_name=select_name("organization", request.today)).order_by("sent_on", "id")
+def _find_incoming(request: PageRequest, place: Placement) -> list[Decision]:
+    rows = select_remittances(Decider.of(request, place)).order_by("sent_on", "id")[:MAX_WAITING]
     authority = Authority(request.by, REMIT, request.account)
-    return [row for row in named[:MAX_WAITING] if is_on_receiving_side(row, authority)]
+    return list(describe_remittances(request, [row for row in rows if is_on_receiving_side(row, authority)]))
 
 
-def _find_requests(request: PageRequest, place: Placement) -> list[Relief]:
-    rows = with_lapse(find_reliefs_to_decide(place.organization_id, request.account.person_id)).select_related("person")
-    return list(rows.annotate(branch_name=select_name("organization", request.today)).order_by("id")[:MAX_WAITING])
+def _find_requests(request: PageRequest, place: Placement) -> list[Decision]:
+    rows = select_reliefs(Decider.of(request, place)).order_by("id")[:MAX_WAITING]
+    return list(describe_reliefs(request, list(rows)))
 
 
 def _count_members(place: Placement, on: date) -> dict[str, Any]:

@@ -1,7 +1,6 @@
 """Show whose term ends when, an election, its papers and its documents."""
 
 from dataclasses import replace
-from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -19,6 +18,7 @@ from taizhang.modules.elections.actions.locks import EDITABLE
 from taizhang.modules.elections.actions.preparation import check_candidates
 from taizhang.modules.elections.additions import build_opening_url
 from taizhang.modules.elections.ballot_paper import lay_out_paper
+from taizhang.modules.elections.decisions import describe_result
 from taizhang.modules.elections.documents import compose_document, list_documents
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.grounds import list_grounds
@@ -29,7 +29,12 @@ from taizhang.modules.elections.members import find_committee_posts
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.phones import find_phone_vote, find_supervisors
 from taizhang.modules.elections.proceedings import Proceedings, load_proceedings
-from taizhang.modules.elections.progress import Task, find_progress, list_departures, list_omissions, list_warnings
+from taizhang.modules.elections.progress import (
+    Task,
+    find_progress,
+    list_all_warnings,
+    list_warnings,
+)
 from taizhang.modules.elections.terms import is_due, is_overdue, with_terms
 from taizhang.web.ui import clock
 from taizhang.web.ui.documents import document_response
@@ -71,7 +76,7 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
         "proceedings": proceedings,
         "election": election,
         "progress": progress,
-        "warnings": _list_all_warnings(proceedings, today),
+        "warnings": list_all_warnings(proceedings, today),
         **_describe_rights(request, proceedings),
         "committee": [] if election.confirmed_on else find_committee_posts(election.organization_id, request.on),
         "returned": returned,
@@ -82,6 +87,8 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
         "documents": list_documents(proceedings),
         "wording": wording,
     }
+    if progress.task == Task.CONFIRM:
+        context["decision"] = describe_result(request, proceedings, election, "", may_return=context["may_undo"])
     return render_page(request, "elections/election.html", context)
 
 
@@ -148,9 +155,3 @@ def election_document(request: PageRequest, key: UUID, kind: str, ending: str) -
     proceedings = find_proceedings(request, key)
     document = compose_document(proceedings, kind, request.today)
     return document_response(request, document, ending, f"{proceedings.place.name} {list_documents(proceedings)[kind]}")
-
-
-def _list_all_warnings(proceedings: Proceedings, today: date) -> list[str]:
-    if proceedings.election.confirmed_on:
-        return []
-    return [*list_departures(proceedings, today), *list_omissions(proceedings), *list_warnings(proceedings)]

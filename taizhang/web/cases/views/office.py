@@ -21,6 +21,7 @@ from taizhang.domain.cases.models import IS_OPEN, STATE_LABELS, TERMS, Case
 from taizhang.domain.cases.queries import find_offices
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.cases.decisions import describe_cases
 from taizhang.web.cases.forms import ForwardForm, WordsForm, clean_form
 from taizhang.web.cases.labels import (
     build_case_detail,
@@ -197,13 +198,8 @@ def forwarded_cases(request: PageRequest) -> HttpResponseBase:
 
 
 def _build_context(request: PageRequest, case: Case) -> dict[str, Any]:
-    places = find_offices(request.today).exclude(organization=case.office_id).order_by("path")
-    if case.organization_id:
-        places = places.exclude(organization=case.organization_id)
-    return {
-        **build_case_detail(case, request.today),
-        "offices": list(places.values_list("organization_id", "short_name")),
-    }
+    decision = next(describe_cases(request, [case])) if case.state is CaseState.OPEN else None
+    return {**build_case_detail(case, request.today), "decision": decision}
 
 
 def _build_case_table(on: date) -> Table:

@@ -14,6 +14,7 @@ from taizhang.web.home.sources import (
     visits,
 )
 from taizhang.web.inspections.additions import list_inspection_shortcuts, list_overdue_findings
+from taizhang.web.inspections.findings import decisions as finding_decisions
 from taizhang.web.oddities.additions import list_open_anomalies
 from taizhang.web.records import exemptions
 from taizhang.web.records.additions import list_unconfirmed_records
@@ -44,7 +45,8 @@ def register_sources() -> None:
     home_page.register("help", cases.list_offers_of_help, order=2)
     review_kinds.register_kinds()
     home_page.register("findings", findings.list_findings, order=5, reads=OWN_FACTS)
-    home_page.register("cases", cases.list_cases, order=6)
+    finding_decisions.register_kinds()
+    cases.register_cases()
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)
     home_page.register("tours", tours.list_tours, order=7, reads=tours.TABLES)
     home_page.register("register shortcuts", registers.list_shortcuts, order=8, reads=OWN_FACTS)

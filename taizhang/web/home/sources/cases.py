@@ -1,7 +1,7 @@
 """Cases that an office is to answer, and the help that it offers to a branch."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from typing import Any
@@ -9,22 +9,21 @@ from uuid import UUID
 
 from django.db.models import OuterRef, QuerySet, Subquery
 from django.urls import reverse
-from django.utils.http import urlencode
-from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.actions.support import needs_help
-from taizhang.domain.cases.kinds import CaseKind, CaseState
-from taizhang.domain.cases.models import TERMS, Case
+from taizhang.domain.cases.models import Case
 from taizhang.domain.duties.queries import calculate_lights_of
-from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.cases.decisions import describe_cases
+from taizhang.web.decision_kinds import Decider, DecisionKind, build_count_line, describe_deadline, register_kind
 from taizhang.web.ui.desk import Desk, may_record
-from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
-MOST_CASES = 2  # with a line of their own, so that many of them do not crowd out all else
+ORDER = ("due_on", "year", "serial")
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,9 +31,6 @@ class OpenCase:
     """A case without an answer."""
 
     pk: UUID
-    kind: CaseKind
-    subject: str  # an offer of help has none
-    about: str | None
     due_on: date
     offered_to: UUID | None  # the organisation, if this is an offer of help that it has not taken up
 
@@ -47,42 +43,40 @@ class Offer:
     serial: int
 
 
-def list_cases(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield the cases that wait for the answer of the desk's office."""
-    if desk.may(Permission.CASES_ANSWER) and request.on == request.today:
-        cases = prepare(_select_cases, desk.place.organization_id, request.today)
-        yield Lookup(cases, OpenCase, partial(_describe_cases, request, desk))
+def register_cases() -> None:
+    """Put cases on the to-do list. They have their own count, since no query knows whether an offer is still needed."""
+    kind = DecisionKind(
+        "cases", _("Cases"), (Permission.CASES_ANSWER,), _select_cases, describe_cases, action=_("Answer")
+    )
+    register_kind(kind, order=6, reads=(), count=_count_cases)
 
 
-def _select_cases(office_id: UUID, today: date) -> QuerySet[Any, Any]:
-    cases = Case.objects.standing().shared(today).unanswered()
-    about = Placement.objects.on(today).filter(organization=OuterRef("organization")).values("name")
+def _count_cases(kind: DecisionKind, request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    if kind.is_for(desk) and request.on == request.today:
+        cases = prepare(_select_cases, Decider.at(request, desk))
+        yield Lookup(cases, OpenCase, partial(_describe_count, kind, request, desk))
+
+
+def _select_cases(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the cases that wait for an office, except the reader's own."""
+    cases = Case.objects.standing().shared(decider.on).unanswered()
     offers = Case.objects.unsolicited().filter(pk=OuterRef("pk")).order_by()
     cases = cases.annotate(offered_to=Subquery(offers.values("organization")))
-    return cases.filter(office=office_id).annotate(about=Subquery(about[:1])).order_by("due_on", "id")
+    return cases.filter(office=decider.office_id).exclude(person=decider.person_id).order_by(*ORDER)
 
 
-def _describe_cases(request: PageRequest, desk: Desk, rows: list[OpenCase]) -> Iterator[ToDo]:
+def _describe_count(kind: DecisionKind, request: PageRequest, desk: Desk, rows: list[OpenCase]) -> Iterator[ToDo]:
     red = _filter_red(request, desk, [case.offered_to for case in rows if case.offered_to])
     cases = [case for case in rows if case.offered_to is None or case.offered_to in red]
-    for case in cases[:MOST_CASES]:
-        kind = str(TERMS[case.kind].name)
-        url = reverse("case", args=[case.pk])
-        note = gettext("%(kind)s · answer by %(day)s") % {"kind": kind, "day": format_day(case.due_on, "short")}
-        yield ToDo(
-            case.subject or case.about or kind, note, url, "inbox", gettext("Answer"), due_on=case.due_on, decisions=1
-        )
-    if len(cases) > MOST_CASES:
-        what = ngettext("%(count)s case to answer in all", "%(count)s cases to answer in all", len(cases))
-        url = f"{reverse('cases')}?{urlencode({'state': CaseState.OPEN, 'office': desk.code})}"
-        yield ToDo(
-            what % {"count": len(cases)},
-            "",
-            url,
-            "inbox",
-            due_on=cases[MOST_CASES].due_on,
-            decisions=len(cases) - MOST_CASES,
-        )
+    if cases:
+        due_on = cases[0].due_on
+        line = build_count_line(kind, len(cases), partial(_split, kind, [case.pk for case in cases]))
+        yield replace(line, due_on=due_on, when=describe_deadline(due_on, request.on))
+
+
+def _split(kind: DecisionKind, keys: list[UUID], request: PageRequest, part: slice) -> list[ToDo]:
+    cases = Case.objects.standing().filter(pk__in=keys[part]).select_related("person")
+    return kind.list_lines(request, list(cases.order_by(*ORDER)))
 
 
 def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:

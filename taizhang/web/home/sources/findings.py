@@ -1,16 +1,15 @@
-"""Findings that an organisation is to rectify, and those that its office is to accept or check again."""
+"""Findings that an organisation is to rectify, and those that its office has to settle on their own pages."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from typing import Any
-from urllib.parse import quote
 from uuid import UUID
 
 from django.db.models import Case, F, Q, QuerySet, When
 from django.urls import reverse
-from django.utils.translation import gettext, ngettext, pgettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
@@ -22,7 +21,6 @@ from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.inspections.additions import UnnamedFinding, describe_unnamed
 from taizhang.web.inspections.findings.labels import describe_time_left
-from taizhang.web.inspections.findings.lookups import count_office_work
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest
@@ -38,21 +36,12 @@ class OpenFinding:
     because: str | None  # why its correction was sent back
 
 
-@dataclass(frozen=True, slots=True)
-class FindingCounts:
-    """How many corrections an office is to accept, and how many findings to check again."""
-
-    accept: int
-    again: int
-
-
 def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the findings at the desk's own organisation, then what waits for it as an office."""
     key = desk.place.organization_id
     if desk.may(Permission.FINDINGS_RECTIFY):
         yield Lookup(prepare(_select_open, key), OpenFinding, partial(_describe_open, request.on))
     if desk.view is not View.OWN and desk.may(Permission.FINDINGS_RAISE):
-        yield Lookup(prepare(count_office_work, key, request.on), FindingCounts, partial(_describe_counts, desk))
         yield Lookup(prepare(_select_orphaned, key, request.on), OpenFinding, _describe_orphaned)
         yield Lookup(prepare(_select_unnamed, key, request.on), UnnamedFinding, describe_unnamed)
 
@@ -81,8 +70,10 @@ def _select_orphaned(office_id: UUID, on: date) -> QuerySet[Any, Any]:
 
 def _describe_orphaned(findings: list[OpenFinding]) -> Iterator[ToDo]:
     note = gettext("The organisation has ended. Withdraw the finding, and raise it at the successor if it remains.")
+    action = gettext("Withdraw the finding")
     for finding in findings:
-        yield ToDo(finding.words, note, reverse("findings:finding", args=[finding.pk]), "flag")
+        url = reverse("findings:finding", args=[finding.pk])
+        yield ToDo(finding.words, note, url, "flag", action)
 
 
 def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
@@ -96,22 +87,3 @@ def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
         if finding.because:
             note = gettext("Sent back: %(because)s") % {"because": shorten_reason(finding.because)}
         yield ToDo(finding.words, note, url, "flag", pgettext("inbox", "Correct"), due_on=due_on)
-
-
-def _describe_counts(desk: Desk, rows: list[FindingCounts]) -> Iterator[ToDo]:
-    url = reverse("findings:findings")
-    office = f"office={quote(desk.code)}"
-    note = gettext("Findings")
-    for counts in rows:
-        if counts.accept:
-            what = ngettext("%(count)s correction to accept", "%(count)s corrections to accept", counts.accept)
-            what = what % {"count": counts.accept}
-            action = pgettext("inbox", "Accept")
-            yield ToDo(
-                what, note, f"{url}?state=handed-in&{office}", "flag", action, urgent=True, decisions=counts.accept
-            )
-        if counts.again:
-            what = ngettext("%(count)s finding to re-check", "%(count)s findings to re-check", counts.again)
-            what = what % {"count": counts.again}
-            action = pgettext("inbox", "Re-check")
-            yield ToDo(what, note, f"{url}?recheck=1&{office}", "flag", action)

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import datetime
 from itertools import chain
 from typing import Any
 
@@ -15,7 +15,6 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import active_language
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.findings.actions.escalation import DEDUCTION_KINDS
 from taizhang.domain.inspections.findings.escalation import find_next_letter, may_deduct, needs_help_first
 from taizhang.domain.inspections.findings.models import OPEN_STATES
@@ -28,6 +27,9 @@ from taizhang.domain.reports.documents import letter_heading
 from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import Move
+from taizhang.web.decisions import Decision
+from taizhang.web.inspections.findings.deadlines import suggest_due_date
+from taizhang.web.inspections.findings.decisions import describe_acceptance, describe_recheck
 from taizhang.web.inspections.findings.forms import UndertakingForm
 from taizhang.web.inspections.findings.lookups import is_responsible_office, may_rectify
 from taizhang.web.ui.editing import merge_form
@@ -35,9 +37,6 @@ from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.pages import PageRequest
 
-# Where a pack says nothing.
-DEFAULT_DAYS = 30
-DEFAULT_RECHECK_DAYS = 90
 MOVE_LABELS: dict[Move, tuple[StrPromise, str]] = {
     Move.SUBMIT: (pgettext_lazy("finding", "submitted for acceptance"), "plain"),
     Move.APPROVE: (pgettext_lazy("finding", "accepted as corrected"), "good"),
@@ -62,37 +61,28 @@ def build_forms(request: PageRequest, finding: Finding) -> dict[str, Any]:
     return acts
 
 
-def suggest_due_date(on: date) -> date:
-    """Return the last day that the pack proposes for something found on a day."""
-    return on + timedelta(days=_find_periods(on)[0])
-
-
-def suggest_recheck_date(on: date) -> date:
-    """Return the day that the pack proposes to recheck what was accepted on a day."""
-    return on + timedelta(days=_find_periods(on)[1])
-
-
-def _find_periods(on: date) -> tuple[int, int]:
-    pack = find_pack(on)
-    rule = pack.rectification if pack else None
-    return (rule.days, rule.recheck_days) if rule else (DEFAULT_DAYS, DEFAULT_RECHECK_DAYS)
-
-
 def _build_office_forms(request: PageRequest, finding: Finding) -> dict[str, Any]:
     submission = finding.rectification.submission
     authority = Authority(request.by, Permission.FINDINGS_RAISE, request.account)
-    rechecked = hasattr(finding.rectification, "recheck")
     help_first = finding.state in OPEN_STATES and needs_help_first(finding, request.today)
     return {
         "usual_day": suggest_due_date(request.today),
-        "recheck_day": suggest_recheck_date(request.today),
-        "may_recheck": finding.state is FindingState.CLOSED and not rechecked,
+        "decision": _find_decision(request, finding),
         "may_undo": submission is not None and find_review_obstacle(submission, authority) is None,
         "withdrawal_obstacle": find_withdrawal_obstacle(finding, authority),
         "help_first": help_first,
         "rules": [] if help_first else _list_deductions(request, finding),
         **({} if help_first else _build_letter_form(request, finding)),
     }
+
+
+def _find_decision(request: PageRequest, finding: Finding) -> Decision | None:
+    """Describe what the office can decide now. The page itself names the organisation."""
+    if finding.state is FindingState.HANDED_IN:
+        return describe_acceptance(finding, "", request.today)
+    if finding.state is FindingState.CLOSED and not hasattr(finding.rectification, "recheck"):
+        return describe_recheck(finding, "", request.today)
+    return None
 
 
 def _list_deductions(request: PageRequest, finding: Finding) -> list[tuple[str, str]]:

@@ -2,24 +2,14 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
-from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, F, Q, QuerySet, Value
+from django.db.models import F
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.responsible_office import find_responsible_office
-from taizhang.domain.inspections.models import (
-    Finding,
-    FindingObjection,
-    FindingQuerySet,
-    FindingState,
-    Letter,
-    LetterQuerySet,
-    Visit,
-)
+from taizhang.domain.inspections.models import Finding, FindingObjection, FindingQuerySet, Letter, LetterQuerySet, Visit
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.inspections.findings import labels
 from taizhang.web.ui.pages import PageRequest, within, within_ended, within_or_past
@@ -151,14 +141,3 @@ def find_visit_findings(request: PageRequest, visit: Visit) -> VisitFindings:
         [(row, labels.find_badge(row, request.today)) for row in rows],
         may_raise and is_permitted(request, RAISE, visit.plan.organization_id),
     )
-
-
-def count_office_work(organization_id: UUID, on: date) -> QuerySet[Any, Any]:
-    """Count in one row the rectifications that wait for an office to `accept` them, and those to check `again`."""
-    rows = Finding.objects.dealt(on).filter(dealing=organization_id)
-    accept = Finding.objects.in_state(FindingState.HANDED_IN)
-    again = Finding.objects.to_recheck(on)
-    waiting = Count("pk", filter=Q(pk__in=accept.order_by().values("pk")))
-    due = Count("pk", filter=Q(pk__in=again.order_by().values("pk")))
-    counts: QuerySet[Any, Any] = rows.order_by().values(all=Value(1)).annotate(accept=waiting, again=due)
-    return counts

@@ -1,8 +1,11 @@
 """A visit finds something; the branch puts it right; another person accepts it; somebody looks again."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from PIL import Image
 
 from taizhang.domain.inspections.models import Finding, FindingState, Recheck
 from taizhang.domain.orgs.actions.placements import move_organization
@@ -10,6 +13,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.ids import uuid7
 from tests.support.factories import inspections, orgs
 from tests.support.scenarios.district import actor, browser_of
+from tests.support.to_do import decide, list_rows, open_row
 from tests.web.inspections.findings.helpers import UNTIL, at, form
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -80,12 +84,21 @@ def test_the_branch_reads_what_is_asked_until_when_and_who_helps(office, branch,
 
 
 def test_it_is_put_right_accepted_by_another_and_looked_at_again(office, branch, town, visit):
-    finding = handed_in(office, branch, town, visit)
-    assert "1项整改待验收" in said(office.get("/"))
-    answer = office.post(at("acceptance", finding.pk), {"words": "看过记录", "recheck_on": "2018-08-31"}, follow=True)
-    assert "已销号" in said(answer) and "看过记录" in said(answer)
-    told = {"checked_on": "2018-05-31", "holds": "0", "words": "5月又没有记", "due_on": UNTIL}
-    answer = office.post(at("recheck", finding.pk), told, follow=True)
+    finding = raised(office, visit)
+    planned(branch, town, finding)
+    photo = BytesIO()
+    Image.new("RGB", (8, 8)).save(photo, "PNG")
+    upload = SimpleUploadedFile("记录本.png", photo.getvalue())
+    branch.post(at("handing_in", finding.pk), {"words": "已全部补记", "upload": upload})
+    matter = open_row(office, f"验收：{finding.words}")
+    assert "逐次补记" in matter.text_content() and "已全部补记" in matter.text_content()
+    assert office.get(matter.xpath(".//img/@src")[0]).status_code == 200
+    assert decide(office, "验收", "验收销号", words="看过记录", recheck_on="2018-05-31") == finding.words
+    page = said(office.get(at("finding", finding.pk)))
+    assert "已销号" in page and "看过记录" in page
+    decide(office, f"回头看：{finding.words}", "问题反弹", words="5月又没有记", due_on=UNTIL)
+    assert not [title for title in list_rows(office) if finding.words in title]
+    answer = office.get(at("finding", finding.pk))
     assert "问题反弹" in said(answer)
     again = Finding.objects.told().get(came_back_of=finding)
     assert at("finding", again.pk) in said(answer)
@@ -98,6 +111,7 @@ def test_whoever_answers_for_it_or_handed_it_in_cannot_accept_it(office, branch,
     assert branch.post(at("acceptance", finding.pk)).status_code == 403
     assert at("acceptance", finding.pk) not in said(branch.get(at("finding", finding.pk)))
     finding.rectification.submission.__class__.objects.update(submitted_by_id=town.district_officer.person_id)
+    assert f"验收：{finding.words}" not in list_rows(office)
     answer = office.post(
         at("acceptance", finding.pk), HTTP_REFERER=f"http://testserver{at('finding', finding.pk)}", follow=True
     )
@@ -110,7 +124,7 @@ def test_each_step_is_undone_by_the_button_beside_it(office, branch, town, visit
     branch.post(at("taking_back", finding.pk))
     assert Finding.objects.told().get(pk=finding.pk).state is FindingState.UNDER_WAY
     branch.post(at("handing_in", finding.pk))
-    office.post(at("return", finding.pk), {"because": "缺5月", "due_on": "2018-06-05"})
+    decide(office, "验收", "确定退回", because="缺5月", due_on="2018-06-05")
     assert Finding.objects.told().get(pk=finding.pk).state is FindingState.RETURNED
     assert Finding.objects.get().rectification.due_on == date(2018, 6, 30)  # time is not taken away
     office.post(at("reconsideration", finding.pk) + "?taken-back=1")

@@ -31,7 +31,7 @@ from taizhang.web.cases.views.office import find_case
 from taizhang.web.duties.labels import institution_choices
 from taizhang.web.inspections.choices import offer_organizations
 from taizhang.web.inspections.findings import labels
-from taizhang.web.inspections.findings.detail import suggest_due_date
+from taizhang.web.inspections.findings.deadlines import suggest_due_date
 from taizhang.web.inspections.findings.forms import AccountForm, FindingForm, SelfCheckForm
 from taizhang.web.inspections.findings.lookups import RAISE, RECTIFY
 from taizhang.web.inspections.findings.views.findings import find_own_organizations

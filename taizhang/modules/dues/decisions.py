@@ -1,0 +1,105 @@
+"""Remittances to confirm and requests for relief, as decisions of the to-do page and of an account's page."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.db.models import F, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.kernel.dues.amounts import format_yuan
+from taizhang.modules.dues import labels
+from taizhang.modules.dues.entries import ANSWER
+from taizhang.modules.dues.lookups import APPROVE, REMIT
+from taizhang.modules.dues.models import Relief
+from taizhang.modules.dues.waiting import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
+from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
+from taizhang.web.decisions import Answer, AnswerForm, Decision
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+def register_kinds(tables: tuple[str, ...]) -> None:
+    """Put both kinds on the to-do list; `tables` are those that their queries read."""
+    remittances = DecisionKind(
+        "remittances",
+        _("Party dues"),
+        (REMIT,),
+        select_remittances,
+        describe_remittances,
+        action=_("Confirm receipt"),
+    )
+    reliefs = DecisionKind("reliefs", _("Relief from dues"), (APPROVE,), select_reliefs, describe_reliefs)
+    register_kind(remittances, order=40, reads=tables)
+    register_kind(reliefs, order=40, reads=tables)
+
+
+def select_remittances(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the money whose arrival the reader can confirm."""
+    remittances = find_remittances_to_confirm(decider.office_id, decider.person_id, decider.on)
+    return remittances.select_related("receiver").annotate(since=F("recorded_at"))
+
+
+def select_reliefs(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the requests on which the reader can decide."""
+    reliefs = find_reliefs_to_decide(decider.office_id, decider.person_id)
+    return reliefs.select_related("person", "office").annotate(since=F("recorded_at"))
+
+
+def describe_remittances(_request: PageRequest, remittances: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with its sender, day and amount."""
+    names = find_full_names(remittance.organization_id for remittance in remittances)
+    for remittance in remittances:
+        if remittance.is_return:
+            what = gettext("{amount} yuan of dues returned on {day}")
+        else:
+            what = gettext("{amount} yuan of dues remitted on {day}")
+        central = gettext("{amount} yuan of voluntary payments go to the Central Committee in full.")
+        confirm = Answer(gettext("Confirm receipt"), "accept", needs_reason=False)
+        decline = Answer(gettext("Not received in this amount"), "decline")
+        yield Decision(
+            who=names[remittance.organization_id],
+            what=what.format(amount=format_yuan(remittance.amount), day=format_day(remittance.sent_on, "short")),
+            url=reverse("dues:remittances", args=[remittance.receiver.code]),
+            effect=gettext("Once you confirm that exactly this amount has arrived, it counts as received."),
+            since=remittance.recorded_at,
+            form=_build_form(reverse("dues:remittance_decision", args=[remittance.pk]), confirm, decline),
+            author=remittance.recorded_by_name,
+            remarks=[central.format(amount=format_yuan(remittance.central))] if remittance.central else [],
+        )
+
+
+def describe_reliefs(_request: PageRequest, reliefs: Sequence[Any]) -> Iterator[Decision]:
+    """Describe each with its reason, and with what the member would pay."""
+    names = find_full_names(relief.organization_id for relief in reliefs)
+    rows = with_lapse(Relief.objects.filter(pk__in=[relief.pk for relief in reliefs]))
+    last_days = dict(rows.values_list("pk", "member_until"))
+    # The rules on dues fix these verbs.
+    answers = (
+        Answer(gettext("Approve relief"), "accept", needs_reason=False),
+        Answer(gettext("Do not approve"), "decline"),
+    )
+    for relief in reliefs:
+        months = labels.describe_months(relief.first_month, relief.last_month)
+        if relief.amount:
+            effect = gettext("Once it is approved, the member pays {amount} yuan a month for {months}.")
+        else:
+            effect = gettext("Once it is approved, the member pays nothing for {months}.")
+        last_day = last_days.get(relief.pk)
+        url = reverse("dues:relief_decision", args=[relief.pk])
+        yield Decision(
+            who=names[relief.organization_id],
+            what=gettext("Relief from dues for {name}, {months}").format(name=relief.person.name, months=months),
+            url=reverse("dues:reliefs", args=[relief.office.code]),
+            effect=effect.format(amount=format_yuan(relief.amount), months=months),
+            since=relief.recorded_at,
+            form=_build_form(url, *answers),
+            text=relief.because,
+            author=relief.recorded_by_name,
+            remarks=[gettext("A member here only until {day}").format(day=format_day(last_day))] if last_day else [],
+        )
+
+
+def _build_form(url: str, *answers: Answer) -> AnswerForm:
+    return AnswerForm(url, answers, reason_name="answer", max_length=ANSWER.max_length, answer_name="decision")

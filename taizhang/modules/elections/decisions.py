@@ -1,0 +1,82 @@
+"""The submitted result of an election, as a decision of an office above."""
+
+from collections.abc import Iterator, Sequence
+from functools import partial
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, QuerySet
+from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.reasons import REVIEW_REASON
+from taizhang.domain.orgs.models import Placement
+from taizhang.modules.elections import wording
+from taizhang.modules.elections.choices import ElectionStage
+from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
+from taizhang.modules.elections.lookups import REVIEW
+from taizhang.modules.elections.models import STAGE_CONDITIONS, Candidate, Election
+from taizhang.modules.elections.proceedings import load_proceedings
+from taizhang.modules.elections.progress import list_all_warnings
+from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+def register_results() -> None:
+    """Put submitted results on the to-do list."""
+    kind = DecisionKind("elections", _("Elections"), (REVIEW,), _select_submitted, _describe_all, needs_office=True)
+    register_kind(kind, order=10)
+
+
+def describe_result(
+    request: PageRequest, proceedings: Any, election: Any, organization_name: str, *, may_return: bool = True
+) -> Decision:
+    """Describe a result. Its proceedings are read only when it is shown, so they may be a lazy object."""
+    answers = (Answer.approve("confirm"), Answer.send_back("return", reverse("elections:return", args=[election.pk])))
+    form = AnswerForm(
+        reverse("elections:confirmation", args=[election.pk]),
+        answers if may_return else answers[:1],
+        hidden={"seen": SimpleLazyObject(lambda: proceedings.digest)},
+        reason_name="because" if may_return else "",
+        max_length=REVIEW_REASON.max_length,
+    )
+    context = {
+        "proceedings": proceedings,
+        "wording": wording,
+        "list_warnings": partial(list_all_warnings, proceedings, request.today),
+        "find_dropped": partial(find_dropped_rounds, proceedings),
+    }
+    return Decision(
+        who=organization_name,
+        what=gettext("Election of {day}").format(day=format_day(election.held_on, "short")),
+        url=reverse("elections:election", args=[election.pk]),
+        effect=gettext(
+            "When you approve, the old posts end and the new ones begin today, and the record of the meeting is "
+            "approved."
+        ),
+        since=election.activity.submission.submitted_at,
+        form=form,
+        content=Part("elections/result.html", context),
+    )
+
+
+def _select_submitted(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the results below an office. Those who submitted one, or stood in it, leave it to their colleagues."""
+    places = Placement.objects.on(decider.on).under(decider.path)
+    if not decider.is_district:
+        places = places.exclude(organization=decider.office_id)
+    has_stood = Exists(Candidate.objects.filter(election=OuterRef("pk"), person=decider.person_id))
+    elections = Election.objects.under_way().filter(STAGE_CONDITIONS[ElectionStage.SUBMITTED], ~has_stood)
+    below = elections.filter(organization__in=places.values("organization"))
+    of_others = below.exclude(activity__submission__submitted_by_id=decider.person_id).with_stage()
+    return of_others.select_related("activity__submission").annotate(since=F("activity__submission__submitted_at"))
+
+
+def _describe_all(request: PageRequest, elections: Sequence[Any]) -> Iterator[Decision]:
+    names = find_full_names(election.organization_id for election in elections)
+    for election in elections:
+        proceedings = SimpleLazyObject(partial(load_proceedings, election))
+        yield describe_result(request, proceedings, election, names[election.organization_id])

@@ -1,0 +1,25 @@
+"""Propose the deadline of a finding, and the day of its re-check."""
+
+from datetime import date, timedelta
+
+from taizhang.domain.duties.packs import find_pack
+
+# Where a pack says nothing.
+DEFAULT_DAYS = 30
+DEFAULT_RECHECK_DAYS = 90
+
+
+def suggest_due_date(on: date) -> date:
+    """Return the last day that the pack proposes for something found on a day."""
+    return on + timedelta(days=_find_periods(on)[0])
+
+
+def suggest_recheck_date(on: date) -> date:
+    """Return the day that the pack proposes to recheck what was accepted on a day."""
+    return on + timedelta(days=_find_periods(on)[1])
+
+
+def _find_periods(on: date) -> tuple[int, int]:
+    pack = find_pack(on)
+    rule = pack.rectification if pack else None
+    return (rule.days, rule.recheck_days) if rule else (DEFAULT_DAYS, DEFAULT_RECHECK_DAYS)

@@ -1,0 +1,139 @@
+"""An office's decisions about a finding: accepting its rectification, and checking it again later."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime, time
+from typing import Any
+
+from django.db.models import DateTimeField, F, QuerySet
+from django.db.models.functions import Cast
+from django.urls import reverse
+from django.utils.timezone import make_aware
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.reasons import GENERAL_REASON
+from taizhang.domain.inspections.models import Finding, FindingState
+from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.inspections.findings.deadlines import suggest_due_date, suggest_recheck_date
+from taizhang.web.inspections.findings.lookups import RAISE
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+def register_kinds() -> None:
+    """Put acceptances and re-checks on the to-do list."""
+    acceptances = DecisionKind(
+        "acceptances",
+        _("Findings"),
+        (RAISE,),
+        select_handed_in,
+        _describe_acceptances,
+        action=pgettext_lazy("inbox", "Accept"),
+        needs_office=True,
+    )
+    rechecks = DecisionKind(
+        "rechecks",
+        _("Findings"),
+        (RAISE,),
+        _select_to_recheck,
+        _describe_rechecks,
+        action=pgettext_lazy("inbox", "Re-check"),
+        needs_office=True,
+    )
+    register_kind(acceptances, order=5)
+    register_kind(rechecks, order=5)
+
+
+def select_handed_in(decider: Decider) -> QuerySet[Any, Any]:
+    """Select the rectifications that wait for an office, except those that the reader has submitted."""
+    findings = _select_dealt_with(decider).in_state(FindingState.HANDED_IN)
+    of_others = findings.exclude(rectification__submission__submitted_by_id=decider.person_id)
+    return of_others.annotate(since=F("rectification__submission__submitted_at"))  # type: ignore[no-any-return]
+
+
+def describe_acceptance(finding: Any, organization_name: str, today: date) -> Decision:
+    """Describe a submitted rectification with what was promised and what was done."""
+    rectification = finding.rectification
+    answers = (
+        Answer(gettext("Accept"), "accept", needs_reason=False),
+        Answer.send_back("return", reverse("findings:return", args=[finding.pk])),
+    )
+    form = AnswerForm(
+        reverse("findings:acceptance", args=[finding.pk]),
+        answers,
+        max_length=GENERAL_REASON.max_length,
+        fields=Part("inspections/findings/acceptance_fields.html", {"recheck_day": suggest_recheck_date(today)}),
+        reason_fields=Part("inspections/findings/return_fields.html", {}),
+    )
+    return Decision(
+        who=organization_name,
+        what=finding.words,
+        url=reverse("findings:finding", args=[finding.pk]),
+        effect=gettext("Accepting closes the finding."),
+        since=rectification.submission.submitted_at,
+        form=form,
+        facts=[
+            (gettext("Planned corrections"), rectification.measures),
+            (pgettext("finding", "Until"), format_day(rectification.due_on, "short")),
+        ],
+        content=_show_progress(finding),
+    )
+
+
+def describe_recheck(finding: Any, organization_name: str, today: date) -> Decision:
+    """Describe a closed finding with what was done about it at the time."""
+    rectification = finding.rectification
+    answers = (
+        Answer(gettext("It is still in order"), "1", needs_reason=False),
+        Answer(gettext("It came back"), "0", needs_reason=False),
+    )
+    form = AnswerForm(
+        reverse("findings:recheck", args=[finding.pk]),
+        answers,
+        reason_name="",
+        answer_name="holds",
+        fields=Part("inspections/findings/recheck_fields.html", {"usual_day": suggest_due_date(today)}),
+    )
+    facts = {
+        gettext("Planned corrections"): rectification.measures,
+        gettext("Acceptance comments"): rectification.accepted_words,
+    }
+    return Decision(
+        who=organization_name,
+        what=finding.words,
+        url=reverse("findings:finding", args=[finding.pk]),
+        effect=gettext("If the problem has come back, it is raised as a new finding."),
+        since=rectification.recheck_on and make_aware(datetime.combine(rectification.recheck_on, time.min)),
+        form=form,
+        facts=[(label, value) for label, value in facts.items() if value],
+        content=_show_progress(finding),
+    )
+
+
+def _select_dealt_with(decider: Decider) -> Any:
+    """Select an office's findings. Nobody decides on a rectification for which they are responsible."""
+    findings = Finding.objects.dealt(decider.on).filter(dealing=decider.office_id)
+    return findings.exclude(rectification__responsible=decider.person_id).told().order_by()
+
+
+def _select_to_recheck(decider: Decider) -> QuerySet[Any, Any]:
+    findings: QuerySet[Any, Any] = _select_dealt_with(decider).to_recheck(decider.on)
+    return findings.annotate(since=Cast("rectification__recheck_on", DateTimeField()))
+
+
+def _describe_acceptances(request: PageRequest, findings: Sequence[Any]) -> Iterator[Decision]:
+    names = find_full_names(finding.organization_id for finding in findings)
+    for finding in findings:
+        yield describe_acceptance(finding, names[finding.organization_id], request.today)
+
+
+def _describe_rechecks(request: PageRequest, findings: Sequence[Any]) -> Iterator[Decision]:
+    names = find_full_names(finding.organization_id for finding in findings)
+    for finding in findings:
+        yield describe_recheck(finding, names[finding.organization_id], request.today)
+
+
+def _show_progress(finding: Finding) -> Part:
+    entries = finding.rectification.progress.select_related("evidence")  # It is read only if the matter is opened.
+    return Part("inspections/findings/progress.html", {"finding": finding, "entries": entries})
