@@ -17,6 +17,12 @@ from taizhang.kernel.identity import mask_numbers
 MAX_OBJECTION_LENGTH = 2000  # of an objection, and of its answer
 AWAITS_ANSWER = Q(upheld__isnull=True, withdrawn_at__isnull=True)
 IS_ANSWERED_BY_ANOTHER = Q(answered_by_id__isnull=True) | Q(by_id__isnull=True) | ~Q(answered_by_id=F("by_id"))
+STATE_LABELS: Mapping[str, str] = {
+    "waits": N_("Waiting for an answer"),
+    "upheld": N_("Objection upheld"),
+    "rejected": N_("Objection dismissed"),
+    "withdrawn": N_("Withdrawn"),
+}
 
 
 class ObjectionState(StrEnum):
@@ -26,14 +32,6 @@ class ObjectionState(StrEnum):
     UPHELD = "upheld"
     REJECTED = "rejected"
     WITHDRAWN = "withdrawn"
-
-
-STATE_LABELS: Mapping[ObjectionState, str] = {
-    ObjectionState.WAITS: N_("Waiting for an answer"),
-    ObjectionState.UPHELD: N_("Objection upheld"),
-    ObjectionState.REJECTED: N_("Objection dismissed"),
-    ObjectionState.WITHDRAWN: N_("Withdrawn"),
-}
 
 
 class BaseObjection(BaseModel):
