@@ -74,6 +74,8 @@ class ToDo:
     about: UUID | None = None  # of several lines about one row, the list shows the first
     meets: tuple[str, ...] = ()  # requirements for whose duties of its day, or of today, it stands in the list
     affects_light: bool = False
+    can_wait: bool = False  # it has no day and nobody waits for it, so it is later work
+    has_verb: bool = False  # `what` begins with a verb of its own, which need not be `action`
     is_draft: bool = False  # the reader has begun it and not yet sent it
     decisions: int = 0  # how many matters `split` lists or `decide` settles, if they are several
     kind: str = ""  # the code of its `DecisionKind`
@@ -94,7 +96,8 @@ class ToDo:
         """
         if self.section in (Section.OTHERS, Section.NEWS) or on < (self.begins_on or on):
             return False
-        return self.is_draft or self.affects_light or self.is_pressing(on) or (self.due_on or on) <= on + HORIZON
+        is_near = not self.can_wait and (self.due_on or on) <= on + HORIZON
+        return self.is_draft or self.affects_light or self.is_pressing(on) or is_near
 
     def is_late(self, on: date) -> bool:
         """Check whether its deadline has passed."""

@@ -20,6 +20,7 @@ urlpatterns = [
     # The overview and the wall screen
     moved("figures/", "/overview/?view=figures"),
     # The home page and the inbox
+    moved("registers/steps/", "/inbox/"),
     moved("notices/", "/inbox/?view=messages"),
     path("reviews/", _redirect_reviews),
     moved("circulars/", "/assignments/?view=circulars"),

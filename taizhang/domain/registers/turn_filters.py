@@ -1,7 +1,7 @@
 """Select the turns that a user can take, and the entries that have them."""
 
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, timedelta
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -9,12 +9,16 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
+from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.models import Turn, TurnKind
 
 RETURNS = (TurnKind.RETURNED_STEP, TurnKind.RETURNED_ROW)
 OWED = (TurnKind.STEP, TurnKind.REPLACE, TurnKind.CATCH_UP, TurnKind.REPORT, TurnKind.ROW)
 REVIEWS = (TurnKind.CONFIRM_STEP, TurnKind.CONFIRM_CHANGE, TurnKind.CONFIRM_UNDOING, TurnKind.CONFIRM_REMOVAL)
+HANDOVER_HORIZON = timedelta(days=31)  # Somebody waits for a step that was handed over, so it is due earlier.
+NOW = "now"
+LATER = "later"
 
 
 def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> QuerySet[Turn]:
@@ -44,13 +48,33 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
     return turns.filter(is_own, Q(kind__in=(*RETURNS, *OWED)) | ~is_author, Q(starts_on=None) | Q(starts_on__lte=on))
 
 
+def is_due(on: date) -> Q:
+    """Build the condition that a turn is to be taken now. Only a step can wait: if it is distant, or is routine.
+
+    A routine step has no deadline, no light asks for it, and nobody has handed it over.
+    """
+    is_near = Q(due_on__isnull=False, due_on__lte=on + HORIZON)
+    is_awaited = Q(is_handed_over=True) & (Q(due_on=None) | Q(due_on__lte=on + HANDOVER_HORIZON))
+    return ~Q(kind=TurnKind.STEP) | ~Q(remark_zh="") | is_near | is_awaited
+
+
 def is_turn_of(account: Account, today: date, task: str = "") -> Q:
-    """Build the condition that an entry waits for a user: for anything, or for one task such as "step.graded"."""
+    """Build the condition that an entry waits for a user: for anything, or for one task.
+
+    A task is written "step.graded", or with its urgency as "step.graded.now" or "step.graded.later".
+    """
     turns = find_turns(policy.held(account, today), account.person_id, today)
     if task:
-        kind, _dot, code = task.partition(".")
+        kind, _dot, rest = task.partition(".")
+        code, _dot, urgency = rest.partition(".")
         turns = turns.filter(kind=kind, code=code)
+        turns = turns.filter({NOW: is_due(today), LATER: ~is_due(today)}.get(urgency, Q()))
     return Q(pk__in=turns.values("entry"))
+
+
+def is_in_review() -> Q:
+    """Build the condition that a step, a request or a log row of an entry awaits anybody's review."""
+    return Q(pk__in=Turn.objects.filter(kind__in=(*REVIEWS, TurnKind.CONFIRM_ROW)).values("entry"))
 
 
 def is_returned() -> Q:

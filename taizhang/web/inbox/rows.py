@@ -29,7 +29,7 @@ class Row:
         """What the reader is to do, beginning with its verb unless the line already has it."""
         line = self.line
         has_verb = line.action.casefold() in line.what.casefold() or line.action == pgettext("inbox", "View")
-        return line.what if has_verb else begin_with_verb(line.action, line.what)
+        return line.what if has_verb or line.has_verb else begin_with_verb(line.action, line.what)
 
     @property
     def key(self) -> str:

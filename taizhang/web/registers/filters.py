@@ -32,7 +32,7 @@ from taizhang.domain.registers.reader.values import MEASURED
 from taizhang.domain.registers.searching import match_text
 from taizhang.domain.registers.stages import FINISHED, keep_stage, map_stages
 from taizhang.domain.registers.stored_forms import any_of, cast_readable
-from taizhang.domain.registers.turn_filters import is_returned, is_turn_of
+from taizhang.domain.registers.turn_filters import is_in_review, is_returned, is_turn_of
 from taizhang.kernel.tables.moments import count_hours, read_duration
 from taizhang.kernel.tables.values import read_amount, read_number
 from taizhang.web.registers.numbers import NUMBER
@@ -50,6 +50,7 @@ SOON = "soon"
 READY = "ready"
 DEADLINES = ((LATE, _("Past the deadline")), (SOON, _("Due within a month")))
 MINE = "mine"
+IN_REVIEW = "in-review"  # in place of a task: the entries that await anybody's review
 RETURNED = "returned"
 TURNS = ((MINE, _("My turn")), (RETURNED, _("Sent back")))
 Narrowing = Callable[[Any, str], Any]
@@ -132,12 +133,16 @@ def keep_turn(request: PageRequest, rows: EntryQuerySet, turn: str, task: str = 
     """Keep the entries that wait for the user, or were returned. Nothing waits on a past day."""
     if request.on != request.today or turn not in (MINE, RETURNED):
         return rows.none()
+    if task == IN_REVIEW:
+        return rows.filter(is_in_review())
     return rows.filter(is_turn_of(request.account, request.today, task) if turn == MINE else is_returned())
 
 
 def name_task(definition: RegisterDefinition, task: str) -> Options:
     """Return the task that the to-do list has linked to, such as "step.graded", as the only choice."""
-    code = task.partition(".")[2]
+    if task == IN_REVIEW:
+        return [(task, gettext("Waiting for review"))]
+    code = task.partition(".")[2].partition(".")[0]
     part = definition.steps.get(code) or definition.logs.get(code)
     return [(task, in_words(part.label) if part else dict(COLOURS).get(code, gettext("My turn")))] if task else []
 

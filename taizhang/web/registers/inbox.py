@@ -1,16 +1,32 @@
 """What registers add to the homes: the turns of a desk, and shortcuts."""
 
 from collections import Counter
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, fields, replace
 from datetime import date
+from functools import partial
 from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.aggregates import ArrayAgg, BoolOr
-from django.db.models import Count, F, Func, Max, Min, OuterRef, Q, QuerySet, Subquery, TextField, UUIDField
+from django.db.models import (
+    BooleanField,
+    Count,
+    ExpressionWrapper,
+    F,
+    Func,
+    Max,
+    Min,
+    OuterRef,
+    Q,
+    QuerySet,
+    Subquery,
+    TextField,
+    UUIDField,
+)
 from django.db.models.functions import Cast
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
@@ -26,17 +42,25 @@ from taizhang.domain.registers.models import (
 )
 from taizhang.domain.registers.owners import DISTINCT_NAME
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
-from taizhang.domain.registers.turn_filters import RETURNS, find_turns
+from taizhang.domain.registers.turn_filters import RETURNS, find_turns, is_due
 from taizhang.domain.registers.versions import find_live_versions
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.decisions import Act
 from taizhang.web.registers.lookups import REVEAL, VIEW, WRITE
-from taizhang.web.registers.turn_lines import ICON, SharedTask, SingleTask, describe_shared, describe_single
+from taizhang.web.registers.turn_lines import (
+    ICON,
+    SharedTask,
+    SingleTask,
+    describe_shared,
+    describe_single,
+    is_decision,
+)
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 MOST_SINGLE = 3  # entries with the same task that have a line each, unless nothing presses
 MOST_SHORTCUTS = 3
-TASK = ("register_code", "kind", "code")
+TASK = ("register_code", "kind", "code", "is_due")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +72,16 @@ class Usage:
     timed: int
 
 
+@dataclass(frozen=True, slots=True)
+class Reader:
+    """A user at one desk on one day, as far as that decides their turns."""
+
+    grants: tuple[policy.Held, ...]
+    person_id: UUID
+    on: date
+    may_reveal: bool
+
+
 def list_work(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the turns of a desk; none on a past day. Returned work always has a line of its own, with its reason."""
     if not desk.may(WRITE) or request.on != request.today:
@@ -56,7 +90,8 @@ def list_work(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     grants = tuple(
         replace(grant, organization_name="") for grant in held if grant.organization_id == desk.place.organization_id
     )
-    turns = prepare(_select_turns, grants, request.account.person_id, request.on, desk.may(REVEAL))
+    reader = Reader(grants, request.account.person_id, request.on, desk.may(REVEAL))
+    turns = prepare(_select_turns, reader)
     singles: list[SingleTask] = []
 
     def remember(rows: list[SingleTask]) -> list[ToDo]:
@@ -69,7 +104,7 @@ def list_work(request: PageRequest, desk: Desk) -> Iterator[Addition]:
             return []
         # The turns are read each time, because they depend on accounts. Only their wording is cached.
         key = "lines of turns", desk.code
-        return cached_for_user(request, key, lambda: list(_describe(request, tasks)), version=repr(tasks))
+        return cached_for_user(request, key, lambda: list(_describe(request, tasks, reader)), version=repr(tasks))
 
     yield Lookup(turns.then(_select_single, request.on), SingleTask, remember)
     yield Lookup(turns.then(_select_shared, request.on), SharedTask, describe)
@@ -119,9 +154,13 @@ def _select_usage(request: PageRequest, path: str) -> QuerySet[Any, Any]:
     return versions.annotate(count=Count("pk"), timed=timed)
 
 
-def _select_turns(grants: tuple[policy.Held, ...], person_id: UUID, on: date, may_reveal: bool) -> QuerySet[Turn]:
-    turns = find_turns(grants, person_id, on)
-    return turns if may_reveal else turns.exclude(version_id__in=list(find_sealed_versions()))
+def _select_turns(reader: Reader) -> QuerySet[Turn]:
+    turns = _mark_due(find_turns(reader.grants, reader.person_id, reader.on), reader.on)
+    return turns if reader.may_reveal else turns.exclude(version_id__in=list(find_sealed_versions()))
+
+
+def _mark_due(turns: QuerySet[Turn], on: date) -> QuerySet[Turn]:
+    return turns.annotate(is_due=ExpressionWrapper(is_due(on), output_field=BooleanField()))
 
 
 def _group(turns: QuerySet[Turn]) -> QuerySet[Any, Any]:
@@ -139,14 +178,18 @@ def _is_single() -> Q:
 def _select_single(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
     key = Func(ArrayAgg("pk"), function="unnest", output_field=UUIDField())
     keys = _group(turns).filter(_is_single()).annotate(key=key).values("key")
+    return _annotate_single(_mark_due(Turn.objects.filter(pk__in=keys), on), on)
+
+
+def _annotate_single(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
     keepers = Placement.objects.on(on).filter(organization=OuterRef("entry__organization"))
-    rows = Turn.objects.filter(pk__in=keys).annotate(
+    rows = turns.annotate(
         version=F("version_id"),
         last_on=F("due_on"),
         is_awaited=F("is_handed_over"),
         keeper=Subquery(keepers.exclude(organization=OuterRef("owner_id")).values(label=DISTINCT_NAME)[:1]),
     )
-    return rows.order_by("-is_handed_over", "due_on", *TASK, "entry_id")
+    return rows.order_by("-is_handed_over", "due_on", *TASK, "entry_id", "subject_id")
 
 
 def _select_shared(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
@@ -160,7 +203,9 @@ def _select_shared(turns: QuerySet[Turn], on: date) -> QuerySet[Any, Any]:
     return groups.filter(~_is_single()).order_by("-is_awaited", "last_on", *TASK)
 
 
-def _describe(request: PageRequest, tasks: list[SingleTask | SharedTask]) -> Iterator[ToDo]:
+def _describe(
+    request: PageRequest, tasks: Sequence[SingleTask | SharedTask], reader: Reader, whole_list: Act | None = None
+) -> Iterator[ToDo]:
     versions = find_live_versions(request.on)
     sealed = find_sealed_versions()
     for task in sorted(tasks, key=lambda task: (not task.is_awaited, task.kind is TurnKind.STEP)):
@@ -168,6 +213,20 @@ def _describe(request: PageRequest, tasks: list[SingleTask | SharedTask]) -> Ite
         if definition is None:
             continue
         if isinstance(task, SingleTask):
-            yield describe_single(task, definition, request.on, is_sealed=task.version in sealed)
-        else:
-            yield describe_shared(task, definition, request.on)
+            yield describe_single(task, definition, request.on, is_sealed=task.version in sealed, whole_list=whole_list)
+            continue
+        line = describe_shared(task, definition, request.on)
+        if is_decision(task):
+            line = replace(line, decisions=task.count, split=partial(_split, reader, task, definition.code, line.url))
+        yield line
+
+
+def _split(
+    reader: Reader, task: SharedTask, register_code: str, list_url: str, request: PageRequest, part: slice
+) -> list[ToDo]:
+    """Give each entry of a shared line its own; its decision still leads to the list of all of them."""
+    shared = Q(register_code=register_code, kind=task.kind, code=task.code) & is_due(reader.on)
+    turns = _annotate_single(_select_turns(reader).filter(shared), reader.on)
+    rows = turns.values(*(column.name for column in fields(SingleTask)))[part]
+    tasks = [SingleTask(**row | {"kind": task.kind}) for row in rows]
+    return list(_describe(request, tasks, reader, Act(gettext("List them all"), list_url)))

@@ -253,14 +253,6 @@ def get_waiting_step(request: PageRequest, key: UUID) -> StepTaken:
     return step
 
 
-def find_waiting_entries(request: PageRequest) -> EntryQuerySet:
-    """Return the entries with a step that a person may confirm or return."""
-    own = Submission.objects.waiting().filter(subject_kind=SUBJECT, submitted_by_id=request.account.person_id)
-    waiting = _find_waiting_steps(request).exclude(pk__in=own.values("subject_id"))
-    rows: EntryQuerySet = within(request, Entry.objects.standing().filter(pk__in=waiting.values("entry")), REVIEW)
-    return hide_sealed(request, rows).select_related("register")
-
-
 def _find_waiting_steps(request: PageRequest) -> QuerySet[StepTaken]:
     """Return the steps that wait for an office of which a person reviews the records, or for one below it."""
     parts = policy.scope(request.account, REVIEW, on=request.today).paths

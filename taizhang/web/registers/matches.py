@@ -4,7 +4,9 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery, UUIDField
 from django.db.models.functions import Coalesce
@@ -16,12 +18,15 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.merges.likeness import TELL_APART
-from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.registers.models import UncertainMatch
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.orgs.merges.lookups import Record, describe
+from taizhang.web.decision_kinds import begin_with_verb
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.orgs.merges.lookups import describe
 from taizhang.web.registers.lookups import REVEAL, note_look
 from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.onward import MARK
 from taizhang.web.ui.pages import PageRequest
 
 SETTLE = Permission.ORGS_EDIT
@@ -40,25 +45,19 @@ def find_open_matches(request: PageRequest) -> QuerySet[UncertainMatch]:
     return _select_open(policy.scope(request.account, SETTLE, on=request.today), request.today)
 
 
-def list_matches(request: PageRequest, code: str) -> list[tuple[UncertainMatch, Record, Record]]:
-    """List the first of them in a register, each with the record of its entry and the other one."""
+def list_matches(request: PageRequest, code: str) -> dict[UUID, Decision]:
+    """Describe the first of them in a register, by their keys."""
     if request.on != request.today or not policy.may(request.account, SETTLE, on=request.today):
-        return []
-    rows = find_open_matches(request).filter(entry__register_code=code).select_related("entry__person", "person")
-    readable = rows.filter(entry__organization__in=policy.reached(request.account, REVEAL, on=request.today))
-    matches = list(readable.order_by("pk")[:MOST_SHOWN])
-    note_look(request, [match.entry for match in matches])
-    return [
-        (match, describe(request, match.entry.person), describe(request, match.person))
-        for match in matches
-        if match.entry.person
-    ]
+        return {}
+    return _describe_matches(request, _find_readable(request).filter(entry__register_code=code))
 
 
 def list_match_work(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield a line for each register that has matches for a desk."""
     if desk.may(SETTLE) and desk.may(REVEAL) and request.on == request.today:
-        yield Lookup(prepare(_select_registers, request, desk.place.path), MatchedRegister, _describe)
+        yield Lookup(
+            prepare(_select_registers, request, desk.place.path), MatchedRegister, partial(_describe, desk.place.path)
+        )
 
 
 def _select_open(scope: policy.Scope, on: date) -> QuerySet[UncertainMatch]:
@@ -81,7 +80,57 @@ def _select_registers(request: PageRequest, path: str) -> QuerySet[UncertainMatc
     return _select_open(scope, request.today).annotate(code=F("entry__register_code"))
 
 
-def _describe(rows: list[MatchedRegister]) -> Iterator[ToDo]:
+def _find_readable(request: PageRequest) -> QuerySet[UncertainMatch]:
+    reach = policy.reached(request.account, REVEAL, on=request.today)
+    return find_open_matches(request).filter(entry__organization__in=reach)
+
+
+def _describe_matches(request: PageRequest, rows: QuerySet[UncertainMatch]) -> dict[UUID, Decision]:
+    matches = list(rows.select_related("entry__person", "person").order_by("pk")[:MOST_SHOWN])
+    note_look(request, [match.entry for match in matches])
+    return {match.pk: _describe_match(request, match, match.entry.person) for match in matches if match.entry.person}
+
+
+def _describe_match(request: PageRequest, match: UncertainMatch, applicant: Person) -> Decision:
+    records = {"match": match, "own": describe(request, applicant), "other": describe(request, match.person)}
+    answers = [
+        Answer(gettext("Same person: merge"), "same", needs_reason=False),
+        Answer(gettext("Different people"), "different", needs_reason=False),
+    ]
+    return Decision(
+        "",
+        _name_match(match.person.name),
+        reverse("registers:entry", args=[match.entry_id]),
+        gettext("Merging makes one record of the two, and can be undone."),
+        None,
+        AnswerForm(reverse("registers:match", args=[match.pk]), answers, reason_name="", answer_name="answer"),
+        content=Part("registers/answers/match.html", records),
+    )
+
+
+def _name_match(name: str) -> str:
+    return begin_with_verb(gettext("Review"), gettext("Is {name} recorded twice?").format(name=name))
+
+
+def _describe(path: str, rows: list[MatchedRegister]) -> Iterator[ToDo]:
     for code, count in Counter(row.code for row in rows).items():
-        what = gettext("Applicants who may be recorded twice: {count}").format(count=count)
-        yield ToDo(what, "", reverse("registers:entries", args=[code], fragment="matches"), "people")
+        subject = gettext("Applicants who may be recorded twice: {count}").format(count=count)
+        address = reverse("registers:entries", args=[code], fragment="matches")
+        action = gettext("Review")
+        split = partial(_split, path, code)
+        yield ToDo(begin_with_verb(action, subject), "", address, "people", action, decisions=count, split=split)
+
+
+def _split(path: str, code: str, request: PageRequest, part: slice) -> list[ToDo]:
+    """Give each match a line. It has the name that the roster shows, and nothing of the sealed entry."""
+    matches = _select_registers(request, path).filter(entry__register_code=code).order_by("pk")
+    address = reverse("registers:entries", args=[code], fragment="matches")
+    return [
+        ToDo(_name_match(name), "", address, "people", gettext("Review"), about=key, decide=partial(_decide, key))
+        for key, name in matches.values_list("pk", "person__name")[part]
+    ]
+
+
+def _decide(key: UUID, request: PageRequest) -> Decision | None:
+    """Describe a match only once the reader has chosen a row, because each look at its entry is logged."""
+    return _describe_matches(request, _find_readable(request).filter(pk=key)).get(key) if MARK in request.GET else None

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 from django.utils.functional import cached_property
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.registers.actions.grouping import find_groups, find_own_group
@@ -112,6 +112,11 @@ class StepCard:
         """The step that the reader has received, and can send back instead of taking the next."""
         return next(iter(self.all_returnable), None)
 
+    def find_received(self) -> StepTaken | None:
+        """Return that step if the form of the next one offers to send it back; one with an owner offers that itself."""
+        taken = self.returnable
+        return taken if taken and not self.state.definition.steps[taken.step].owner else None
+
     @cached_property
     def forms(self) -> dict[str, StepForm]:
         """The forms of the steps that the reader can take now, by their codes."""
@@ -148,6 +153,15 @@ class StepCard:
         if step.requires is None or step.requires.holds(self.state):
             return ""
         return in_words(step.condition or FormulaWords(step.requires, self.state))
+
+    def list_conditions(self, step: StepDefinition) -> list[str]:
+        """Say what stands in the way of a step: its first day, and its condition."""
+        sentences = []
+        if first := self.find_first_day(step):
+            sentences.append(pgettext("step", "Not before") + gettext(": ") + format_day(first))
+        if condition := self.describe_unmet(step):
+            sentences.append(gettext("Possible once this is true: {condition}").format(condition=condition))
+        return sentences
 
     def find_lacking_logs(self, step: StepDefinition) -> Collection[str]:
         """Return the logs that the unmet condition of a step reads."""

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from uuid import UUID
 
 from django.urls import reverse
@@ -11,23 +12,30 @@ from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
-from taizhang.domain.registers.turn_filters import RETURNS, REVIEWS
+from taizhang.domain.registers.turn_filters import LATER, NOW, RETURNS, REVIEWS
 from taizhang.domain.registers.turns import CLOSING_DAYS, PROPOSALS
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Section, ToDo
+from taizhang.web.decision_kinds import begin_with_verb
+from taizhang.web.decisions import Act
+from taizhang.web.registers.turn_decisions import decide_turn
 from taizhang.web.ui.formats import format_day, format_number
 
 ICON = "ledger"
 OF_LOGS = (TurnKind.ROW, TurnKind.REPORT, TurnKind.CONFIRM_ROW, TurnKind.RETURNED_ROW)
-CONFIRMATIONS = {
-    TurnKind.CONFIRM_STEP: N_("Waiting for your review"),
-    TurnKind.RECEIVE: N_("Waiting for your review"),
-    TurnKind.CONFIRM_ROW: N_("Waiting for you as the second person"),
-    TurnKind.CONFIRM_CHANGE: N_("A correction is waiting for your review"),
-    TurnKind.CONFIRM_UNDOING: N_("A revocation is waiting for your review"),
-    TurnKind.CONFIRM_REMOVAL: N_("A removal is waiting for your review"),
+CONFIRMATIONS = (*REVIEWS, TurnKind.CONFIRM_ROW)
+VERBS = {
+    TurnKind.CONFIRM_STEP: N_("Review “{part}”"),
+    TurnKind.CONFIRM_ROW: N_("Review “{part}”"),
+    TurnKind.CONFIRM_CHANGE: N_("Review a change"),
+    TurnKind.CONFIRM_UNDOING: N_("Review the revocation of “{part}”"),
+    TurnKind.CONFIRM_REMOVAL: N_("Review a removal"),
+    TurnKind.RETURNED_STEP: N_("Revise “{part}”"),
+    TurnKind.RETURNED_ROW: N_("Revise “{part}”"),
+    TurnKind.RECEIVE: N_("Receive the member"),
+    TurnKind.CATCH_UP: N_("Record what the roster already has"),
 }
 
 
@@ -40,6 +48,7 @@ class Task:
     code: str
     last_on: date | None
     is_awaited: bool
+    is_due: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +56,7 @@ class SingleTask(Task):
     """The task of one entry."""
 
     entry_id: UUID
+    subject_id: UUID | None
     entry__name: str
     entry__person__name: str | None
     entry__year: int
@@ -65,7 +75,15 @@ class SharedTask(Task):
     alerts: int
 
 
-def describe_single(task: SingleTask, definition: RegisterDefinition, on: date, *, is_sealed: bool) -> ToDo:
+def is_decision(task: Task) -> bool:
+    """Check whether somebody now waits for the reader's answer: a review, a reception, or a step handed over."""
+    is_handed_over = task.kind is TurnKind.STEP and task.is_awaited and task.is_due
+    return is_handed_over or task.kind in (*CONFIRMATIONS, TurnKind.RECEIVE)
+
+
+def describe_single(
+    task: SingleTask, definition: RegisterDefinition, on: date, *, is_sealed: bool, whole_list: Act | None = None
+) -> ToDo:
     """Describe the task of one entry.
 
     A sealed one shows nothing that was typed, because each view of it is logged. If it changes the roster, it is called
@@ -80,83 +98,95 @@ def describe_single(task: SingleTask, definition: RegisterDefinition, on: date, 
         name = f"{title} {Entry(year=task.entry__year, serial=task.entry__serial).number}"
         title = ""
     if task.kind in RETURNS:
-        name = _join(gettext("Sent back"), name)
-        remark = "" if is_sealed else gettext("Returned for correction: %(reason)s") % {"reason": remark}
-    label = _find_label(task, definition)
-    if task.kind is TurnKind.ROW:
-        label = remark
-        remark = ""
-    note = _join(title, task.keeper, remark, _describe_wait(task))
-    line = ToDo(_join(name, label), note, _link_entry(task), ICON, _name_button(task, definition))
-    line = replace(line, section=Section.ALERT) if task.kind in RETURNS else line
-    return _schedule(line, task, on, warns=bool(task.remark_zh))
+        remark = (
+            gettext("Sent back") if is_sealed else gettext("Returned for correction: %(reason)s") % {"reason": remark}
+        )
+    what = begin_with_verb(_name_verb(task, definition), name)
+    line = ToDo(
+        what, _join(title, task.keeper, remark), _link_entry(task), ICON, _name_button(task, definition), has_verb=True
+    )
+    if task.kind in RETURNS:
+        line = replace(line, section=Section.ALERT)
+    if is_decision(task) and not _needs_own_page(task, definition):
+        decide = partial(
+            decide_turn,
+            entry_id=task.entry_id,
+            kind=task.kind,
+            code=task.code,
+            subject_id=task.subject_id,
+            title=what,
+            url=line.url,
+            is_sealed=is_sealed,
+            whole_list=whole_list,
+        )
+        line = replace(line, decide=decide)
+    return _schedule(line, task, on)
 
 
 def describe_shared(task: SharedTask, definition: RegisterDefinition, on: date) -> ToDo:
     """Describe the same task of several entries, as a line that opens their list."""
     if task.kind is TurnKind.REPORT and (every := definition.logs[task.code].every):
         return _describe_reports(task, definition, Period.containing(on + CLOSING_DAYS, every).previous)
-    words = {
-        "register": in_words(definition.title),
-        "task": _find_label(task, definition),
-        "count": format_number(task.count),
-    }
+    subject = gettext("{register} ({count} entries)").format(
+        register=in_words(definition.title), count=format_number(task.count)
+    )
     late = gettext("%(count)s of them past the deadline") % {"count": task.late} if task.late else ""
     alerts = gettext("%(count)s of them with a warning light") % {"count": task.alerts} if task.alerts else ""
-    query = {"turn": "mine", "task": f"{task.kind}.{task.code}"}
+    urgency = [NOW if task.is_due else LATER] if task.kind is TurnKind.STEP else []
+    query = {"turn": "mine", "task": ".".join([task.kind, task.code, *urgency])}
     address = reverse("registers:entries", args=[definition.code], query=query)
-    line = ToDo(
-        gettext("%(register)s · %(task)s (%(count)s entries)") % words,
-        _join(_describe_wait(task), late or alerts),
-        address,
-        ICON,
-        _name_button(task, definition),
-    )
-    return _schedule(line, task, on, warns=bool(task.alerts))
+    what = begin_with_verb(_name_verb(task, definition), subject)
+    line = ToDo(what, late or alerts, address, ICON, _name_button(task, definition), has_verb=True)
+    return _schedule(line, task, on)
 
 
 def _describe_reports(task: SharedTask, definition: RegisterDefinition, period: Period) -> ToDo:
-    words = {"register": in_words(definition.title), "log": _find_label(task, definition), "period": in_words(period)}
-    what = gettext("%(register)s: “%(log)s” for %(period)s") % words
+    words = {"log": in_words(definition.logs[task.code].label), "period": in_words(period)}
+    what = begin_with_verb(gettext("Fill in “%(log)s” for %(period)s") % words, in_words(definition.title))
     note = ngettext("%(count)s entry is still empty", "%(count)s entries are still empty", task.count)
     address = reverse("registers:periods", args=[definition.code, task.code], query={"period": str(period)})
     return ToDo(what, note % {"count": task.count}, address, ICON, gettext("Fill in"))
 
 
-def _schedule(line: ToDo, task: Task, on: date, *, warns: bool) -> ToDo:
-    """Give a line its day. A hand-over or a warning stays among the current lines, however distant that is."""
-    if task.kind in (*REVIEWS, TurnKind.CONFIRM_ROW) or (task.kind is TurnKind.STEP and task.is_awaited):
-        line = replace(line, decisions=task.count if isinstance(task, SharedTask) else 1)
+def _schedule(line: ToDo, task: Task, on: date) -> ToDo:
+    """Give a line its day. One that is due stays among the current lines, however distant its deadline is."""
     if task.last_on is None:
-        return replace(line, urgent=task.is_awaited)
+        if task.is_due:
+            return replace(line, urgent=task.is_awaited)
+        return replace(line, can_wait=True, when=gettext("No deadline"))
     when = gettext("by {day}").format(day=format_day(task.last_on, "short" if task.last_on.year == on.year else "full"))
     if task.last_on > on + HORIZON:
-        due_on = None if task.is_awaited or warns else task.last_on
-        return replace(line, due_on=due_on, when=when, urgent=task.kind in RETURNS)
+        return replace(line, due_on=None if task.is_due else task.last_on, when=when, urgent=task.kind in RETURNS)
     line = replace(line, due_on=task.last_on, when=when if task.last_on > on else "", urgent=task.is_awaited)
     return replace(line, affects_light=task.last_on <= Period.containing(on, Kind.MONTH).last)
 
 
-def _find_label(task: Task, definition: RegisterDefinition) -> str:
-    if task.kind is TurnKind.RECEIVE:
-        return gettext("Members transferring in")
-    if task.kind is TurnKind.STEP and (step := definition.steps.get(task.code)):
-        return in_words(step.task or step.label)
+def _needs_own_page(task: Task, definition: RegisterDefinition) -> bool:
+    """Check whether a step is taken with a meeting, or with the rows of a log."""
+    step = definition.steps.get(task.code) if task.kind is TurnKind.STEP else None
+    return bool(step and (step.meeting or step.log))
+
+
+def _name_verb(task: Task, definition: RegisterDefinition) -> str:
+    """Say what the reader is to do, without the entry."""
     if task.kind is TurnKind.REPLACE and (field := definition.fields.get(task.code)):
         return gettext("Name who continues the work of the %(field)s") % {"field": in_words(field.label)}
-    if task.kind is TurnKind.CATCH_UP:
-        return gettext("Record what the roster already has")
-    part = definition.logs.get(task.code) if task.kind in OF_LOGS else definition.steps.get(task.code)
-    return in_words(part.label) if part else ""
-
-
-def _describe_wait(task: Task) -> str:
-    return gettext(CONFIRMATIONS[task.kind]) if task.kind in CONFIRMATIONS else ""
+    log = definition.logs.get(task.code) if task.kind in OF_LOGS else None
+    step = None if log else definition.steps.get(task.code)
+    part = log or step
+    label = in_words(part.label) if part else ""
+    if task.kind in VERBS:
+        return gettext(VERBS[task.kind]).format(part=label)
+    if log:
+        return in_words(log.add_label) if log.add_label else gettext("Fill in “{log}”").format(log=label)
+    return in_words(step.task) if step and step.task else gettext("Record “{step}”").format(step=label)
 
 
 def _name_button(task: Task, definition: RegisterDefinition) -> str:
     if task.kind in CONFIRMATIONS:
-        return gettext("Confirm")
+        return gettext("Review")
+    if task.kind is TurnKind.RECEIVE:
+        return gettext("Receive the member")
     if task.kind in RETURNS:
         return gettext("Fix it")
     label = definition.logs[task.code].add_label if task.kind is TurnKind.ROW else None
@@ -167,6 +197,8 @@ def _link_entry(task: SingleTask) -> str:
     """Link to the form of a task; the reason for a return, and a waiting change, stand at the top of the page."""
     query = {"log": task.code} if task.kind in (TurnKind.ROW, TurnKind.RETURNED_ROW) else None
     anchor = f"log-{task.code}" if task.kind in OF_LOGS else f"step-{task.code}"
+    if task.kind is TurnKind.CONFIRM_ROW:  # Several rows of one log can wait.
+        anchor += f"-{task.subject_id}"
     is_on_top = task.kind in (
         TurnKind.REPLACE,
         TurnKind.CATCH_UP,

@@ -43,7 +43,6 @@ urlpatterns = [
     path("registers/hours/<uuid:key>/<slug:code>/", certificates.new_certificate, name="new_certificate"),
     path("certificates/", certificates.certificate_search, name="certificate_search"),
     path("certificates/<str:code>/", certificates.certificate, name="certificate"),
-    path("registers/steps/", steps.waiting_steps, name="waiting"),
     path("registers/steps/arrivals/", letters.arrivals, name="arrivals"),
     path("registers/steps/<uuid:key>/receiving/", letters.receiving, name="receiving"),
     path("registers/steps/<uuid:key>/refusal/", letters.refusal, name="refusal"),

@@ -2,15 +2,20 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from django.db.models import Count, QuerySet, Value
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.core.statements import Statement, prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.turn_filters import is_in_review
+from taizhang.domain.registers.versions import find_live_versions
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
@@ -18,8 +23,8 @@ from taizhang.web.additions import Addition, Lookup, OfficeYear, ToDo
 from taizhang.web.assessments.scores.lookups import placed_objections
 from taizhang.web.duties.lists import DutyFilter, find_within_reach
 from taizhang.web.records.lists import find_records
-from taizhang.web.registers.log_lookups import find_waiting_rows
-from taizhang.web.registers.lookups import find_waiting_entries
+from taizhang.web.registers.filters import IN_REVIEW
+from taizhang.web.registers.lookups import hide_sealed
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -29,6 +34,13 @@ class Total:
     """A number of rows."""
 
     count: int
+
+
+@dataclass(frozen=True, slots=True)
+class RegisterTotal(Total):
+    """A number of entries of one register."""
+
+    register_code: str
 
 
 def list_waiting(request: PageRequest, closing: OfficeYear) -> Iterator[Addition]:
@@ -45,9 +57,8 @@ def list_waiting(request: PageRequest, closing: OfficeYear) -> Iterator[Addition
     yield _count(duties, gettext("Explanations: {count}"), url)
 
     if closing.year >= find_closing_year(request.today):  # their list is not divided by years
-        entries = prepare(find_waiting_entries, request)
-        changes = len(find_waiting_rows(request))
-        yield _count(entries, gettext("Register entries: {count}"), reverse("registers:waiting"), more=changes)
+        entries = prepare(_select_entries, request)
+        yield Lookup(entries, RegisterTotal, partial(_describe_registers, request))
 
     objections = prepare(_select_objections, request, days)
     url = reverse("scores:mine", query={"view": "objections", "state": "waits", "period": str(days)})
@@ -57,6 +68,23 @@ def list_waiting(request: PageRequest, closing: OfficeYear) -> Iterator[Addition
 def _select_records(request: PageRequest, code: str, kind: str, path: str, days: Period) -> QuerySet[Any]:
     records = find_records(request, code, Placement(kind=kind, path=path))
     return records.filter(held_on__range=(days.first, days.last), submission__state=State.SUBMITTED)
+
+
+def _select_entries(request: PageRequest) -> QuerySet[Any, Any]:
+    entries = within(request, Entry.objects.listed(request.today).filter(is_in_review()), Permission.RECORDS_REVIEW)
+    registers: QuerySet[Any, Any] = hide_sealed(request, entries).order_by("register_code").values("register_code")
+    return registers.annotate(count=Count("pk"))
+
+
+def _describe_registers(request: PageRequest, totals: list[RegisterTotal]) -> Iterator[ToDo]:
+    titles = {register.code: register.title for register in find_live_versions(request.today).values()}
+    for total in (total for total in totals if total.register_code in titles):
+        url = reverse("registers:entries", args=[total.register_code], query={"task": IN_REVIEW})
+        count = format_number(total.count)
+        what = gettext("{register} ({count} entries)").format(
+            register=in_words(titles[total.register_code]), count=count
+        )
+        yield ToDo(what, "", url, "review", action_url=url)
 
 
 def _select_objections(request: PageRequest, days: Period) -> QuerySet[Any]:
@@ -69,9 +97,9 @@ def _select_total(rows: QuerySet[Any]) -> QuerySet[Any, Any]:
     return total
 
 
-def _count(rows: Statement, words: str, url: str, *, queue: str = "", more: int = 0) -> Lookup[Total]:
+def _count(rows: Statement, words: str, url: str, *, queue: str = "") -> Lookup[Total]:
     def describe(totals: list[Total]) -> Iterator[ToDo]:
-        if count := sum(total.count for total in totals) + more:
+        if count := sum(total.count for total in totals):
             yield ToDo(words.format(count=format_number(count)), "", url, "review", action_url=queue or url)
 
     return Lookup(rows.then(_select_total), Total, describe)

@@ -41,7 +41,7 @@ ledger:ledger ledger:ledger?view=duties ledger:ledger?view=records ledger:organi
 waiting_records?everyone=on calendar:month
 paper:paper points:below wall?all=1 figures:rows form_answers cases reports:list
 inspections:visits inspections:plans rounds:rounds recounts:recounts oddities:oddities findings:findings findings:new
-registers:entries registers:new registers:grid registers:periods registers:waiting
+registers:entries registers:new registers:grid registers:periods
 scores:mine?view=below scores:mine?view=assessments scores:mine?view=objections scores:mine?view=marks
 scores:mine?view=results&previews=on scores:batch
 reviewing:meetings appraisal:list appraisal:talks appraisal:rounds committees:meetings committees:resolutions

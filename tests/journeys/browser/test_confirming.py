@@ -77,10 +77,10 @@ def pay(screen: Page, live: str, centre: Entry, offices: Offices) -> None:
     screen.locator("form", has=screen.locator("[name=payments-pasted]")).get_by_role("button").click()
     expect(screen.locator("#step-subsidised")).to_contain_text("“奖补拨付”")  # nobody has confirmed the payment
     enter(screen, live, offices.district_colleague)
-    screen.goto(f"{live}/registers/steps/")
-    screen.get_by_role("link", name=centre.name).click()
+    screen.goto(f"{live}/inbox/")
+    screen.get_by_role("link", name=f"审核“奖补拨付”：{centre.name}").click()
     expect(screen.get_by_label("同时登记“奖补到位”")).to_be_checked()
-    press(screen, "确认")
+    press(screen, "通过")
     assert Entry.objects.get().step == "subsidised"
 
 

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-CENTRE = re.compile("^兴华街社区党群服务中心")
+CENTRE = re.compile("^(审核“街道考评”：)?兴华街社区党群服务中心")
 TOPIC = "走访慰问困难党员"
 
 

@@ -8,6 +8,9 @@ from lxml import html
 from taizhang.web.additions import home_page
 from tests.support.scenarios.district import browser_of
 
+ROWS = "//li[contains(@class, 'tz-task')]"
+DETAILS = "//article//a[starts-with(@href, '/registers/')]/@href"
+
 
 @pytest.fixture(autouse=True)
 def only_register_lines(monkeypatch):
@@ -30,9 +33,13 @@ class User:
         return self
 
     def list_tasks(self, address):
-        return self.open("/inbox/").page.xpath(
-            "//li[contains(@class, 'tz-task')][.//a[contains(@href, $a)]]", a=address
-        )
+        """List the rows of present and later work that lead to an address, directly or from their decision."""
+        rows = [row for tab in ("/inbox/", "/inbox/?view=later") for row in self.open(tab).page.xpath(ROWS)]
+        return [row for row in rows if address in self._find_destination(row)]
+
+    def _find_destination(self, row):
+        link = row.xpath(".//a/@href")[0]
+        return self.open(link).page.xpath(DETAILS)[0] if link.startswith("/inbox/") else link
 
     def open_task(self, address, words):
         tasks = [task for task in self.list_tasks(address) if words in task.text_content()]
@@ -40,14 +47,21 @@ class User:
         return self.open(tasks[0].xpath(".//a/@href")[0])
 
     def send(self, action, values, step=""):
-        """Fill in a form of the page, which must have an input for each value."""
-        forms = self.page.xpath("//main//form[@method='post']")
-        forms = [form for form in forms if (form.action or self.address).startswith(action)]
-        forms = [form for form in forms if not step or form.fields["step"] == step]
-        assert forms, f"The page has no form for {action} {step}"
-        assert set(values) <= set(forms[0].inputs.keys())
-        response = self.client.post(forms[0].action or self.address, dict(forms[0].form_values()) | values)
+        """Fill in a form of the page, which must have an input for each value; return where its answer leads."""
+        offered = [
+            (form, address)
+            for form in self.page.xpath("//main//form[@method='post']")
+            for address in (form.action or self.address, *form.xpath(".//button/@formaction"))
+            if address.startswith(action) and (not step or form.fields["step"] == step)
+        ]
+        if not offered and self.address.startswith("/inbox/"):
+            return self.open(self.page.xpath(DETAILS)[0]).send(action, values, step)
+        assert offered, f"The page has no form for {action} {step}"
+        form, address = offered[0]
+        assert set(values) <= set(form.inputs.keys())
+        response = self.client.post(address, dict(form.form_values()) | values)
         assert response.status_code == 303, (step, list_errors(response))
+        return response.url
 
 
 def list_errors(response):

@@ -157,7 +157,7 @@ class Job:
             return
         taken = self.state.waiting or self.state.taken[step.code]
         receiver.open_task(self.address, words).send(at("return", taken.pk), {"because": REASON})
-        sender = self.sign_in(self.find_owner(step)).open_task(self.address, "已退回 · ")
+        sender = self.sign_in(self.find_owner(step)).open_task(self.address, "已退回")
         assert REASON in sender.page.text_content()
         self.record(sender, step)
         self.was_returned = True

@@ -66,7 +66,7 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
         for reader in (first, second, street)
     ]
     assert offered == [[False, True], [True, False], [False, False]]
-    asked = [f"{page}#log-payments" in said(reader.get("/inbox/")) for reader in (first, second, street)]
+    asked = ["审核“奖补拨付”：" in said(reader.get("/inbox/")) for reader in (first, second, street)]
     assert asked == [False, True, False]
     for reader in (first, street):
         reader.post(at("row_confirmation", row.pk))

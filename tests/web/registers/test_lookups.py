@@ -105,22 +105,18 @@ def test_a_step_is_found_by_its_own_key_and_keepers_are_of_the_kinds_that_the_re
     assert keepers == {town.street.code, town.first.code, town.second.code}
 
 
-def test_an_office_confirms_the_steps_that_are_addressed_to_it_and_that_others_have_submitted(town):
+def test_an_office_confirms_the_steps_that_are_addressed_to_it(town):
     wells = publish_wells()
-    steps = {}
-    for name, account in (("of the branch", town.secretary), ("own", town.street_officer)):
-        well = entry(wells, town.first, name=name)
-        step_taken(well, "listed")
-        steps[name] = take_step(entry=well, step="drilled", on=DAY, by=actor(account, NOW))
+    well = entry(wells, town.first, name="of the branch")
+    step_taken(well, "listed")
+    for_street = take_step(entry=well, step="drilled", on=DAY, by=actor(town.secretary, NOW))
     further = store_entry(wells, town.first, "for the district", step="drilled", step_on=DAY)
     for step in ("listed", "drilled"):
         store_step(further, step)
     for_district = take_step(entry=further, step="tested", on=DAY, by=actor(town.secretary, NOW))
 
     street = request_of(town.street_officer)
-    assert name_all(lookups.find_waiting_entries(street)) == {"of the branch"}
-    assert len(lookups.find_waiting_entries(request_of(town.district_officer))) == 3
-    assert lookups.get_waiting_step(street, steps["of the branch"].pk) == steps["of the branch"]
+    assert lookups.get_waiting_step(street, for_street.pk) == for_street
     with refused("registers.reviewer"):
         lookups.get_waiting_step(street, for_district.pk)
 

@@ -39,7 +39,7 @@ def test_an_office_settles_a_match_of_a_register_only_if_it_reaches_the_entry_an
     uncertain_match(store_entry(wells, town.first, "own person outside", person=outsider), other)
     foreign = uncertain_match(store_entry(wells, town.unit, "entry outside", person=applicant), other)
     assert list_open(town.street_officer) == {"reached", "of another register"}
-    assert [match for match, *_records in list_matches(request_of(town.street_officer), "wells")] == [reached]
+    assert list(list_matches(request_of(town.street_officer), "wells")) == [reached.pk]
     street = browser_of(town.street_officer)
     answers = [street.post(at("match", match.pk), {"answer": "different"}) for match in (foreign, reached)]
     assert [answer.status_code for answer in answers] == [404, 303]

@@ -35,6 +35,7 @@ from tests.domain.registers.helpers import at as actor_on
 from tests.support.factories.orgs import DAY, SEED, person
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
+from tests.web.registers.every_job_helpers import User
 from tests.web.registers.helpers import at, parse, read_earlier, said
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -132,17 +133,21 @@ def test_an_office_that_reaches_both_records_settles_a_match_with_one_click(town
     link_stored_applicants(by=SEED)
     addresses = {match.entry: at("match", match.pk) for match in UncertainMatch.objects.all()}
     street = browser_of(town.street_officer)
-    assert "2名入党申请人疑似重复登记" in street.get("/inbox/").text
+    assert "2名入党申请人疑似重复登记" in street.get("/").text
     page = said(street.get(LIST))
     assert addresses[doubled] in page and "丁桥" not in page
     assert street.post(addresses[far], {"answer": "same"}).status_code == 404
-    for row in (doubled, unsure):
-        assert street.post(addresses[row], {"answer": "same"}).url == LIST
+    queue = User(town.street_officer).open("/inbox/")
+    queue.open(queue.page.xpath("//li//a[.='审核：乙桥是否重复登记']/@href")[0])
+    [form] = queue.page.xpath("//article//form")
+    queue.open(queue.client.post(form.action, dict(form.form_values(), answer="same")).url)
+    assert "乙桥" not in queue.page.get_element_by_id("waiting").text_content()
+    assert street.post(addresses[doubled], {"answer": "same"}).url == LIST
     assert (reload(doubled).person, reload(unsure).person, double.memberships.count()) == (member, namesake, 0)
     district = browser_of(town.district_officer)
     district.post(addresses[far], {"answer": "different"})
     link_stored_applicants(by=SEED)
-    assert "疑似重复登记" not in district.get("/inbox/").text
+    assert "重复登记" not in district.get("/inbox/").text
 
 
 @pytest.mark.parametrize(("year", "has_seventh", "version"), [(2018, False, 8), (2026, True, 9)])

@@ -1,14 +1,13 @@
 """Each next step, and its deadline, is with its owner and with nobody else."""
 
-import re
 from datetime import date
-from html import unescape
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from taizhang.core.actions import last_entry_number
+from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
@@ -17,19 +16,23 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.registers.actions.entries import change_entry
 from taizhang.domain.registers.actions.log_reviews import return_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.domain.registers.actions.steps import return_step, take_step
 from taizhang.domain.registers.actions.upkeep import follow_all_turns
-from taizhang.domain.registers.models import Turn
+from taizhang.domain.registers.models import Entry, Turn
 from tests.domain.registers.offices import acting
 from tests.support.factories import committees, learning
 from tests.support.factories.duties import seal
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
-from tests.support.scenarios.district import browser_of, read_to_do, seen_lately
+from tests.support.scenarios.district import browser_of, seen_lately
+from tests.web.registers.every_job_helpers import ROWS, User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
+from tests.web.registers.helpers import at
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
+LATER = "/inbox/?view=later"
 WELLS = """\
 register: wells
 version: 1
@@ -58,13 +61,11 @@ lights:
 """
 
 
-def read_tasks(account) -> dict[str, str]:
+def read_tasks(account, tab="/inbox/") -> dict[str, str]:
     """Read the words and the address of each line about wells."""
-    items = re.findall(r'<li class="tz-item tz-task">(.*?)</li>', read_to_do(browser_of(account)), re.DOTALL)
-    lines = {
-        " ".join(re.sub("<[^>]+>", "", item).split()): re.search('<a [^>]*href="([^"]+)', item)[1] for item in items
-    }
-    return {words: unescape(address) for words, address in lines.items() if "井" in words}
+    rows = User(account).open(tab).page.xpath(ROWS)
+    lines = {" ".join(row.text_content().split()): row.xpath(".//a/@href")[0] for row in rows}
+    return {words: address for words, address in lines.items() if "井" in words}
 
 
 def add_repaired(keeper, name="东井", text=WELLS + STEPS, month=5):
@@ -133,13 +134,31 @@ def test_an_upgrade_gives_stored_entries_their_owners_and_leaves_locked_periods_
     assert list_debtors() == [town.street, town.district]
 
 
-def test_many_entries_are_one_line_that_opens_them_and_a_hand_over_comes_first(town):
+def test_steps_that_were_handed_over_are_decided_one_after_another_and_routine_steps_come_later(town):
     wells = [add_repaired(town.first, f"{number}号井") for number in range(4)]
-    own = entry(wells[0].register, town.street, name="西井")
-    (shared, address), (single, _address) = read_tasks(town.street_officer).items()
-    assert shared.startswith("机井管护 · 验收（4项）") and single.startswith("西井 · 报修")
-    page = browser_of(town.street_officer).get(address).text
-    assert [well for well in (*wells, own) if str(well.pk) in page] == wells
+    distant = entry(wells[0].register, town.first, name="远井")
+    for step in ("found", "repaired"):
+        step_taken(distant, step)
+    entry(wells[0].register, town.street, name="西井")
+    Turn.objects.filter(entry=distant).update(due_on=date(2018, 7, 2))
+    Turn.objects.filter(entry=wells[3]).update(due_on=date(2018, 7, 1))  # the last day that is near enough
+    assert [line.split()[0] for line in read_tasks(town.street_officer, LATER)] == [
+        "登记“验收”：远井",
+        "登记“报修”：西井",
+    ]
+    office = User(town.street_officer).open("/")
+    [address] = set(office.page.xpath("//a[.='登记“验收”：机井管护（4项）']/@href"))
+    page = office.client.get(address).text
+    assert [well for well in (*wells, distant) if str(well.pk) in page] == wells
+
+    office.open("/inbox/")
+    assert office.page.xpath("//article//a[@href=$address]", address=address)
+    assert "“验收”随即完成，下一步是“回访”。" in office.page.text_content()
+    office.open(office.send(at("steps", wells[0].pk), {}, "checked"))
+    assert office.page.get_element_by_id("open-matter").text == "登记“验收”：1号井"
+    office.open(office.send(at("return", wells[1].steps_taken.get(step="repaired").pk), {"because": "仍不出水"}))
+    assert office.page.get_element_by_id("open-matter").text == "登记“验收”：2号井"
+    assert [Entry.objects.get(pk=well.pk).step for well in wells[:3]] == ["checked", "found", "repaired"]
 
 
 def test_a_returned_step_is_listed_once_with_its_reason_until_it_is_corrected(town):
@@ -161,7 +180,7 @@ def test_a_light_asks_for_its_action_when_time_has_passed_and_a_returned_row_sta
     assert not read_tasks(town.secretary)
     follow_waiting_work(by=acting(town.district_officer, later))
     [line] = read_tasks(town.secretary)
-    assert line.startswith("东井 · 已40天未巡查") and "登记巡查" in line
+    assert line.startswith("登记巡查：东井") and "已40天未巡查" in line
     number = last_entry_number()
     follow_waiting_work(by=acting(town.district_officer, later))
     assert last_entry_number() == number
@@ -183,10 +202,20 @@ def test_a_step_that_a_module_schedules_is_left_to_its_line(town):
 
 
 def test_a_sealed_entry_is_listed_by_its_number_and_only_for_users_who_may_open_it(town):
-    entry(register(text=f"{WELLS}{STEPS}sensitive: true"), town.first, name="东井")
-    [line] = read_tasks(town.secretary)
-    assert line.startswith("机井管护 2018-0001 · 报修") and "东井" not in line
-    assert not read_tasks(town.recorder)
+    well = entry(register(text=f"{WELLS}{STEPS}sensitive: true"), town.first, name="东井")
+    [line] = read_tasks(town.secretary, LATER)
+    assert line.startswith("登记“报修”：机井管护 2018-0001") and "东井" not in line
+    assert not read_tasks(town.recorder, LATER)
+
+    # The to-do page shows its details only to a reader who chooses it, and logs that look.
+    for step in ("found", "repaired"):
+        step_taken(well, step)
+    office = browser_of(town.street_officer)
+    looks = AuditEntry.objects.filter(verb=LOOK)
+    [address] = read_tasks(town.street_officer).values()
+    assert ("东井" in office.get("/inbox/").text, looks.count()) == (False, 0)
+    opened = office.get(address)
+    assert ("东井" in opened.text, looks.count(), "no-store" in opened["Cache-Control"]) == (True, 1, True)
 
 
 @pytest.mark.uncached
@@ -198,6 +227,6 @@ def test_the_list_runs_no_further_query_for_each_register(town):
             register(text=WELLS.replace("wells", code).replace("管护}", f"{code}}}") + STEPS), town.street, name="东井"
         )
         with CaptureQueriesContext(connection) as queries:
-            assert read_to_do(browser).count('">东井 · 报修</a>') == len(counts) + 1
+            assert browser.get(LATER).text.count('">登记“报修”：东井</a>') == len(counts) + 1
         counts.append(len(queries))
     assert counts[2] <= counts[1]

@@ -31,13 +31,14 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     waiting = made.steps_taken.get(step="started")
     assert "confirmation" not in said(street.get(at("entry", made.pk)))
     assert at("confirmation", waiting.pk) in said(officer.get(at("entry", made.pk)))
-    page = said(officer.get(at("waiting")))
-    assert made.name in page and "停车楼" not in page
+    page = said(officer.get("/registers/steps/", follow=True))
+    assert at("confirmation", waiting.pk) in page and "停车楼" not in page
+    listed = said(street.get(at("entries", made.register_code), {"task": "in-review"}))
+    assert made.name in listed and "停车楼" not in listed
     street.post(at("confirmation", waiting.pk))
     assert made.steps_taken.waiting().get() == waiting
-    assert at("waiting") in said(officer.get("/inbox/"))
     assert officer.post(at("confirmation", waiting.pk)).status_code == 303
-    assert at("waiting") not in said(officer.get("/inbox/"))
+    assert at("confirmation", waiting.pk) not in said(officer.get("/inbox/"))
     assert Entry.objects.get(pk=made.pk).step == "started"
 
 
@@ -53,7 +54,7 @@ def test_the_office_that_entered_the_values_does_not_confirm_them_and_the_street
     waiting = made.steps_taken.get(step="started")
     page = said(officer.get(at("entry", made.pk)))
     assert (at("confirmation", waiting.pk) in page, at("return", waiting.pk) in page) == (False, True)
-    assert "其他审核人员" in page
+    assert "其他人员审核" in page
 
     # Rows of a log are pasted on the same page, all or none.
     for amount, status, count in (("很多", 422, 0), ("100", 303, 2)):

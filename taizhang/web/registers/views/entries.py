@@ -27,6 +27,7 @@ from taizhang.domain.registers.transfers.shapes import Direction, find_shape
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web import additions
+from taizhang.web.registers.answers import name_step_button, offer_reception, offer_review, offer_row_review
 from taizhang.web.registers.applicant_forms import ApplicantForm
 from taizhang.web.registers.decisions import conceal_decisions
 from taizhang.web.registers.editing import hold_entries
@@ -62,7 +63,7 @@ from taizhang.web.registers.transfers.forms import DIRECTION, LetterForm
 from taizhang.web.registers.views.arrivals import handle_arrival
 from taizhang.web.ui.editing import edits
 from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.http import find_origin, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import render_form
 
@@ -104,6 +105,11 @@ def render_entry(
         "may_reveal": may_reveal(request, state),
         "may_write": steps.may_write,
         "steps": steps,
+        "offer_review": partial(offer_review, steps),
+        "offer_row_review": partial(offer_row_review, state),
+        "offer_reception": partial(offer_reception, state),
+        "name_step_button": partial(name_step_button, steps),
+        "came_from": find_origin(request, "") if request.method == "POST" else "",  # A refused form still leads onward.
         "stages": stages,
         "open_stages": choose_open_stages(stages, request.GET.get("stage", "")),
         "added": additions.read_lines(additions.entry_page.collect(request, entry)),

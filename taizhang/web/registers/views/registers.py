@@ -157,7 +157,7 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "standing": Standing.of(ranking.count, ranking.outlooks, request.on) if ranking else None,
         "is_unranked": ranking is None and is_watched(definition),
         "admissions": summarize_admissions(selection),
-        "matches": list_matches(request, register.code) if is_about_applicants(definition) else [],
+        "matches": list_matches(request, register.code) if is_about_applicants(definition) else {},
         "probationers": offer_probationers(request, register),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "is_named_by_key": is_named_by_key(definition),

@@ -11,52 +11,25 @@ from taizhang.domain.records.evidence import served
 from taizhang.domain.registers.actions.recording import record_steps
 from taizhang.domain.registers.actions.step_days import correct_step_day
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.remarks import list_remarks
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.decisions import conceal_decisions
-from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import (
     REVIEW,
     VIEW,
     WRITE,
-    find_waiting_entries,
     get_entry,
     get_step,
     get_waiting_step,
-    note_look,
 )
 from taizhang.web.registers.step_card import StepCard, build_step_form
 from taizhang.web.registers.step_forms import DayForm
 from taizhang.web.registers.step_lookups import get_step_to_return
 from taizhang.web.registers.views.entries import describe_proposal, render_entry
 from taizhang.web.ui.http import file_response, see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
-
-MOST_WAITING = 200
-
-
-@page(REVIEW)
-def waiting_steps(request: PageRequest) -> HttpResponse:
-    """List the steps that wait for the confirmation of an office, longest first."""
-    rows = [entry for entry in find_waiting_entries(request)[:MOST_WAITING] if entry.register.readable]
-    states = load_states(rows, request.today)
-    waiting = [(state, taken) for state in states for taken in (state.waiting, state.correction) if taken]
-    changes = find_waiting_rows(request)
-    note_look(request, [*(entry_state.entry for entry_state in states), *(change.entry for change in changes)])
-    marked = {state.entry.pk for state in states if _has_remarks(state)}
-    context = {
-        "waiting": sorted(waiting, key=lambda pair: pair[1].since or pair[1].at),
-        "marked": marked,
-        "rows": changes,
-    }
-    return render_page(request, "registers/waiting.html", context)
-
-
-def _has_remarks(state: EntryState) -> bool:
-    return any(list_remarks(state, taken) for taken in state.steps if taken.step in state.definition.steps)
 
 
 @page(WRITE, methods=("POST",))

@@ -224,7 +224,6 @@ rows("records.review", "registers:plan", keys=lambda world, at: {**register(worl
 rows("imports.run", "registers:recognition")
 rows("imports.run", "registers:destination", keys=nouns.import_run, over="whole", never="O")
 rows("registers.publish", "registers:draft", "registers:new_column", keys=nouns.import_run, over="whole", never="O")
-rows("records.review", "registers:waiting")
 rows("people.edit", "registers:arrivals")
 rows("people.edit", "registers:receiving", "registers:refusal", keys=arrival)
 rows("registers.view", "registers:entry", "api:register_entry", keys=entry)

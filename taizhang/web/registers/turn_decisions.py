@@ -1,0 +1,140 @@
+"""Describe a turn of a register for the to-do page, when its reader opens it there."""
+
+from dataclasses import replace
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.models import StepTaken, TurnKind
+from taizhang.domain.registers.turn_filters import REVIEWS
+from taizhang.kernel.errors import Refused
+from taizhang.web.decisions import Act, Decision, Part
+from taizhang.web.registers.answers import offer_reception, offer_review, offer_row_review, offer_step
+from taizhang.web.registers.decisions import conceal_decisions
+from taizhang.web.registers.log_cards import list_logs
+from taizhang.web.registers.lookups import get_entry
+from taizhang.web.registers.meetings import list_meeting_lines
+from taizhang.web.registers.showing import (
+    Show,
+    find_entry_names,
+    list_proposed,
+    list_reached_facts,
+    show_masked,
+    show_value,
+)
+from taizhang.web.registers.step_card import StepCard
+from taizhang.web.registers.step_lines import list_stages
+from taizhang.web.registers.transfers.cards import TransferCard, build_card
+from taizhang.web.ui.http import CAME_FROM
+from taizhang.web.ui.onward import MARK
+from taizhang.web.ui.pages import PageRequest
+
+MOST_FACTS = 8  # of the entry, besides those of the step that is judged
+OWN_INPUTS = {"because", CAME_FROM}  # of a decision's form; a step with a field of such a name needs its own page
+
+
+def decide_turn(
+    request: PageRequest,
+    *,
+    entry_id: UUID,
+    kind: TurnKind,
+    code: str,
+    subject_id: UUID | None,
+    title: str,
+    url: str,
+    is_sealed: bool,
+    whole_list: Act | None,
+) -> Decision | None:
+    """Describe a turn with its answers, unless it needs the entry's own page.
+
+    Each look at a sealed entry is logged, so the to-do page does not open one merely because it is the first row.
+    """
+    if is_sealed and MARK not in request.GET:
+        return None
+    try:
+        entry = get_entry(request, entry_id)
+    except Refused:
+        return None  # The entry's page says why.
+    [state] = conceal_decisions(request, load_states([entry], request.today))
+    card = build_card(request, state, None)
+    show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
+    if kind is TurnKind.CONFIRM_ROW:
+        decision = _describe_row(card, show, subject_id)
+    elif kind in REVIEWS:
+        decision = _describe_review(card, show, subject_id)
+    elif kind is TurnKind.RECEIVE:
+        decision = _describe_reception(card, show)
+    else:
+        decision = _describe_step(card, show, code)
+    if decision is None:
+        return None
+    who = " · ".join(filter(None, [in_words(state.definition.title), decision.who]))
+    facts = [(name, value) for name, value in decision.facts if not title.endswith(f"{gettext(': ')}{value}")]
+    return replace(decision, who=who, what=title, url=url, facts=facts, parts=[whole_list] if whole_list else ())
+
+
+def _describe_row(card: StepCard, show: Show, row_id: UUID | None) -> Decision | None:
+    for log in list_logs(card.request, card.state, {}, card.rights):
+        for waiting in log.waiting:
+            if waiting.row.pk == row_id and log.may_write and waiting.may_confirm:
+                content = Part("registers/answers/row.html", {"one": log, "waiting": waiting, "shown": show})
+                return replace(offer_row_review(card.state, waiting), facts=_list_facts(card, show), content=content)
+    return None
+
+
+def _describe_review(card: StepCard, show: Show, step_id: UUID | None) -> Decision | None:
+    state = card.state
+    taken = next((row for row in (*state.steps, state.correction) if row and row.pk == step_id), None)
+    if taken is None or taken.step not in state.definition.steps or not card.may_decide(taken):
+        return _describe_reception(card, show)
+    content = _show_step(card, show, taken)
+    return replace(offer_review(card, taken), facts=_list_facts(card, show, taken), content=content)
+
+
+def _describe_reception(card: StepCard, show: Show) -> Decision | None:
+    if isinstance(card, TransferCard) and card.answer:
+        return replace(offer_reception(card.state, card.answer), facts=_list_facts(card, show))
+    return None
+
+
+def _describe_step(card: StepCard, show: Show, code: str) -> Decision | None:
+    form = card.forms.get(code)
+    if form is None or OWN_INPUTS & form.fields.keys() or any(section.meeting for section in form.sections):
+        return None
+    if card.describe_wait(form.step) or (card.find_lacking_logs(form.step) and not card.find_received()):
+        return None
+    counted = (row for row in card.state.taken.values() if row.step in card.state.definition.steps)
+    last = max(counted, key=lambda row: row.place, default=None)
+    return replace(
+        offer_step(card, form),
+        facts=_list_facts(card, show, last),
+        content=_show_step(card, show, last) if last else None,
+        remarks=card.list_conditions(form.step),
+    )
+
+
+def _show_step(card: StepCard, show: Show, taken: StepTaken) -> Part:
+    state = card.state
+    context: dict[str, Any] = {
+        "steps": card,
+        "definition": state.definition,
+        "taken": taken,
+        "lines": [line for stage in list_stages(state) for line in stage.lines],
+        "meetings": list_meeting_lines(card.request, state),
+        "proposed": list_proposed(state, show),
+    }
+    return Part("registers/answers/submitted.html", context)
+
+
+def _list_facts(card: StepCard, show: Show, taken: StepTaken | None = None) -> list[tuple[str, str]]:
+    """List the first details of an entry that are filled in, and all that a step has brought."""
+    facts = [fact for fact in list_reached_facts(card.state, show) if fact["value"]]
+    facts = card.select_facts(facts) if isinstance(card, TransferCard) else facts
+    own = card.state.definition.steps[taken.step].fields if taken else ()
+    return [
+        (fact["name"], fact["value"]) for place, fact in enumerate(facts) if place < MOST_FACTS or fact["code"] in own
+    ]
