@@ -1,7 +1,7 @@
 """Put the reports that wait for somebody into their inbox."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
@@ -18,7 +18,10 @@ from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.models import Report, ReportStep
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.reports.lookups import SIGN, WRITE
+from taizhang.web.decision_kinds import begin_with_verb
+from taizhang.web.decisions import Decision
+from taizhang.web.reports.lookups import SIGN, WRITE, find_report
+from taizhang.web.reports.views.reports import report_context
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, within
@@ -81,10 +84,10 @@ def _describe(office_id: UUID, reports: list[WaitingReport]) -> Iterator[ToDo]:
         # An office below can issue its signed report itself, so it does not wait for the reader who checked it.
         is_below = report.state is ReportState.SIGNED and report.organization_id != office_id
         is_urgent = report.passed_to_id is not None and not is_below
-        decisions = int(report in requests or report.state is ReportState.CHECKED)
-        yield ToDo(
-            report.title, note, report.url, "report", action, urgent=is_urgent, section=section, decisions=decisions
-        )
+        is_own_draft = report.state is ReportState.DRAFT and not report.passed_to_id
+        what = begin_with_verb(action, report.title)
+        decide = None if is_own_draft else partial(_decide, report.id, what)
+        yield ToDo(what, note, report.url, "report", action, urgent=is_urgent, section=section, decide=decide)
     for draft in [report for report in reports if report.state is ReportState.DRAFT and not report.passed_to_id][-1:]:
         what = gettext("Draft: %(title)s") % {"title": draft.title}
         yield ToDo(what, "", draft.url, "report", section=Section.SHORTCUT)
@@ -96,10 +99,13 @@ def _describe_step(report: WaitingReport) -> tuple[str, str]:
     if report.state is ReportState.CHECKED:
         return gettext("Checked, waiting for a signature"), gettext("Sign")
     if report.passed_to_id is None and report.because:
-        return gettext("Sent back: %(because)s") % {"because": shorten_reason(report.because)}, gettext(
-            "Open the draft"
-        )
+        return gettext("Sent back: %(because)s") % {"because": shorten_reason(report.because)}, gettext("Revise")
     if report.passed_to_id is None:
-        return gettext("Your draft, not passed on yet"), gettext("Open the draft")
+        return gettext("Your draft, not passed on yet"), pgettext("report", "Pass on")
     note = gettext("Written by %(name)s, waiting for you to check it") % {"name": report.written_by_name}
     return note, pgettext("report", "Check")
+
+
+def _decide(key: UUID, what: str, request: PageRequest) -> Decision | None:
+    decision: Decision | None = report_context(request, find_report(request, key))["decision"]
+    return replace(decision, what=what) if decision else None

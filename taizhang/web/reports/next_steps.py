@@ -53,14 +53,18 @@ def list_next_people(
 ) -> list[tuple[UUID, str]]:
     """List to whom a placed report in a state can be passed: the one of last time first, its author last.
 
-    A draft goes to the office's own staff before anybody from above, whoever checked the last one.
+    A draft goes to the office's own staff before anybody from above, whoever checked the last one. Only its own staff
+    are proposed to sign.
     """
     people = find_next_people(report, state, request.today, report.org_path)
     nearest_first = [key for key in people if key != request.account.person_id]
     keys = sorted(nearest_first, key=lambda key: (key != precedent.people[MOVES[state]], key == report.written_by_id))
-    if state is ReportState.DRAFT and keys != nearest_first:
-        staff = policy.holders_below(SIGN, path=report.org_path, on=request.today, among=[report.organization_id])
-        keys.sort(key=lambda key: key not in staff.get(report.organization_id, ()))
+    if state is not ReportState.DRAFT:
+        staff = _list_staff(request, report)
+        keys = [key for key in keys if key in staff]
+    elif keys != nearest_first:
+        staff = _list_staff(request, report)
+        keys.sort(key=lambda key: key not in staff)
     names = distinct_names(Person.objects.filter(pk__in=keys))
     return [(key, names[key]) for key in keys]
 
@@ -71,14 +75,16 @@ def lacks_colleague(request: PageRequest, report: Any, people: list[tuple[UUID, 
         return False
     if not people:
         return True
-    staff = policy.holders_below(SIGN, path=report.org_path, on=request.today, among=[report.organization_id])
-    return people[0][0] not in staff.get(report.organization_id, ())
+    return people[0][0] not in _list_staff(request, report)
 
 
 def acts_for_office(request: PageRequest, report: Report) -> bool:
     """Check whether the user works in a report's own office, wrote the report, or was asked by name."""
-    if request.account.person_id in (report.written_by_id, report.passed_to_id):
-        return True
+    return request.account.person_id in (report.written_by_id, report.passed_to_id) or works_in_office(request, report)
+
+
+def works_in_office(request: PageRequest, report: Report) -> bool:
+    """Check whether the user has a post in a report's own office."""
     return any(grant.organization_id == report.organization_id for grant in policy.held(request.account, request.today))
 
 
@@ -88,3 +94,8 @@ def build_issuing(request: PageRequest, report: Any, audience: Audience) -> Issu
     groups = (audience.categories, audience.kinds, audience.posts)
     words = " · ".join(gettext(", ").join(str(choice.label) for choice in group) for group in groups if group)
     return Issuing(IssueForm(initial=audience.kept()), words, len(set().union(*reached.values())))
+
+
+def _list_staff(request: PageRequest, report: Any) -> list[UUID]:
+    staff = policy.holders_below(SIGN, path=report.org_path, on=request.today, among=[report.organization_id])
+    return staff.get(report.organization_id, [])

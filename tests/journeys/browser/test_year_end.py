@@ -214,7 +214,7 @@ def _report(screen: Page, live: str, county: Cast) -> None:
             signing.get_by_label("发文字号").fill("二七文[2019]1号")
             signing.get_by_label("主送机关").fill("中共郑州市委员会")
             signing.get_by_label("签发人").fill("单国强")
-        press(screen, "核稿无误，签发并印发")
+        press(screen, "签发并印发")
         expect(screen.locator(".tz-messages")).to_contain_text("印发")
         expect(open_row(screen, live, anchor)).to_contain_text("已签发并印发")
 

@@ -55,7 +55,7 @@ def complete_signature(page: Page) -> dict[str, str]:
     """Return what a signer types into the inputs for which a report's page proposes nothing."""
     number = f"沁发[{timezone.localdate().year}]12号"
     answers = {"number": number, "addressees": "中共焦作市委员会", "signer": COLLEAGUE}
-    empty = page.element.xpath("//form[@class='tz-report-issuing']//input[@required and not(string(@value))]/@name")
+    empty = page.element.xpath("//form[@id='decision-form']//input[@required and not(string(@value))]/@name")
     return {name: answers[name] for name in empty}
 
 

@@ -1,8 +1,10 @@
 """A report is passed on by name, from its author to a checker and a signer; it still takes two people."""
 
 import re
+from urllib.parse import urlencode
 
 import pytest
+from lxml import html
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models import Notice
@@ -18,10 +20,22 @@ def list_notices(account) -> list[str]:
     return list(Notice.objects.of(account.person_id).filter(about_kind="report").values_list("kind", flat=True))
 
 
+def answer_first(account) -> list[str]:
+    """Give the main answer to the report on the to-do page, which then moves on; return the answers that it offered."""
+    client = browser_of(account)
+    [address] = html.fromstring(client.get("/inbox/").text).xpath("//li//a[contains(., '基层党建工作')]/@href")
+    form = html.fromstring(client.get(address).text).get_element_by_id("decision-form")
+    values = [*form.form_values(), ("number", "第1期")]
+    following = client.post(form.action, urlencode(values), "application/x-www-form-urlencoded", follow=True)
+    assert following.wsgi_request.path == "/inbox/" and form.action not in following.text
+    return form.xpath("./div[@class='tz-decision-answers']/*[self::button or self::details]/descendant::text()[1]")
+
+
 def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(town, draft):
     author = town.street_officer
     checker = town.district_officer
-    signer = town.leader
+    signer = access.account(orgs.person(town.first, name="周书记"))
+    access.grant(signer, Role.LEADER, town.street)
     page = f"/reports/{draft.pk}/"
     assert page in read(author, "/")
     assert f"送{checker.person.name}核稿" in read(author, page)
@@ -34,18 +48,20 @@ def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(tow
     assert page in read(checker, "/")
     assert page not in read(author, "/")
     assert list_notices(checker) == ["report-to-check"]
-    assert f"核稿无误，送{signer.person.name}签发" in read(checker, page)
+    offered = read(checker, page)
+    assert "核稿后送周书记签发。" in offered and town.leader.person.name not in offered
 
-    move(checker, draft, "approval", to=signer.person_id)
+    assert answer_first(checker) == ["核稿", "退回"]
     assert page in read(signer, "/")
     assert (list_notices(checker), list_notices(signer)) == ([], ["report-to-sign"])
 
-    move(signer, draft, "signature")
+    assert answer_first(signer) == ["签发", "退回"]
     assert (list_notices(author), list_notices(checker), list_notices(signer)) == (["report-to-issue"], [], [])
     assert ">印发</button>" in read(author, page)
     assert ">印发</button>" not in read(checker, page)  # The district's clerk only checked it for the street.
 
-    move(author, draft, "issue", posts=["secretary"])
+    assert answer_first(author) == ["印发"]
+    draft.refresh_from_db()
     assert (draft.state, draft.passed_to_id, list_notices(author)) == (ReportState.ISSUED, None, [])
     assert "无需再转送" in move(author, draft, "handover", to=checker.person_id)
 
@@ -57,6 +73,12 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     assert (draft.passed_to_id, list_notices(town.street_officer)) == (None, ["report-returned"])
     offered = re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))
     assert offered == [colleague.name, town.district_officer.person.name]
+
+    move(town.street_officer, draft, "handover", to=colleague.pk)
+    move(colleague.account, draft, "return", because="", verdict="return")  # It needs a reason.
+    assert answer_first(colleague.account) == ["签发并印发", "退回"]
+    draft.refresh_from_db()
+    assert draft.state == ReportState.ISSUED
 
 
 def test_the_only_clerk_is_offered_the_secretary_who_returns_or_signs_the_draft(town, draft):

@@ -18,6 +18,7 @@ from taizhang.domain.reports.files import count_changed_numbers
 from taizhang.domain.reports.models import Report
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.cases.forms import clean_form
+from taizhang.web.reports.decisions import ANSWER_NAME
 from taizhang.web.reports.forms import HandoverForm, IssueForm, NumberForm, SignatureForm
 from taizhang.web.reports.lookups import SIGN, WRITE, find_own_report
 from taizhang.web.reports.views.reports import COMPARE, build_version
@@ -65,7 +66,9 @@ def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WRITE, methods=("POST",))
 def report_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Give a report back to its author."""
-    because = request.POST.get("because") or in_site_language(N_("withdrawn by the person who checked it"))
+    because = request.POST.get("because", "")
+    if not because and ANSWER_NAME not in request.POST:  # The button that undoes a check asks for no reason.
+        because = in_site_language(N_("withdrawn by the person who checked it"))
     report = actions.return_report(report=find_own_report(request, key), because=because, by=request.by)
     show_message(request, gettext("The report has been returned to draft."))
     return see_other(report.get_absolute_url())
@@ -73,7 +76,7 @@ def report_return(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(SIGN, methods=("POST",))
 def draft_return(request: PageRequest, key: UUID) -> HttpResponse:
-    """Give back a draft that the user was asked to check; a leader can do this too."""
+    """Give back a report that the user was asked to check or sign; a leader can do this too."""
     with lock_as_read(request, find_own_report(request, key, SIGN)) as report:
         if report.passed_to_id != request.account.person_id:
             raise Refused(

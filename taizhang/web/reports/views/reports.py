@@ -36,6 +36,7 @@ from taizhang.kernel.document_numbers import read_document_number
 from taizhang.kernel.periods import Period
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports import labels
+from taizhang.web.reports.decisions import describe_move
 from taizhang.web.reports.editor import EditorBuilder, build_texts
 from taizhang.web.reports.forms import WordingForm
 from taizhang.web.reports.heads import build_addressing, build_signing
@@ -46,6 +47,7 @@ from taizhang.web.reports.next_steps import (
     find_precedent,
     lacks_colleague,
     list_next_people,
+    works_in_office,
 )
 from taizhang.web.ui.editing import merge_form
 from taizhang.web.ui.formats import format_period as written
@@ -179,6 +181,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
         "steps": [_step_context(step) for step in report.steps.all()],
         "issued": _notice_counts(report),
         "version": build_version(report),
+        "is_elsewhere": report.passed_to_id not in (None, request.account.person_id),
         "head": _describe_letterhead(request, report, kind) if kind and not report.signed else None,
     }
     if report.state == ReportState.RECALLED:
@@ -195,7 +198,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
         form = WordingForm(initial=build_texts(report))
         merge_form(request, form, report)
         context |= build_editing(context, form)
-    return context
+    return context | {"decision": describe_move(request, context)}
 
 
 def build_sheet(report: Report) -> dict[str, Any]:
@@ -272,7 +275,7 @@ def _build_next_steps(request: PageRequest, report: Report, own_hand: bool) -> d
         return {"people": people, "lacks_colleague": lacks_colleague(request, report, people)}
     signers = [] if report.signed else list_next_people(request, report, ReportState.CHECKED, precedent)
     issuing = build_issuing(request, report, precedent.audience) if acts_for_office(request, report) else None
-    return {"people": signers, "issuing": issuing}
+    return {"people": signers, "issuing": issuing, "is_own_office": works_in_office(request, report)}
 
 
 def _notice_counts(report: Report) -> dict[str, int] | None:

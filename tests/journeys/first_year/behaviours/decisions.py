@@ -67,7 +67,7 @@ def issue_report(author: User, signer: User, kind: str, period: str) -> str:
         checking.press("签发并印发", **typed)
     else:  # A leader only signs.
         checking.press("核稿并签发", **typed)
-        author.open(draft.address).find(".//form[@class='tz-report-issuing']").press("印发")
+        author.open(draft.address).find(".//form[@id='decision-form']").press("印发")
     report = api.read(author, api.ROOT + draft.address.strip("/"))
     assert report["state"] == "issued"
     return report["text"]

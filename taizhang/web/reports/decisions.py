@@ -1,0 +1,103 @@
+"""What the reader of a report can decide: to check, sign or issue it. Its page and the to-do page offer the same."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.reasons import GENERAL_REASON
+from taizhang.domain.reports.states import ReportState
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.ui.pages import PageRequest
+
+ANSWER_NAME = "verdict"
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """The main answer to a report; `route` names its view."""
+
+    route: str
+    label: str
+    effect: str
+
+
+def describe_move(request: PageRequest, context: Mapping[str, Any]) -> Decision | None:
+    """Describe what the reader can decide about the report of a page; `context` is that of `report_context`."""
+    report = context["report"]
+    move = _choose_move(request, context)
+    if move is None:
+        return None
+    hidden = {"version": context["version"]} | ({"outdated": "1"} if context.get("is_outdated") else {})
+    if move.route == "approval" and context["people"]:
+        hidden["to"] = context["people"][0][0]
+    parts = {**context, "route": move.route}
+    back = _offer_return(request, context)
+    form = AnswerForm(
+        _build_url(report, move.route),
+        [Answer(move.label, move.route, needs_reason=False), *([back] if back else [])],
+        hidden,
+        reason_name="because" if back else "",
+        max_length=GENERAL_REASON.max_length,
+        answer_name=ANSWER_NAME,
+        fields=None if move.route == "approval" else Part("reports/move_inputs.html", parts),
+        further=Part("reports/further_moves.html", parts),
+    )
+    return Decision(
+        report.org_name,
+        report.title,
+        report.get_absolute_url(),
+        move.effect,
+        None,
+        form,
+        author=report.written_by_name,
+        content=Part("reports/judged_text.html", context),
+    )
+
+
+def _choose_move(request: PageRequest, context: Mapping[str, Any]) -> Move | None:
+    """Choose the move that takes a report furthest. Somebody from another office only checks its draft."""
+    report = context["report"]
+    may_issue = context["may_write"] and context.get("issuing")
+    if report.state == ReportState.SIGNED and may_issue:
+        return Move("issue", pgettext("report", "Issue"), gettext("The recipients get the report at once."))
+    if report.state == ReportState.CHECKED and context["may_sign"]:
+        return _build_release() if may_issue else _build_signature(gettext("Sign"))
+    if report.state != ReportState.DRAFT or context["own_hand"]:
+        return None
+    if not context["may_write"]:
+        is_asked = context["may_sign"] and report.passed_to_id == request.account.person_id
+        return _build_signature(gettext("Approve and sign")) if is_asked else None
+    if may_issue and context["may_sign"] and context["is_own_office"]:
+        return _build_release()
+    if context["people"]:
+        effect = gettext("Once it is checked, it goes to {name} for signing.").format(name=context["people"][0][1])
+    else:
+        effect = gettext("Once it is checked, it can be signed.")
+    return Move("approval", pgettext("report", "Check"), effect)
+
+
+def _build_release() -> Move:
+    effect = gettext("The recipients get the report at once, and its text and numbers can no longer change.")
+    return Move("release", gettext("Sign and issue"), effect)
+
+
+def _build_signature(label: str) -> Move:
+    effect = gettext("Once it is signed, its text and numbers can no longer change, and a clerk issues it.")
+    return Move("signature", label, effect)
+
+
+def _offer_return(request: PageRequest, context: Mapping[str, Any]) -> Answer | None:
+    report = context["report"]
+    if report.signed:
+        return None
+    if context["may_write"] and (report.passed_to_id or report.state == ReportState.CHECKED):
+        return Answer.send_back("return", _build_url(report, "return"))
+    is_asked = report.passed_to_id == request.account.person_id
+    return Answer.send_back("return", _build_url(report, "draft_return")) if is_asked else None
+
+
+def _build_url(report: Any, route: str) -> str:
+    return reverse(f"reports:{route}", args=[report.pk])
