@@ -35,6 +35,7 @@ EXPORTED = (
     "domain/records/merging.py",
     "domain/registers/word_forms/*.py",
     "web/access/*verbs.py",
+    "web/access/labels.py",
 )
 OF_CASES = ("Close", "Cases closed")
 

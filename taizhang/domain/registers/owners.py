@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.db.models import Case, F, When
 from django.utils.functional import cached_property
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.access.rights import ROLES
@@ -136,7 +136,7 @@ class Owners:
         return {code: places[code].path for code in codes if code in places}
 
 
-def describe_turns(states: Sequence[EntryState], on: date) -> dict[UUID, str]:
+def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool = False) -> dict[UUID, str]:
     """Say for whom and for what each entry waits; "" if for nobody, or only for a waiting time to pass."""
     owners = Owners(states, on)
     sentences = {state.entry.pk: "" for state in states}
@@ -149,10 +149,13 @@ def describe_turns(states: Sequence[EntryState], on: date) -> dict[UUID, str]:
             task = gettext("Receive the member") if is_reception else in_words(step.task or step.label)
             words = {"owner": owner.name, "step": task}
             sentences[state.entry.pk] = gettext("Waiting for %(owner)s: %(step)s") % words
-    return sentences | _describe_confirmations(states, on)
+    review = gettext("Waiting for %(owner)s to review “%(step)s”")
+    if for_workbook:
+        review = pgettext("workbook", "Waiting for %(owner)s to confirm “%(step)s”")
+    return sentences | _describe_confirmations(states, on, review)
 
 
-def _describe_confirmations(states: Sequence[EntryState], on: date) -> dict[UUID, str]:
+def _describe_confirmations(states: Sequence[EntryState], on: date, sentence: str) -> dict[UUID, str]:
     waiting = [
         (state, step) for state in states if state.waiting and (step := state.definition.steps.get(state.waiting.step))
     ]
@@ -163,7 +166,7 @@ def _describe_confirmations(states: Sequence[EntryState], on: date) -> dict[UUID
     sentences = {}
     for (state, step), office in zip(waiting, offices, strict=True):
         words = {"owner": names[office], "step": in_words(step.label)}
-        sentences[state.entry.pk] = gettext("Waiting for %(owner)s to review “%(step)s”") % words
+        sentences[state.entry.pk] = sentence % words
     return sentences
 
 

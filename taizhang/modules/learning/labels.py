@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
@@ -54,16 +54,21 @@ def describe_progress(progress: Progress) -> str:
     return gettext("%(hours)s of %(required)s hours; %(left)s remain until the end of the year.") % values
 
 
-def describe_doubt(lesson: Lesson) -> str:
+def describe_doubt(lesson: Lesson, *, for_workbook: bool = False) -> str:
     """Say why the times of a lesson need checking; empty if they are ordinary."""
     doubts = find_time_doubts(lesson.starts.time(), lesson.ends.time())
-    return gettext("In doubt") + gettext(": ") + describe_doubts(doubts) if doubts else ""
+    label = pgettext("workbook", "Needs checking") if for_workbook else gettext("In doubt")
+    return label + gettext(": ") + describe_doubts(doubts) if doubts else ""
 
 
-def explain_row(row: StudyRow) -> str:
+def explain_row(row: StudyRow, *, for_workbook: bool = False) -> str:
     """Say why the times of a row need checking, and why it counts less than one might expect."""
+    if row.lesson is None and for_workbook:
+        return pgettext(
+            "workbook", "The record has no start or end, so it gives no hours. Ask the branch to correct it."
+        )
     if row.lesson is None:
         return gettext("The record has no start or end, so it gives no hours. Ask the branch to correct it.")
     overlap = gettext("Overlaps another; the shared time counts once.") if row.overlaps else ""
     waiting = gettext("It counts once its record is approved.") if row.awaits_review else ""
-    return join_sentences(describe_doubt(row.lesson), overlap, waiting)
+    return join_sentences(describe_doubt(row.lesson, for_workbook=for_workbook), overlap, waiting)

@@ -1,6 +1,7 @@
 """The tables of hours, courses and invitations."""
 
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from django.db.models import QuerySet
@@ -27,7 +28,7 @@ STUDY_TABLE = Table(
         Column("source", pgettext_lazy("hours", "Form"), lambda row: str(SOURCE_LABELS[row.source])),
         Column("times", pgettext_lazy("hours", "Time"), lambda row: format_times(row.lesson)),
         Column("hours", HOURS, align="end"),
-        Column("note", _("Note"), explain_row),
+        Column("note", _("Note"), explain_row, exported=partial(explain_row, for_workbook=True)),
     ),
     order=(),
     head="title",

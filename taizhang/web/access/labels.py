@@ -52,7 +52,7 @@ PERMISSION_LABELS: Mapping[Permission, StrPromise] = {
     Permission.SCORES_MARK: _("enter scores, with a reason"),
     Permission.SCORES_CLOSE: _("close a period, publish and lock its results"),
     Permission.SCORES_ANSWER: _("answer objections"),
-    Permission.SCORES_DECIDE: _("propose or approve a special decision (needs two people)"),
+    Permission.SCORES_DECIDE: _("propose or confirm a special decision (needs two people)"),
     Permission.SCHEMES_PUBLISH: _("publish schemes of assessment"),
     Permission.REGISTERS_VIEW: _("see registers"),
     Permission.REGISTERS_WRITE: _("maintain registers for the organisation"),

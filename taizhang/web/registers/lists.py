@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import partial
 from typing import Any
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.registers.applicants import is_about_applicants
@@ -195,6 +195,7 @@ def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[C
     if definition.steps:
         yield Column(TURN_COLUMN, gettext(TURN), "notes.progress", shown=shown)
     if stages := name_stages(definition):
+        stages[FINISHED] = pgettext("workbook", "Concluded")
         names = {step: stages[code] for step, code in map_stages(definition).items()}
         yield Column(STAGE_COLUMN, gettext(STAGE), lambda row: names.get(row.step_then, ""), shown=FILE)
 

@@ -44,7 +44,7 @@ class RowNotes:
 
 def describe_rows(request: PageRequest, states: Sequence[EntryState]) -> dict[UUID, RowNotes]:
     """Return the notes by entry; the queries do not grow with the entries."""
-    turns = describe_turns(states, request.on)
+    turns = describe_turns(states, request.on, for_workbook=request.GET.get("format") == "xlsx")
     returned = _find_returned(request, states)
     marks = _mark_namesakes(states)
     notes = {}

@@ -1,7 +1,7 @@
 """Kinds and states of imports, and what can be said about a sheet, in words."""
 
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.orgs.imports import table_views
@@ -76,3 +76,9 @@ def state_badge(run: ImportRun, faults: int) -> tuple[StrPromise, str]:
     if run.state != ImportState.PREVIEWED:
         return STATE_LABELS[run.state]
     return TO_CORRECT if faults else TO_ANSWER if run.open_questions else STATE_LABELS[run.state]
+
+
+def name_exported_state(run: ImportRun, faults: int) -> str:
+    """Name the state of an import in the words that programs expect in an export."""
+    badge = state_badge(run, faults)
+    return pgettext("workbook", "to be corrected") if badge is TO_CORRECT else str(badge[0])

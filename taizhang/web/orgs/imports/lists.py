@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.web.orgs.imports.labels import kind_label, state_badge
+from taizhang.web.orgs.imports.labels import kind_label, name_exported_state, state_badge
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
 
@@ -10,7 +10,12 @@ RUNS = Table(
     (
         Column("file_name", _("File"), by=("file_name",), width="wide"),
         Column("kind", _("Kind of file"), lambda run: kind_label(run)),
-        Column("state", _("State"), lambda run: str(state_badge(run, run.faults)[0])),
+        Column(
+            "state",
+            _("State"),
+            lambda run: str(state_badge(run, run.faults)[0]),
+            exported=lambda run: name_exported_state(run, run.faults),
+        ),
         Column("added", _("Rows added"), align="end"),
         Column("changed", _("Rows changed"), align="end"),
         Column("unchanged", _("Rows unchanged"), align="end", shown=FILE),
