@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.modules.dues import additions, asking, columns, decisions
+from taizhang.modules.dues import additions, asking, columns, decisions, past_decisions
 from taizhang.web.additions import gathering_page, home_page, organization_page
 from taizhang.web.me.cards import register_lines, register_sheets
 from taizhang.web.orgs.people.additions import member_page
@@ -26,3 +26,4 @@ organization_page.register("dues", additions.add_to_organization, order=40)
 member_page.register("dues", additions.add_to_member, order=40)
 register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20, reads=columns.TABLES))
 asking.register()
+past_decisions.register()

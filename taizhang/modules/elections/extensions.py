@@ -1,6 +1,6 @@
 """Add elections to the homes, to gatherings, organisations and the year end, to a member's own page and to search."""
 
-from taizhang.modules.elections import additions, asking, decisions
+from taizhang.modules.elections import additions, asking, decisions, past_decisions
 from taizhang.web.additions import OWN_FACTS, gathering_page, home_page, organization_page, year_end_page
 from taizhang.web.me.cards import register_lines, register_sheets
 
@@ -12,3 +12,4 @@ year_end_page.register("elections", additions.add_to_year_end, order=10)
 register_lines("elections", additions.list_own_lines, order=35)
 register_sheets("elections", additions.list_own_sheets)
 asking.register()
+past_decisions.register()

@@ -34,7 +34,6 @@ from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organizatio
 REVIEW = Permission.RECORDS_REVIEW
 RELATED = ("submission", "organization")
 MOST_CHOICES = 200
-LATEST_APPROVALS = 5
 Options = Sequence[tuple[str, str]]
 
 
@@ -82,17 +81,6 @@ class QueueFilter(Filter):
     late: bool = condition(_("Recorded more than a week after it was held"), "late", default=False, type="checkbox")
     imported: UUID | None = condition(_("Of one import"), "import_id", default=None, type="hidden")
     everyone: bool = condition(_("Include other offices"), applied_by_view, default=False, type="checkbox")
-
-
-def find_approved_lately(request: PageRequest) -> list[Activity]:
-    """Return the records that the user's own offices approved last."""
-    return prepare(_select_approved, request).select_related(*RELATED).limit(LATEST_APPROVALS).fetch()
-
-
-def _select_approved(request: PageRequest) -> ActivityQuerySet:
-    offices = [grant.organization_id for grant in policy.held(request.account, request.today)]
-    approved = find_within_reach(request).filter(submission__state=State.APPROVED, submission__reviewer__in=offices)
-    return approved.order_by("-submission__decided_at", "-pk")
 
 
 def find_within_reach(request: PageRequest) -> ActivityQuerySet:

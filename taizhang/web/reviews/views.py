@@ -156,11 +156,8 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
     keys = keep_within_reach(request, list(batch.values_list("pk", flat=True)))
     if not keys:
         raise record_not_found()
-    result = undo_approvals(
-        submission_ids=keys,
-        because=in_site_language(N_("Withdrawn by the reviewer immediately after approval.")),
-        by=request.by,
-    )
+    immediately = in_site_language(N_("Withdrawn by the reviewer immediately after approval."))
+    result = undo_approvals(submission_ids=keys, because=request.POST.get("because") or immediately, by=request.by)
     message = ngettext("%(n)s approval has been revoked.", "%(n)s approvals have been revoked.", result.count) % {
         "n": result.count
     }

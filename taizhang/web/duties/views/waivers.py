@@ -89,7 +89,8 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
             N_("Open the duty to see its current status."),
             code="duties.unknown",
         )
-    because = in_site_language(N_("Withdrawn immediately by the person who gave the waiver."))
+    immediately = in_site_language(N_("Withdrawn immediately by the person who gave the waiver."))
+    because = request.POST.get("because") or immediately
     result = withdraw_waivers(at=at, duty_ids=keys, because=because, by=request.by)
     n = len(result.possible)
     words_ = ngettext("%(n)s waiver has been revoked.", "%(n)s waivers have been revoked.", n) % {"n": n}

@@ -1,0 +1,69 @@
+"""List the reader's past decisions about remittances and relief on the to-do page."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import Q
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.modules.dues.labels import describe_months
+from taizhang.modules.dues.models import Relief, Remittance
+from taizhang.web.past_decisions import (
+    SENT_BACK,
+    Matter,
+    Outcome,
+    PastKind,
+    Undoing,
+    is_about,
+    load_subjects,
+    register_past_kind,
+)
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+
+REOPENING = "dues.reopen"
+RECEIVED = pgettext_lazy("decided", "Received")
+
+
+def register() -> None:
+    """Register both kinds."""
+    remittances = {"dues.confirm": Outcome(RECEIVED, REOPENING), "dues.dispute": Outcome(SENT_BACK, REOPENING)}
+    reliefs = {
+        "dues.approve": Outcome(_("Approve relief"), REOPENING),
+        "dues.decline": Outcome(_("Do not approve"), REOPENING),
+    }
+    register_past_kind("remittances", PastKind(remittances, _select_remittances, _describe_remittances))
+    register_past_kind("reliefs", PastKind(reliefs, _select_reliefs, _describe_reliefs))
+
+
+def _select_remittances(request: PageRequest) -> Q:
+    reach = policy.reached(request.account, Permission.DUES_REMIT, on=request.today)
+    return is_about(Remittance.objects.filter(receiver__in=reach))
+
+
+def _describe_remittances(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
+    for _entry, remittance in load_subjects(Remittance.objects.select_related("receiver"), entries):
+        name = gettext("Dues of {amount} yuan").format(amount=format_number(remittance.amount, 2))
+        url = reverse("dues:remittances", args=[remittance.receiver.code])
+        undoing = Undoing(reverse("dues:remittance_reopening", args=[remittance.pk]))
+        yield Matter(name, url, remittance.organization_id, None if remittance.withdrawn_at else undoing)
+
+
+def _select_reliefs(request: PageRequest) -> Q:
+    decided = policy.reached(request.account, Permission.DUES_APPROVE, on=request.today)
+    listed = policy.reached(request.account, Permission.DUES_REMIT, on=request.today)
+    return is_about(Relief.objects.filter(office__in=decided).filter(office__in=listed))
+
+
+def _describe_reliefs(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
+    for _entry, relief in load_subjects(Relief.objects.select_related("office"), entries):
+        name = gettext("Relief from dues, {months}").format(
+            months=describe_months(relief.first_month, relief.last_month)
+        )
+        url = reverse("dues:reliefs", args=[relief.office.code])
+        undoing = Undoing(reverse("dues:relief_reopening", args=[relief.pk]))
+        yield Matter(name, url, relief.organization_id, None if relief.withdrawn_at else undoing)

@@ -1,0 +1,39 @@
+"""List the reader's past decisions about the results of elections on the to-do page."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import F, Q
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access.roles import Permission
+from taizhang.modules.elections.models import Election
+from taizhang.web.past_decisions import (
+    APPROVED,
+    SENT_BACK,
+    Matter,
+    Outcome,
+    PastKind,
+    is_about,
+    load_subjects,
+    register_past_kind,
+)
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest, within_or_past
+
+
+def register() -> None:
+    """Register the kind. A confirmation is revoked on the election's page, which says what that does to the posts."""
+    outcomes = {"elections.confirm": Outcome(APPROVED, "elections.revoke"), "elections.return": Outcome(SENT_BACK)}
+    register_past_kind("elections", PastKind(outcomes, _select, _describe))
+
+
+def _select(request: PageRequest) -> Q:
+    return is_about(within_or_past(request, Election.objects.placed(F("held_on")), Permission.RECORDS_VIEW))
+
+
+def _describe(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[Matter]:
+    for _entry, election in load_subjects(Election.objects.all(), entries):
+        name = gettext("Result of the election of {day}").format(day=format_day(election.held_on, "short"))
+        yield Matter(name, reverse("elections:election", args=[election.pk]), election.organization_id)

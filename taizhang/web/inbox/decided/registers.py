@@ -1,0 +1,67 @@
+"""Past decisions about the steps and logs of registers."""
+
+from collections.abc import Iterator, Sequence
+
+from django.db.models import Exists, OuterRef, Q
+from django.urls import reverse
+from django.utils.translation import pgettext_lazy
+
+from taizhang.core.language import in_words
+from taizhang.core.models import AuditEntry
+from taizhang.core.reasons import REGISTER_REASON
+from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.progress import find_undoable
+from taizhang.domain.registers.rights import Rights
+from taizhang.domain.registers.sealing import find_sealed_versions, label_openly
+from taizhang.web.past_decisions import APPROVED, SENT_BACK, Matter, Outcome, PastKind, Undoing, is_about, load_subjects
+from taizhang.web.registers.lookups import find_readable_entries
+from taizhang.web.ui.pages import PageRequest
+
+CONFIRMATION = "registers.confirm"
+REMOVAL = "registers.unstep"  # of a step that was sent back or undone
+STEP = "registers.step"
+OUTCOMES = {
+    CONFIRMATION: Outcome(APPROVED),
+    REMOVAL: Outcome(SENT_BACK),
+    STEP: Outcome(pgettext_lazy("decided", "Completed")),
+    "registers.decline-proposal": Outcome(SENT_BACK),
+    "registers.log-confirm": Outcome(APPROVED),
+    "registers.log-return": Outcome(SENT_BACK),
+}
+
+
+def _select(request: PageRequest) -> Q:
+    """Leave out the steps that were undone later, and the removals of steps that were no returns."""
+    removals = AuditEntry.objects.filter(verb=REMOVAL, subject_id=OuterRef("subject_id"), at__gt=OuterRef("at"))
+    is_undone = Exists(removals.filter(details__step=OuterRef("details__step")))
+    is_return = Exists(StepTaken.objects.filter(entry=OuterRef("subject_id"), returned_at=OuterRef("at")))
+    stands = ~Q(is_undone, verb__in=(CONFIRMATION, STEP)) & (~Q(verb=REMOVAL) | is_return)
+    return stands & is_about(find_readable_entries(request).filter(removed_at=None))
+
+
+def _describe(request: PageRequest, acts: Sequence[AuditEntry]) -> Iterator[Matter]:
+    subjects = load_subjects(Entry.objects.select_related("register"), acts)
+    entries = list({entry for _act, entry in subjects})
+    states = {state.entry.pk: state for state in load_states(entries, request.today)}
+    rights = Rights.of(request.by, [entry.organization_id for entry in entries])
+    sealed = find_sealed_versions()
+    for act, entry in subjects:
+        state = states[entry.pk]
+        definition = state.definition
+        part = definition.steps.get(act.details.get("step", "")) or definition.logs.get(act.details.get("log", ""))
+        name = " · ".join([label_openly(state.entry, sealed), *([in_words(part.label)] if part else [])])
+        url = reverse("registers:entry", args=[state.entry.pk])
+        yield Matter(name, url, state.entry.organization_id, _find_undoing(act, state, rights))
+
+
+def _find_undoing(act: AuditEntry, state: EntryState, rights: Rights) -> Undoing | None:
+    taken = state.taken.get(act.details.get("step", "")) if act.verb in (CONFIRMATION, STEP) else None
+    if taken is None or act.at != (taken.since or taken.at) or state.correction or taken not in find_undoable(state):
+        return None
+    if not rights.may_take(state.entry, state.definition.steps[taken.step]):
+        return None
+    return Undoing(reverse("registers:undoing", args=[taken.pk]), REGISTER_REASON)
+
+
+KIND = PastKind(OUTCOMES, _select, _describe)

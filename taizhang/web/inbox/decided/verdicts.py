@@ -1,0 +1,30 @@
+"""Describe the district's verdicts on records and on quarters, and its answers to objections against them."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+from django.urls import reverse
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access import policy
+from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
+from taizhang.web.past_decisions import Undoing
+from taizhang.web.records.second_looks import JUDGE
+from taizhang.web.ui.pages import PageRequest
+
+ANSWER = "samples.answer-objection"
+WITHDRAWAL = "samples.withdraw-verdict"
+
+
+def find_answered_objections(request: PageRequest, entries: Sequence[AuditEntry]) -> dict[datetime, VerdictObjection]:
+    """Find the objections that some entries answered, by the moment of the answer."""
+    moments = [entry.at for entry in entries if entry.verb == ANSWER]
+    rows = VerdictObjection.objects.filter(answered_by_id=request.account.person_id, answered_at__in=moments)
+    return {row.answered_at: row for row in rows.select_related("quarter_look") if row.answered_at}
+
+
+def offer_withdrawal(request: PageRequest, look: SecondLook | QuarterLook | None) -> Undoing | None:
+    """Offer to withdraw a verdict that stands."""
+    if look is None or look.withdrawn_at or not policy.may(request.account, JUDGE, on=request.today):
+        return None
+    return Undoing(reverse("second_look_withdrawal", args=[look.pk]))
