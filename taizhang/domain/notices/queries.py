@@ -10,7 +10,7 @@ from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.core.statements import prepare, prepare_all
+from taizhang.core.statements import Statement
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
@@ -18,18 +18,13 @@ from taizhang.domain.notices.wording import find_rule
 from taizhang.kernel.errors import N_, Refused, Word
 
 
-def count_unread(person_id: UUID) -> int:
-    """Count the notices that a person has not opened."""
-    return prepare_all(Notice).then(NoticeQuerySet.of, person_id).then(NoticeQuerySet.unread).count()
+def count_unread_by_kind(notices: Statement) -> dict[str, int]:
+    """Count the unread ones of some notices, for each kind among them."""
+    return dict(notices.then(_select_unread_by_kind).fetch_tuples())
 
 
-def count_unread_by_kind(person_id: UUID) -> dict[str, int]:
-    """Count them for each kind of which the person has any notice, opened or not."""
-    return dict(prepare(_select_unread_by_kind, person_id).fetch_tuples())
-
-
-def _select_unread_by_kind(person_id: UUID) -> QuerySet[Any, Any]:
-    kinds = Notice.objects.of(person_id).order_by().values("kind")
+def _select_unread_by_kind(notices: NoticeQuerySet) -> QuerySet[Any, Any]:
+    kinds = notices.order_by().values("kind")
     return kinds.annotate(unread=Count("pk", filter=Q(read_at=None))).values_list("kind", "unread")
 
 
@@ -48,9 +43,10 @@ def open_notice(*, key: UUID, person_id: UUID, now: datetime) -> Notice:
     return notice
 
 
-def mark_all_read(*, person_id: UUID, now: datetime) -> int:
-    """Mark every notice of an inbox as read; return how many were unread."""
-    return Notice.objects.of(person_id).unread().update(read_at=now)
+def mark_all_read(*, person_id: UUID, now: datetime, among: NoticeQuerySet | None = None) -> int:
+    """Mark a person's notices as read, or only some of them; return how many were unread."""
+    notices = Notice.objects.all() if among is None else among
+    return notices.of(person_id).unread().update(read_at=now)
 
 
 def mark_unread(*, person_id: UUID, read_at: datetime) -> int:

@@ -26,6 +26,8 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet, Recall
 
 LISTED_FOR = timedelta(days=30)  # nobody has to read a notice; an older one is only among the others
+# These only inform or invite. While their subject is to come they stand among the news, and no badge counts them.
+NEWS = (Kind.CIRCULAR, Kind.COURSE_INVITATION, Kind.COURSE_CHANGED, Kind.COURSE_CANCELLED, Kind.COURSE_UNINVITED)
 WANTING_AN_ACT: dict[Kind, list["Condition"]] = {}
 DAYS: dict[Kind, "DaySource"] = {}
 
@@ -96,6 +98,15 @@ def find_notices_to_act_on(account: Account, now: datetime) -> Statement:
     grants = tuple((held.role, held.part) for held in policy.held(account, today))
     recipient = Recipient(account.person_id, today, bind_moment(now), grants)
     return find_unopened_notices(account.person_id, now).then(_filter_waiting, recipient)
+
+
+def count_notices_to_act_on(account: Account, now: datetime) -> int:
+    """Count those of them that are no mere news."""
+    return find_notices_to_act_on(account, now).then(_exclude_news).count()
+
+
+def _exclude_news(notices: NoticeQuerySet) -> NoticeQuerySet:
+    return notices.exclude(kind__in=NEWS)
 
 
 def _select_unopened(person_id: UUID) -> NoticeQuerySet:

@@ -43,6 +43,11 @@ class Inbox:
         return any(desk.view in (View.BELOW, View.DISTRICT) for desk in self.desks)
 
     @property
+    def work(self) -> list[ToDo]:
+        """What the reader has to do now or later, of which the messages need not tell."""
+        return [*self.lines, *self.later]
+
+    @property
     def context(self) -> dict[str, object]:
         """The three lists and that count, under the names that the templates use."""
         return {"to_do": self.lines, "later": self.later, "news": self.news, "to_do_count": self.count}
@@ -61,7 +66,9 @@ class Inbox:
 def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     """Read all that waits for a person; without a post, only messages."""
     if not desks:
-        return Inbox(sort_by_day(read_lines(list_messages(request)), request.on), [], [], {})
+        messages = sort_by_day(read_lines(list_messages(request)), request.on)
+        asking = [line for line in messages if line.section is not Section.NEWS]
+        return Inbox(asking, [], [line for line in messages if line.section is Section.NEWS], {})
     # What waits for an administrator changes with accounts and with the hour, which no cached state follows.
     is_administrator = any(desk.view is View.ADMINISTRATOR for desk in desks)
     is_remembered = is_caching() and request.on == request.today and not is_administrator

@@ -15,7 +15,7 @@ from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
-from taizhang.domain.notices.queries import count_unread, find_kind_name, write_sentence
+from taizhang.domain.notices.queries import write_sentence
 from taizhang.domain.records.models import Activity, Correction
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.period_kind import Kind
@@ -24,8 +24,9 @@ from taizhang.web.additions import ToDo
 from taizhang.web.duties.labels import describe_duty, name_with_period
 from taizhang.web.home.inbox import Inbox
 from taizhang.web.home.verdict import read_verdict
+from taizhang.web.notices.news import find_news
 from taizhang.web.ui.desk import Desk, may_record
-from taizhang.web.ui.formats import format_day, shorten_reason
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 MOST_UNREAD = 8
@@ -50,23 +51,18 @@ def build_organization_home(request: PageRequest, desk: Desk, inbox: Inbox) -> d
 
 def _read_unread(request: PageRequest, inbox: Inbox) -> dict[str, object]:
     """Count the unread messages, and list the newest of those that are not among the news already."""
-    person_id = request.account.person_id
-    notices = prepare(_select_unread, person_id).limit(MOST_UNREAD).fetch()
+    unread = find_news(request.account.person_id, inbox.work).then(NoticeQuerySet.unread)
+    notices = unread.limit(MOST_UNREAD).fetch()
     messages = map(_describe_notice, notices)
     listed = {line.url for line in inbox.news}
     return {
-        "unread": len(notices) if len(notices) < MOST_UNREAD else count_unread(person_id),
+        "unread": len(notices) if len(notices) < MOST_UNREAD else unread.count(),
         "unread_messages": [message for message in messages if message.url not in listed],
     }
 
 
 def _describe_notice(notice: Notice) -> ToDo:
-    note = f"{format_day(notice.at, 'short')} · {shorten_reason(write_sentence(notice))}"
-    return ToDo(find_kind_name(notice.kind), note, reverse("notices:notice", args=[notice.pk]), "")
-
-
-def _select_unread(person_id: UUID) -> NoticeQuerySet:
-    return Notice.objects.of(person_id).unread().order_by("-at", "-id")
+    return ToDo(write_sentence(notice), format_day(notice.at, "short"), reverse("notices:notice", args=[notice.pk]), "")
 
 
 def _list_submitted(request: PageRequest, desk: Desk) -> list[ToDo]:

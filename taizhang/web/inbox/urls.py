@@ -13,6 +13,7 @@ TABS = {
 }
 
 urlpatterns = [
+    path("notices/reading/", messages.mark_read_page, name="messages_reading"),
     path("inbox/", join_views(views.own_work, TABS), name="inbox"),
     path("inbox/records/", records.waiting_records, name="waiting_records"),
 ]

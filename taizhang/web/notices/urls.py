@@ -7,7 +7,6 @@ from taizhang.web.notices.views import circulars, connectors, digests, notices
 app_name = "notices"
 urlpatterns = [
     path("notices/kinds/", notices.kind_list, name="kinds"),
-    path("notices/reading/", notices.mark_read_page, name="reading"),
     path("notices/reading/reversal/", notices.mark_unread_page, name="unreading"),
     path("notices/<uuid:key>/", notices.open_notice_page, name="notice"),
     path("circulars/new/", circulars.new_circular, name="circular_new"),

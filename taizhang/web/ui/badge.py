@@ -18,7 +18,7 @@ from taizhang.core.statements import fetch_each, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.duties.models import Duty, DutyQuerySet
-from taizhang.domain.notices.waiting import find_notices_to_act_on, find_unopened_notices
+from taizhang.domain.notices.waiting import count_notices_to_act_on, find_unopened_notices
 from taizhang.domain.records.models import Draft
 from taizhang.web.ui import clock
 from taizhang.web.ui.readers import find_own_subtree
@@ -41,7 +41,7 @@ def _read_badge_count(request: HttpRequest, account: Account) -> int | None:
     now = clock.now()
     if not policy.held(account, now.date()):
         has_unopened = find_unopened_notices(account.person_id, now).exists()
-        return find_notices_to_act_on(account, now).count() if has_unopened else 0
+        return count_notices_to_act_on(account, now) if has_unopened else 0
     stored = COOKIE_VALUE.fullmatch(request.COOKIES.get(COOKIE_NAME, ""))
     if stored and is_caching() and stored["state"] == read_list_state(account, now):
         return int(stored["count"])

@@ -7,13 +7,17 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.notices.actions.retention import delete_old_notices
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.notices.queries import count_unread, mark_all_read, mark_unread, open_notice
+from taizhang.domain.notices.queries import mark_all_read, mark_unread, open_notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.kernel.errors import Refused
 from tests.support.factories import notices, orgs
 
 pytestmark = pytest.mark.django_db
 NOW = orgs.NOW
+
+
+def count_unread(person_id) -> int:
+    return Notice.objects.of(person_id).unread().count()
 
 
 def test_opening_reads_it_once_and_leaves_no_trace():

@@ -111,7 +111,7 @@ def test_a_district_closes_its_year_and_begins_the_next(county, live: str, scree
 
 
 def _find_the_page(screen: Page, live: str, photograph) -> None:
-    screen.goto(f"{live}/inbox/?view=messages")
+    screen.goto(f"{live}/inbox/?view=messages&kind=year-end")
     expect(screen.locator("#list a").filter(has_text=OFFER)).to_have_count(1)
     screen.goto(live)
     photograph("year-end-home")

@@ -64,8 +64,8 @@ def gathering(
 
 
 def read_to_do(client: Client) -> str:
-    """Read the inbox without its latest messages, which stay when their matter is settled."""
-    return client.get("/inbox/").text.split('id="messages"')[0]
+    """Read what the user can finish now."""
+    return client.get("/inbox/").text
 
 
 def seen_lately(client: Client) -> Client:

@@ -71,7 +71,7 @@ REASONS = {
         findings:acceptance findings:return findings:more_time findings:withdrawal findings:letter_receipt
         findings:letter_answer help:beginning help:ending inspections:withdrawal inspections:release
         dues:relief_decision dues:remittance_decision dues:takeover
-        inspections:conclusion inspections:cancellation keys:revocation keys:ending notices:reading
+        inspections:conclusion inspections:cancellation keys:revocation keys:ending messages_reading
         notices:unreading notices:withdrawal notices:connector_closure notices:connector_opening oddities:judgement
         organization_move organization_founding-day organization_merger organization_closure organization_split
         organization_post_release organization_group_dissolution organization_office_closure paper:removal

@@ -6,6 +6,7 @@ from decimal import Decimal
 
 import pytest
 
+from taizhang.domain.notices.waiting import find_notices_to_act_on
 from taizhang.domain.orgs.actions.endings import undo_ending
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.merges import merge_people, undo_merge, withdraw_person
@@ -20,6 +21,7 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.dues.actions.reliefs import decide_relief, request_relief
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.learning.actions.invitations import enrol_people, invite_people, withdraw_invitation
+from taizhang.web.ui import clock
 from tests.support.factories import dues, inspections, learning, orgs, registers
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.scenarios.district import actor, browser_of, gathering, read_to_do
@@ -60,11 +62,13 @@ def test_relief_for_the_month_of_a_death_is_still_decided(town):
 
 
 @pytest.mark.parametrize(("invite", "is_told"), [(enrol_people, True), (invite_people, False)])
-def test_the_withdrawal_of_an_invitation_is_listed_only_for_a_member_who_had_a_place(town, invite, is_told):
+def test_the_withdrawal_of_an_invitation_is_current_news_only_for_a_member_who_had_a_place(town, invite, is_told):
     [invitation] = invite(course=learning.course(town.street, JUNE), people=[town.member.person_id], by=SEED)
     withdraw_invitation(invitation=invitation, by=SEED)
-    assert ("党员夜校" in read_list(town.member)) is is_told
-    assert "邀请您参加" not in read_list(town.member)
+    current = [notice.kind for notice in find_notices_to_act_on(town.member, clock.now()).fetch()]
+    assert current == (["course-uninvited"] if is_told else [])
+    assert "党员夜校" in browser_of(town.member).get("/inbox/?view=messages").text
+    assert "党员夜校" not in read_list(town.member)
 
 
 @pytest.mark.parametrize("is_merged", [True, False])

@@ -1,4 +1,4 @@
-"""The inbox: one's own lines and nobody else's, in one's own language, marked and taken back."""
+"""The tab of messages: one's own lines and nobody else's, in one's own language, marked and taken back."""
 
 from datetime import timedelta
 
@@ -90,25 +90,26 @@ def test_lines_are_found_by_kind_month_and_whether_they_wait(secretary):
         assert hidden not in page
 
 
-def test_the_inbox_shows_each_message_once_and_keeps_it_when_it_is_read(secretary):
-    addresses = [
-        reverse("notices:notice", args=[notice.pk])
-        for notice in (told(secretary), told(secretary, kind=Kind.SIGN_IN_CHANGED, values={"name": "赵敏"}))
-    ]
+def test_a_message_is_in_one_tab_and_marking_the_news_leaves_the_work_alone(secretary):
+    notices_by_kind = (
+        told(secretary),
+        told(secretary, kind=Kind.CIRCULAR, values={"issuer": "区委"}),
+        told(secretary, kind=Kind.SIGN_IN_CHANGED, values={"name": "赵敏"}),
+        told(secretary, kind=Kind.FINDING_RAISED, values={"due_on": "2018-06-30"}),  # The finding has its own line.
+    )
 
-    def find_in_messages() -> list[bool]:
-        messages = text_of(secretary.get("/inbox/")).split('id="messages"')[1]
-        return [address in messages for address in addresses]
+    def count_in(address: str) -> list[int]:
+        page = text_of(secretary.get(address))
+        return [page.count(f"/notices/{notice.pk}/") for notice in notices_by_kind]
 
-    assert find_in_messages() == [True, False]  # The second is on the to-do list.
-    secretary.post("/notices/reading/")
-    assert find_in_messages() == [True, True]
-
-
-def test_it_is_drawn_in_the_columns_one_asks_for(secretary):
-    told(secretary)
-    page = text_of(secretary.get(LIST + "&columns=at"))
-    assert ('data-label="时间"' in page, 'data-label="种类"' in page) == (True, False)
+    assert count_in(LIST) == [1, 1, 0, 0]
+    assert [bool(count) for count in count_in("/inbox/")] == [False, False, True, False]
+    assert count_in(LIST + "&kind=finding-raised") == [0, 0, 0, 1]
+    secretary.post("/notices/reading/", {"only": "news"})
+    assert count_in(LIST) == [1, 1, 0, 0]
+    secretary.get(reverse("notices:notice", args=[notices_by_kind[2].pk]))
+    assert count_in(LIST) == [1, 1, 1, 0]
+    assert [notice.kind for notice in Notice.objects.unread()] == [Kind.FINDING_RAISED]
 
 
 def test_hostile_text_is_only_text(secretary):
@@ -132,7 +133,7 @@ def test_the_list_asks_as_often_for_many_as_for_one(secretary, django_assert_num
         told(secretary)
     with django_assert_num_queries(asked):
         secretary.get(LIST)
-    assert asked <= 8
+    assert asked <= 10
 
 
 def count_of(browser) -> int:

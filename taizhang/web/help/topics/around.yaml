@@ -27,8 +27,16 @@
   posts: [secretary, member, office]
   question: {zh: "系统发送哪些消息？何时发送？", en: "Which messages will I get, and when?"}
   answer:
-    zh: 与您有关的消息均在[/inbox/]中，每周至多发送一份摘要（党建办人员和领导的摘要含本单位突出问题），除账号安全提醒外，夜间和节假日不发送。紧急消息的范围统一规定并公布。阅读状态仅本人可见。
-    en: Everything that concerns you is in [/inbox/]. You get at most one digest a week; that of an office's staff and leaders includes its main problems. At night and on holidays, only warnings about the security of your account are sent. A published table says what is urgent, so nobody decides this on the spot. Only you know whether you have read a message.
+    zh: 审核结果、通知等告知类消息列在[/inbox/]的“消息”中，不计入待办数；需要您办理的事项只列在“我来办”或“以后”。每周至多发送一份摘要（党建办人员和领导的摘要含本单位突出问题），除账号安全提醒外，夜间和节假日不发送。紧急消息的范围统一规定并公布。阅读状态仅本人可见。
+    en: Outcomes, circulars and other news are under “Messages” in [/inbox/], and no badge counts them. What you have to do is only under “For me” or “Later”. You get at most one digest a week; that of an office's staff and leaders includes its main problems. At night and on holidays, only warnings about the security of your account are sent. A published table says what is urgent, so nobody decides this on the spot. Only you know whether you have read a message.
+
+- code: decided
+  pages: ["/inbox/?view=done"]
+  posts: [office, district_office]
+  question: {zh: "办错了，如何撤销？", en: "How do I undo a decision?"}
+  answer:
+    zh: 您近30天办理的事项列在[/inbox/]的“已办”中，仅本人可见。还能撤销的，后面有“撤销”；一起通过的记录可一起撤销。撤销后，该事项不再列在“已办”中。
+    en: Your decisions of the last 30 days are under “Done” in [/inbox/], which nobody else sees. Those that can still be undone have the button “Undo”, and records that you approved together can be undone together. A decision that is undone leaves the list.
 
 - code: circulars
   pages: ["/assignments/?view=circulars", /circulars/]

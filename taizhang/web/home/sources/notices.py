@@ -12,14 +12,12 @@ from django.utils.translation import gettext, pgettext
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import write_sentence
-from taizhang.domain.notices.waiting import annotate_days, find_notices_to_act_on
+from taizhang.domain.notices.waiting import NEWS, annotate_days, find_notices_to_act_on
 from taizhang.domain.notices.wording import RULES
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
-
-NEWS = (Kind.CIRCULAR, Kind.COURSE_INVITATION)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,7 +18,7 @@ def circular(world: World, at: Organization) -> dict[str, Any]:
     return {"key": world.once("circular", at, lambda: notices.circular(at)).pk}
 
 
-rows("signed-in", "notices:kinds", "notices:reading", "notices:unreading")
+rows("signed-in", "notices:kinds", "messages_reading", "notices:unreading")
 rows("nobody", "notices:notice", keys=notice)  # of another person
 
 rows("notices.send", "notices:circular_new")

@@ -100,7 +100,7 @@ def test_the_street_enters_for_a_branch_which_is_told_and_another_officer_review
     assert record.recorded_by_id == cast.street_officer.person_id
     told = Notice.objects.filter(kind="paper-entered").values_list("person_id", flat=True)
     assert set(told) == {cast.secretary.person_id, cast.recorder.person_id}
-    assert "赵敏" in words(signed_in("secretary"), "/inbox/?view=messages")
+    assert "赵敏" in words(signed_in("secretary"), "/inbox/")
     client.post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
     assert Activity.objects.approved().count() == 0
     signed_in("district_officer").post(f"/reviews/{record.submission_id}/approval/", {"answer": "已查阅纸质会议记录。"})
