@@ -11,7 +11,7 @@ from taizhang.domain.assessments.models import Assessment, Objection, Override, 
 from taizhang.domain.assessments.revisions import add_objection_days, is_lowered
 from taizhang.domain.assessments.rules import name_assessment
 from taizhang.domain.assessments.scores import compare_revisions, load_scheme
-from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many
+from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel import trees
@@ -73,6 +73,7 @@ def notify_objection(objection: Objection, scorers: Collection[UUID], by: Actor)
 
 def notify_answer(objection: Objection, scored: Collection[UUID], by: Actor) -> int:
     """Notify those who object for the organisation, and those who scored it and must check again."""
+    withdraw_notices(kind=Kind.OBJECTION_RAISED, about_ids=[objection.pk])
     return notify(
         people=[*_list_objectors(objection, by), *scored],
         kind=Kind.OBJECTION_ANSWERED,

@@ -28,10 +28,13 @@ def notify_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
 
 
 def notify_answer(objection: VerdictObjection, by: Actor) -> None:
-    """Tell the organisation that objected of the answer."""
+    """Tell the organisation that objected of the answer, in place of the verdict that the answer has changed."""
     look = objection.look
+    people = _find_staff(MAY_OBJECT, objection.organization_id, by)
+    if objection.upheld:
+        withdraw_notices(kind=Kind.VERDICT_WITHDRAWN, about_ids=[look.pk], people=people)
     notify(
-        people=_find_staff(MAY_OBJECT, objection.organization_id, by),
+        people=people,
         kind=Kind.VERDICT_OBJECTION_ANSWERED,
         about=_about(look),
         link=objection.get_absolute_url(),

@@ -17,6 +17,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 
 MOST_NAMED = 3  # duties in a notice about a request
+MOST_LISTED = 8  # duties of one organisation, so that their names fit into a notice
 
 
 def notify_waived(duties: Sequence[Duty], because: str, by: Actor) -> int:
@@ -55,15 +56,9 @@ def withdraw_explained_notices(duties: Sequence[Duty]) -> None:
 
 
 def notify_answered(duties: Sequence[Duty], because: str, by: Actor) -> int:
-    """Notify those who record for the organisations, once each, of the office's answer about some duties."""
-    owing: dict[UUID, list[Duty]] = {}
-    for duty in duties:
-        owing.setdefault(duty.organization_id, []).append(duty)
-    people = holders_below(Permission.RECORDS_WRITE, path=trees.ROOT, on=by.on, among=set(owing))
-    names = _names(duty.standard_id for duty in duties)
-    values = {"because": because}
-    tellings = [Notification(people.get(key, ()), _all(its, names), _link(its), values) for key, its in owing.items()]
-    return notify_many(kind=Kind.EXPLANATION_ANSWERED, tellings=tellings, by=by)
+    """Notify those who record for the organisations of the office's answer about some duties."""
+    withdraw_explained_notices(duties)
+    return _notify(duties, Kind.EXPLANATION_ANSWERED, because, by)
 
 
 def notify_pack_published(pack: Pack, by: Actor) -> int:
@@ -87,21 +82,16 @@ def withdraw_pack_notices(pack: Pack) -> None:
 
 
 def _notify(duties: Sequence[Duty], kind: Kind, because: str, by: Actor) -> int:
+    """Send each organisation one notice about all of its duties."""
     if not duties:
         return 0
-    people = holders_below(
-        Permission.RECORDS_WRITE, path=trees.ROOT, on=by.on, among={duty.organization_id for duty in duties}
-    )
+    owing: dict[UUID, list[Duty]] = {}
+    for duty in duties:
+        owing.setdefault(duty.organization_id, []).append(duty)
+    people = holders_below(Permission.RECORDS_WRITE, path=trees.ROOT, on=by.on, among=set(owing))
     names = _names(duty.standard_id for duty in duties)
-    tellings = [
-        Notification(
-            people.get(duty.organization_id, ()),
-            About("duty", duty.pk, _label(duty, names)),
-            f"/duties/{duty.pk}/",
-            {"because": because},
-        )
-        for duty in duties
-    ]
+    values = {"because": because}
+    tellings = [Notification(people.get(key, ()), _all(its, names), _link(its), values) for key, its in owing.items()]
     return notify_many(kind=kind, tellings=tellings, by=by)
 
 
@@ -125,8 +115,9 @@ def _name_first(duties: Sequence[Duty], by: Actor) -> str:
 
 
 def _all(duties: Sequence[Duty], names: dict[UUID, str]) -> About:
-    """Several duties of one organisation as one subject: the first, and the names of all."""
-    return About("duty", duties[0].pk, " · ".join(_label(duty, names) for duty in duties))
+    """Several duties of one organisation as one subject: the first, and the names of the first few."""
+    label = " · ".join(_label(duty, names) for duty in duties[:MOST_LISTED])
+    return About("duty", duties[0].pk, label + ("…" if duties[MOST_LISTED:] else ""))
 
 
 def _link(duties: Sequence[Duty]) -> str:

@@ -44,6 +44,7 @@ def find_next_people(report: Report, state: str, on: date, path: str | None = No
 def hand_over(report: Report, person: Person, by: Actor) -> None:
     """Put a report before a person instead of anybody else; the calling action saves it."""
     end_handover(report)
+    withdraw_return(report)
     report.passed_to_id = person.pk
     report.passed_to_name = person.name
     _notify(report, person.pk, REQUESTS[report.state], by)
@@ -76,6 +77,11 @@ def notify_author_of_return(report: Report, because: str, by: Actor) -> None:
     writers = policy.holders(Permission.REPORTS_WRITE, on=by.on, organization_id=report.organization_id)
     if report.written_by_id in writers:
         _notify(report, report.written_by_id, Kind.REPORT_RETURNED, by, because=because)
+
+
+def withdraw_return(report: Report) -> None:
+    """Withdraw the unread notice of a return, once the report has moved on."""
+    withdraw_notices(kind=Kind.REPORT_RETURNED, about_ids=[report.pk])
 
 
 def _notify(report: Report, person_id: UUID, kind: Kind, by: Actor, **values: str) -> None:

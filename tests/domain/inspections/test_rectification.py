@@ -142,6 +142,7 @@ def test_a_finding_is_overdue_until_it_is_handed_in_and_time_that_was_given_is_n
 
     # What was handed in again goes with the finding.
     finding = submit_rectification(finding=finding, words="5月也补了", by=by(cast.recorder))
+    assert list(Notice.objects.filter(about_id=finding.pk).values_list("kind", flat=True)) == ["finding-handed-in"]
     withdraw_finding(finding=finding, because="看错了年份", by=officer)
     assert Submission.objects.get().state == "withdrawn"
 

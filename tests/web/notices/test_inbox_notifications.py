@@ -38,12 +38,15 @@ def told() -> dict[str, str]:
 
 
 def test_many_waivers_are_told_in_as_many_questions_as_one(cast, django_assert_max_num_queries):
-    found = Duty.objects.filter(institution="L05", occurrence="2018-M05", organization__in=[cast.first, cast.second])
+    months = ("2018-M04", "2018-M05")
+    found = Duty.objects.filter(institution="L05", occurrence__in=months, organization__in=[cast.first, cast.second])
     keys = list(found.values_list("pk", flat=True))
     office = actor(cast.street_officer, NOW)
     with django_assert_max_num_queries(26):
         waive_duties(duty_ids=keys, because="停电", by=office)
     assert told().keys() == {"周建华", "李小川", "陈玉梅"}
+    assert Notice.objects.count() == 3
+    assert "4月" in told()["周建华"] and "5月" in told()["周建华"]
     withdraw_waivers(at=NOW, duty_ids=keys, because="有误", by=office)
     assert not Notice.objects.filter(kind="waived").exists()
 
@@ -53,6 +56,9 @@ def test_a_return_is_told_until_it_is_taken_back_and_a_reversal_of_points_is_tol
     office = actor(cast.street_officer, NOW)
     send_back_record(submission_id=activity.submission_id, because="缺议题", by=office)
     assert told().keys() == {"周建华"} and "缺议题" in told()["周建华"]
+    secretary = browser_of(cast.secretary)
+    assert "缺议题" in secretary.get("/inbox/").text
+    assert "缺议题" not in secretary.get("/inbox/?view=messages").text
     recall_record(submission_id=activity.submission_id, by=office)
     assert told() == {}
 

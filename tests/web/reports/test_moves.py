@@ -73,6 +73,8 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     assert (draft.passed_to_id, list_notices(town.street_officer)) == (None, ["report-returned"])
     offered = re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))
     assert offered == [colleague.name, town.district_officer.person.name]
+    move(town.street_officer, draft, "handover", to=colleague.pk)
+    assert list_notices(town.street_officer) == []
 
     move(town.street_officer, draft, "handover", to=colleague.pk)
     move(colleague.account, draft, "return", because="", verdict="return")  # It needs a reason.

@@ -263,6 +263,7 @@ def _end_case(case: Case, move: CaseMove, words: str, by: Actor) -> Case:
     _add_step(case, move, words, by)
     verb = "cases.answer" if move is CaseMove.ANSWERED else "cases.close"
     note(Note(verb, case, by, case.office_id, case.number, {"in_time": by.on <= case.due_on}))
+    withdraw_notices(kind=Kind.CASE_OPENED, about_ids=[case.pk])
     notify_filer(case, by)
     return case
 

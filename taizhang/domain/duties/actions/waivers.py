@@ -236,7 +236,8 @@ def grant_waivers(duties: Sequence[Duty], because: str, by: Actor, remark: str =
     if requested:
         notify_waivers_confirmed(list(requests.select_related("duty")), remark, by)
         end_judgements(judgements=requests, because=remark, by=by)
-    Explanation.objects.filter(duty__in=duties).answer(because, by)
+    if Explanation.objects.filter(duty__in=duties).answer(because, by):
+        withdraw_explained_notices(duties)
     notify_waived(duties, because, by)
     for duty in duties:
         note(waiver_note("duties.waive", duty, because, by))

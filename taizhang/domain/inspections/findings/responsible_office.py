@@ -11,7 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Finding, FindingState
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
@@ -72,6 +72,12 @@ def notify_organization(finding: Finding, kind: Kind, by: Actor, **values: Any) 
 def notify_office(finding: Finding, kind: Kind, by: Actor, **values: Any) -> None:
     """Notify the people of the office that deals with it."""
     _notify(finding, kind, (Permission.FINDINGS_RAISE, find_responsible_office(finding, by.on)), by, values)
+
+
+def withdraw_requests(finding: Finding) -> None:
+    """Withdraw the unread notices that ask for a finding's next step, because it was taken or is no longer needed."""
+    for kind in (Kind.FINDING_RAISED, Kind.FINDING_RETURNED, Kind.FINDING_HANDED_IN):
+        withdraw_notices(kind=kind, about_ids=[finding.pk])
 
 
 def _notify(

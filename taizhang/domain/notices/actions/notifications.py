@@ -90,9 +90,11 @@ def notify_many(*, kind: Kind, tellings: Sequence[Notification], by: Actor) -> i
 
 
 @action
-def withdraw_notices(*, kind: Kind, about_ids: Collection[UUID]) -> int:
-    """Withdraw the unread notices about some records, because the act was undone; return how many."""
+def withdraw_notices(*, kind: Kind, about_ids: Collection[UUID], people: Collection[UUID] | None = None) -> int:
+    """Withdraw the unread notices about some records, because the act was undone or the matter settled; count them."""
     lines = Notice.objects.unread().filter(kind=kind.value, about_id__in=list(about_ids))
+    if people is not None:
+        lines = lines.filter(person__in=people)
     return lines.delete()[1].get(Notice._meta.label, 0)
 
 

@@ -46,7 +46,7 @@ from taizhang.domain.reports.documents import (
 )
 from taizhang.domain.reports.fields.starts import omit_needless_statement
 from taizhang.domain.reports.files import save_files
-from taizhang.domain.reports.handovers import end_handover, hand_to_issuer, notify_author_of_return
+from taizhang.domain.reports.handovers import end_handover, hand_to_issuer, notify_author_of_return, withdraw_return
 from taizhang.domain.reports.key_items import copy_open_items, create_item_duties, drop_item_duties
 from taizhang.domain.reports.letterheads import find_letterhead, find_superior_name
 from taizhang.domain.reports.models import Citation, Report, ReportStep
@@ -428,6 +428,8 @@ def _move(report: Report, move: ReportMove, by: Actor, because: str = "") -> Rep
     is_unchecked_return = move is ReportMove.RETURN and report.state == ReportState.DRAFT and report.passed_to_id
     state = ReportState.DRAFT if is_unchecked_return else LIFE.after(ReportState(report.state), move)
     end_handover(report)
+    if move is ReportMove.CHECK:
+        withdraw_return(report)
     report.state = state.value
     if move is ReportMove.SIGN:
         hand_to_issuer(report, by)

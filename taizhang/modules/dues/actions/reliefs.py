@@ -24,7 +24,7 @@ from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.orgs.waiting import People, find_current_offices, is_of, readdress
 from taizhang.kernel.dues.amounts import ZERO, format_yuan
 from taizhang.kernel.dues.months import as_period, list_months, month_of
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import add_months
 from taizhang.modules.dues.actions.checks import (
@@ -107,7 +107,7 @@ def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) 
     if accept:
         report_booking(relief.organization_id, relief.first_month)
     withdraw_notices(kind=Kind.RELIEF_REQUESTED, about_ids=[relief.pk])
-    _notify_branch(relief, by)
+    _notify_branch(relief, Word(N_("Relief approved") if accept else N_("Relief not approved")), by)
     note(Note("dues.approve" if accept else "dues.decline", relief, by))
     after_balance_change([relief.person_id], by)
 
@@ -123,7 +123,7 @@ def reopen_relief(*, relief: Relief, by: Actor) -> None:
     keep_locked_relief(relief, by)
     clear_decision(relief)
     _refuse_overlap(relief)
-    _notify_branch(relief, by)
+    _notify_branch(relief, Word(N_("Decision revoked")), by)
     note(Note("dues.reopen", relief, by))
     after_balance_change([relief.person_id], by)
     pass_on_reliefs(people=[relief.person_id], by=by)
@@ -254,7 +254,7 @@ def _notify_office(relief: Relief, by: Actor) -> None:
     notify(people=people, kind=Kind.RELIEF_REQUESTED, about=_about(relief), link=link, by=by)
 
 
-def _notify_branch(relief: Relief, by: Actor) -> None:
+def _notify_branch(relief: Relief, outcome: Word, by: Actor) -> None:
     people = [relief.recorded_by_id] if relief.recorded_by_id else []
     link = f"/dues/members/{relief.person_id}/"
-    notify(people=people, kind=Kind.RELIEF_DECIDED, about=_about(relief), link=link, by=by)
+    notify(people=people, kind=Kind.RELIEF_DECIDED, about=_about(relief), link=link, values={"because": outcome}, by=by)

@@ -134,7 +134,7 @@ def decide_remittance(*, remittance: Remittance, accept: bool, answer: str = "",
     store_decision(remittance, accept, answer, by)
     withdraw_notices(kind=Kind.DUES_REMITTED, about_ids=[remittance.pk])
     if not accept:
-        _notify_sender(remittance, by)
+        _notify_sender(remittance, by, answer.strip())
     note(Note("dues.confirm" if accept else "dues.dispute", remittance, by))
 
 
@@ -206,11 +206,12 @@ def _notify_receiver(remittance: Remittance, sender: Placement, receiver: Placem
     )
 
 
-def _notify_sender(remittance: Remittance, by: Actor) -> None:
+def _notify_sender(remittance: Remittance, by: Actor, because: str = "") -> None:
     notify(
         people=[remittance.recorded_by_id] if remittance.recorded_by_id else [],
         kind=Kind.DUES_DISPUTED,
         about=About("remittance", remittance.pk, str(remittance)),
         link=f"/dues/accounts/{remittance.organization.code}/remittances/",
+        values={"because": because} if because else {},
         by=by,
     )

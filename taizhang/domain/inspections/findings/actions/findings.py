@@ -28,6 +28,7 @@ from taizhang.domain.inspections.findings.responsible_office import (
     notify_organization,
     reload_finding,
     require_future_due_date,
+    withdraw_requests,
 )
 from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obstacle
 from taizhang.domain.inspections.models import (
@@ -146,6 +147,7 @@ def withdraw_finding(*, finding: Finding, because: str, by: Actor) -> Finding:
     finding.withdrawn_by_name = by.name
     finding.withdrawn_because = because
     finding.save(update_fields=["withdrawn_at", "withdrawn_by_name", "withdrawn_because"])
+    withdraw_requests(finding)
     notify_organization(finding, Kind.FINDING_WITHDRAWN, by, because=because)
     note(build_finding_note("findings.withdraw", finding, by, because=because))
     return finding
@@ -264,6 +266,7 @@ def accept_rectification(*, finding: Finding, words: str = "", recheck_on: date 
     what.recheck_on = recheck_on
     what.accepted_words = clean_text(words, N_("Acceptance comments"), MAX_TEXT_LENGTH, needed=False)
     what.save(update_fields=["accepted_by_id", "accepted_words", "recheck_on"])
+    withdraw_requests(finding)
     notify_organization(finding, Kind.FINDING_ACCEPTED, by)
     note(build_finding_note("findings.accept", finding, by, recheck_on=recheck_on))
     return finding
@@ -281,6 +284,7 @@ def return_rectification(*, finding: Finding, because: str, due_on: date | None 
     if deadline > rectification.due_on:
         _set_deadline(finding, deadline, by)
     move_submission(finding, Move.RETURN, by, because)
+    withdraw_requests(finding)
     notify_organization(finding, Kind.FINDING_RETURNED, by, because=because.strip())
     note(
         build_finding_note("findings.return", finding, by, because=because.strip(), due_on=finding.rectification.due_on)

@@ -16,6 +16,7 @@ from taizhang.domain.inspections.findings.responsible_office import (
     move_submission,
     notify_office,
     reload_finding,
+    withdraw_requests,
 )
 from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH
@@ -103,6 +104,7 @@ def submit_rectification(*, finding: Finding, words: str = "", upload: ProgressF
         by=by,
     )
     what.save(update_fields=["submission"])
+    withdraw_requests(finding)
     notify_office(finding, Kind.FINDING_HANDED_IN, by)
     note(build_finding_note("findings.hand-in", finding, by))
     return finding
@@ -113,6 +115,7 @@ def withdraw_rectification(*, finding: Finding, by: Actor) -> Finding:
     """Withdraw what was submitted, while it is undecided."""
     finding = lock_finding(finding, FindingState.HANDED_IN)
     move_submission(finding, Move.WITHDRAW, by)
+    withdraw_requests(finding)
     note(build_finding_note("findings.take-back", finding, by))
     return reload_finding(finding)
 
