@@ -12,7 +12,7 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.reasons import GENERAL_REASON
-from taizhang.domain.inspections.models import Finding, FindingState
+from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState
 from taizhang.web.decision_kinds import Decider, DecisionKind, find_full_names, register_kind
 from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
 from taizhang.web.inspections.findings.deadlines import suggest_due_date, suggest_recheck_date
@@ -49,7 +49,7 @@ def select_handed_in(decider: Decider) -> QuerySet[Any, Any]:
     """Select the rectifications that wait for an office, except those that the reader has submitted."""
     findings = _select_dealt_with(decider).in_state(FindingState.HANDED_IN)
     of_others = findings.exclude(rectification__submission__submitted_by_id=decider.person_id)
-    return of_others.annotate(since=F("rectification__submission__submitted_at"))  # type: ignore[no-any-return]
+    return of_others.annotate(since=F("rectification__submission__submitted_at"))
 
 
 def describe_acceptance(finding: Any, organization_name: str, today: date) -> Decision:
@@ -111,14 +111,14 @@ def describe_recheck(finding: Any, organization_name: str, today: date) -> Decis
     )
 
 
-def _select_dealt_with(decider: Decider) -> Any:
+def _select_dealt_with(decider: Decider) -> FindingQuerySet:
     """Select an office's findings. Nobody decides on a rectification for which they are responsible."""
     findings = Finding.objects.dealt(decider.on).filter(dealing=decider.office_id)
     return findings.exclude(rectification__responsible=decider.person_id).told().order_by()
 
 
 def _select_to_recheck(decider: Decider) -> QuerySet[Any, Any]:
-    findings: QuerySet[Any, Any] = _select_dealt_with(decider).to_recheck(decider.on)
+    findings = _select_dealt_with(decider).to_recheck(decider.on)
     return findings.annotate(since=Cast("rectification__recheck_on", DateTimeField()))
 
 
