@@ -63,12 +63,12 @@ def find_retired(text: str) -> list[str]:
     return [f"{hit[0]} → {word}" for pattern, word in RETIRED.items() if (hit := re.search(pattern, text))]
 
 
-def test_pages_and_help_use_no_retired_word():
+def test_pages_and_help_use_no_retired_word() -> None:
     assert {text: words for text in list_texts() if (words := find_retired(text))} == {}
 
 
 @pytest.mark.parametrize(
     ("text", "words"), [("该事项已办结。", ["办结 → 完成"]), ("该诉求已办结。", []), ("请确认是否收到。", [])]
 )
-def test_a_word_is_retired_only_in_its_meaning(text, words):
+def test_a_word_is_retired_only_in_its_meaning(text: str, words: list[str]) -> None:
     assert find_retired(text) == words

@@ -5,6 +5,7 @@ from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
 
+import openpyxl
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
@@ -121,6 +122,9 @@ def test_the_office_extends_adds_releases_copies_and_withdraws(town):
     assert office.post(address + "extension/", {"due_on": "改天"}).status_code == 303
     assert "原定6月10日" in office.post(address + "extension/", {"due_on": "2018-06-20"}, follow=True).text
     office.post(address + "recipients/", {"organization": "汇金二支部"})
+    assert "已完成0/2" in office.get("/assignments/").text
+    workbook = openpyxl.load_workbook(BytesIO(office.get("/assignments/?format=xlsx").getvalue()))
+    assert {"已办结0/2", "未办结"} <= {cell.value for cell in workbook.active[2]}  # An export keeps its words.
     office.post(f"/duties/{duty_of(given, town.first).pk}/release/", {"because": "整体外出"})
     page = office.get(address).text
     assert "1个单位中，1个尚未完成" in page and "整体外出" in page
