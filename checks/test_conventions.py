@@ -22,7 +22,7 @@ WEB = PACKAGE / "web"
 # The packages of web/ that belong to no app of the domain: pages across subjects, and what all pages share.
 ACROSS_SUBJECTS = {
     "api", "figures", "help", "history", "home", "kit", "me", "menu", "programme", "search", "setup", "ui", "wall",
-    "settings",
+    "inbox", "reminders", "settings",
     "tours",  # joins inspections with the indicators and reports above them
 }  # fmt: skip
 

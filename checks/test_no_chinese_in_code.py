@@ -39,6 +39,7 @@ DATA = {
     "domain/duties/packfile/sections.py": "how a picture is called, whatever a pack calls it",
     "domain/orgs/imports": "headings and cells of the national roster",
     "domain/insights/quotations.py": "how the name of a branch ends, and how a text speaks of a person",
+    "domain/orgs/english_names.py": "the parts of the names of organisations",
     "domain/orgs/kinds.py": "how the name of a committee ends",
     "domain/orgs/terms.py": "how the branch of a village is named",
     "core/editions.py": "the marks around the title of a document",

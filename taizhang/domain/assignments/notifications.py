@@ -42,7 +42,7 @@ def notify_giver(assignment: Assignment, by: Actor) -> None:
         kind=Kind.ASSIGNMENT_ANSWERED,
         about=About(Assignment.audit_kind, assignment.pk, assignment.shorten(LABEL_LENGTH)),
         link=f"/assignments/{assignment.pk}/",
-        values=counts,
+        values={"done": counts["done"], "owed": counts["owed"]},
         by=by,
     )
 

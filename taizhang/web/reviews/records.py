@@ -45,8 +45,9 @@ def count_waiting_records(request: PageRequest, desk: Desk) -> Iterator[Addition
 
 
 def _select_count(records: ActivityQuerySet) -> QuerySet[Any, Any]:
-    rows: QuerySet[Any, Any] = records.order_by().values(all=Value(1))
-    return rows.annotate(count=Count("pk"), oldest=Min("submission__submitted_at"))
+    rows = records.order_by().values(all=Value(1))
+    counted: QuerySet[Any, Any] = rows.annotate(count=Count("pk"), oldest=Min("submission__submitted_at"))
+    return counted
 
 
 def _describe_count(desk: Desk, on: date, rows: list[WaitingRecords]) -> Iterator[ToDo]:

@@ -19,8 +19,8 @@ LITERAL_ELEMENTS = frozenset({"code", "datalist", "pre", "script", "style", "tex
 EMPTY_ELEMENTS = frozenset({"img", "input", "link", "meta"})
 UNTRANSLATED = re.compile(r'\s(?:lang="zh|translate="no")')
 PHRASE = re.compile(r"\S+")
-CHINESE = re.compile("[一-鿿]")
-CHINESE_WORDS = re.compile(r"[一-鿿\d]+")
+CHINESE = re.compile(r"[\u4e00-\u9fff]")
+CHINESE_WORDS = re.compile(r"[\u4e00-\u9fff\d]+")
 CHINESE_SENTENCE = re.compile("[，。；：]")  # It is typed by a user or part of a document, and stays whole.
 
 

@@ -118,7 +118,7 @@ def _select_dealt_with(decider: Decider) -> FindingQuerySet:
 
 
 def _select_to_recheck(decider: Decider) -> QuerySet[Any, Any]:
-    findings = _select_dealt_with(decider).to_recheck(decider.on)
+    findings: QuerySet[Any, Any] = _select_dealt_with(decider).to_recheck(decider.on)
     return findings.annotate(since=Cast("rectification__recheck_on", DateTimeField()))
 
 

@@ -15,6 +15,7 @@ def entry(at: Organization) -> dict[str, Any]:
 rows("visits.view", "home_visits")
 rows("signed-in", "home", "me:me", "me:attendances", "me:data", "me:disclosure", "ledger:me", "points:mine")
 rows("signed-in", "inbox", "inbox?view=messages", "history", "gallery")
+rows("signed-in", "inbox?view=others", "inbox?view=later", "inbox?view=done")
 rows("duties.view", "history_register", keys=lambda _world, _at: {"name": "workdays"}, over="whole", also="A")
 rows("signed-in", "gallery_part", keys=lambda _world, _at: {"part": "forms"})
 
