@@ -25,7 +25,8 @@ def raise_finding(screen: Page, live: str, visit, photograph) -> str:
 
 
 def put_right(screen: Page, live: str, photograph) -> None:
-    """The secretary meets it on the first page, says in a sentence what will be done, and hands it in."""
+    """The secretary finds it among the later work, says in a sentence what will be done, and hands it in."""
+    screen.goto(f"{live}/inbox/?view=later")
     screen.locator("main").get_by_role("link", name=WRONG).first.click()
     screen.get_by_label("整改措施").fill("当场记下表决票数，补记两次会议")
     screen.get_by_label("整改责任人").select_option(label="周建华")
@@ -39,8 +40,9 @@ def put_right(screen: Page, live: str, photograph) -> None:
 
 
 def accept(screen: Page, live: str, photograph) -> None:
-    """The first page of the office says that something waits; another person accepts it."""
-    screen.locator("main").get_by_role("link", name="验收：问题整改").click()
+    """It is on the to-do page of the office, where another person accepts it."""
+    screen.goto(f"{live}/inbox/")
+    screen.get_by_role("link", name=f"验收：{WRONG}").click()
     photograph("finding-handed-in")
     screen.get_by_label("验收意见").fill("看了会议记录，票数清楚")
     press(screen, "验收销号")
