@@ -49,7 +49,7 @@ WORDS: dict[str, tuple[str, ...]] = {
     Outcome.WAIVER_PENDING: (N_("{count} with an unapproved waiver"), N_("unapproved waivers")),
     Outcome.ENTERED_LATE: (N_("{count} entered after the deadline"), N_("entries after the deadline")),
     Outcome.MADE_UP: (N_("{count} held after the grace period"), N_("gatherings after the grace period")),
-    OPEN: (N_("duties still to do"),),
+    OPEN: (N_("to do"),),
     TO_COMPLETE: (N_("records that count only once they are completed"),),
     SUBMITTED: (N_("records that the office is to review"),),
     EXPLAINED: (N_("explanations that the office is to answer"),),
