@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import timedelta
 from functools import cache, partial
 from typing import Any
 from uuid import UUID
@@ -11,7 +11,6 @@ from django.db.models import BooleanField, Case, Exists, Expression, F, Func, Ou
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
-from taizhang.core.cache import cached
 from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
@@ -114,22 +113,14 @@ def find_for_desk(request: PageRequest, office_id: UUID, path: str) -> Statement
     """Return what the user can review at one office: its own records, and those of offices below that have no staff."""
     strays = cached_for_user(request, ("strays",), partial(_find_strays, request))
     came = tuple(key for key, reviewer in strays.items() if reviewer == office_id)
-    rows = prepare(_select_reviewable, request).select_related(*RELATED)
-    return rows.then(_keep_own, bind_keys([office_id, *_list_unstaffed_below(path, request.today)]), came)
+    return prepare(_select_reviewable, request, office_id, path, came).select_related(*RELATED)
 
 
-@cached
-def _list_unstaffed_below(path: str, on: date) -> list[UUID]:
-    return prepare(_select_unstaffed_below, path, on).fetch_column("organization")
-
-
-def _select_unstaffed_below(path: str, on: date) -> QuerySet[Placement]:
-    return find_unstaffed_offices(on).filter(path__startswith=path)
-
-
-def _select_reviewable(request: PageRequest) -> ActivityQuerySet:
-    waiting = Q(submission__state=State.SUBMITTED, submission__submitted_at__lt=end_of_day(request.on))
-    rows = find_within_reach(request).filter(waiting)
+def _select_reviewable(request: PageRequest, office_id: UUID, path: str, came: tuple[UUID, ...]) -> ActivityQuerySet:
+    unstaffed = find_unstaffed_offices(request.today).filter(path__startswith=path).values("organization")
+    is_addressed = Q(submission__reviewer=office_id) | Q(submission__reviewer__in=unstaffed) | Q(pk__in=came)
+    is_waiting = Q(submission__state=State.SUBMITTED, submission__submitted_at__lt=end_of_day(request.on))
+    rows = find_within_reach(request).filter(is_waiting, is_addressed)
     return rows.exclude(submission__submitted_by_id=request.account.person_id)
 
 

@@ -109,7 +109,7 @@ def record(hand: Hand) -> None:
 
 def approve(hand: Hand) -> None:
     """The office above reads and approves it."""
-    hand.page.goto(f"{hand.site}/reviews/")
+    hand.page.goto(f"{hand.site}/inbox/")
     hand.clicks += 1
     hand.link("主题党日")
     hand.button("通过")

@@ -18,7 +18,7 @@ def test_a_theme_day_is_recorded_and_approved_and_earns_points(district, live: s
     expect(phone.locator(".tz-states")).to_contain_text("待审核")
 
     enter(phone, live, district.street_officer)
-    phone.goto(f"{live}/reviews/")
+    phone.goto(f"{live}/inbox/")
     phone.locator("#list").get_by_role("link", name="主题党日").click()
     phone.get_by_role("button", name="通过", exact=True).click()
     expect(phone.locator(".tz-undo")).to_contain_text("已通过")

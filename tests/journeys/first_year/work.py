@@ -53,8 +53,8 @@ def send_back(record: Page) -> None:
 def review(user: User, decide: Callable[[Page], None] = send_back) -> int:
     """Approve all that waits without reading it, decide on each that is left, and return how many those are."""
     decided = 0
-    while tasks := [task for task in user.list_tasks() if task.select(".//a[@href='/reviews/']")]:
-        queue = tasks[0].follow()  # It has several pages if many records wait.
+    while links := user.open("/").select(".//*[@id='waiting']//a[@href='/inbox/records/']"):
+        queue = links[0].follow()  # It has several pages if many records wait.
         waiting = queue.element.xpath(".//tbody//input[@name='id']/@value")
         confirmation = queue.press("通过", id=waiting)
         if confirmation.select(".//tbody/tr"):  # There is no button if all records need checking.

@@ -11,6 +11,7 @@ FORMER_EXPORTS = {
     "ledger:table": "/ledger/table/?format=xlsx",
     "ledger:table of a month": "/ledger/table/?month=5&format=xlsx",
     "notices:circulars": "/circulars/?format=xlsx",
+    "reviews:queue": "/reviews/?format=xlsx",
     "notices:inbox": "/notices/?format=xlsx",
     "packs:list": "/packs/?format=xlsx",
     "records:list": "/records/?format=xlsx",

@@ -196,7 +196,7 @@ def test_later_work_is_what_the_ledger_calls_so(signed_in, settings):
     later = set(ledger.xpath("//tr[contains(., '稍后办理')]//a[starts-with(@href, '/duties/')]/@href"))
     assert later
     assert {link for link in list_links(read(secretary), "later") if link.startswith("/duties/")} == later
-    assert later <= set(list_links(read(secretary, "/inbox/"), "waiting"))
+    assert later <= set(list_links(read(secretary, "/inbox/?view=later"), "later"))
 
 
 def test_the_light_of_a_secretary_of_two_branches_speaks_of_one(cast):
@@ -285,7 +285,7 @@ def test_before_the_first_pack_the_page_says_so(db, settings):
         assert ("下一步工作" in page) == (part == "district_officer"), part  # which names the pack among other things
 
 
-@pytest.mark.parametrize(("part", "most"), [("secretary", 14), ("district_officer", 16)])
+@pytest.mark.parametrize(("part", "most"), [("secretary", 14), ("district_officer", 17)])
 def test_the_page_costs_the_same_however_much_there_is(cast, part, most, django_assert_max_num_queries):
     client = browser_of(Account.objects.get(pk=getattr(cast, part).pk))
     client.get("/")

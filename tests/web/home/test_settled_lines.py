@@ -44,20 +44,20 @@ def test_relief_for_months_after_a_death_lapses_and_waits_again_if_the_death_was
     dues.assessment(person)
     entry = ReliefEntry(person_id=person.pk, first_month=JUNE, last_month=JUNE, amount=Decimal(0), because=WHY)
     relief = request_relief(entry=entry, by=SEED)
-    assert "党费减免待审核" in read_list(town.street_officer)
+    assert "的党费减免" in read_list(town.street_officer)
     enter_death(person)
-    assert "党费减免待审核" not in read_list(town.street_officer)
+    assert "的党费减免" not in read_list(town.street_officer)
     with pytest.raises(Refused) as refusal:
         decide_relief(relief=relief, accept=True, by=SEED)
     assert refusal.value.code == "dues.relief-lapsed"
     undo_ending(person=person, because=WHY, by=SEED)
-    assert "党费减免待审核" in read_list(town.street_officer)
+    assert "的党费减免" in read_list(town.street_officer)
 
 
 def test_relief_for_the_month_of_a_death_is_still_decided(town):
     relief = dues.relief(town.member.person)
     enter_death(town.member.person)
-    assert "党费减免待审核" in read_list(town.street_officer)
+    assert "的党费减免" in read_list(town.street_officer)
     decide_relief(relief=relief, accept=True, by=SEED)
 
 

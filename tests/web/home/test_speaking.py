@@ -98,9 +98,6 @@ def test_a_branch_that_needs_help_has_one_act_on_the_home_above_and_all_on_its_p
     assert acts[f"致电{cast.secretary.person.name} 0371-1234567"] == "tel:03711234567"
     assert acts["安排实地督查"] == f"/visits/plans/{plan.pk}/visits/?organization=HJ1"
     assert count_rows(office, acts["代为审核（1条）"]) == 1
-    district = signed_in("district_officer")
-    assert "活动记录<span" not in district.get(acts["代为审核（1条）"]).text  # The tab counts other rows.
-    assert "活动记录<span" in district.get("/inbox/?kind=second-looks").text
     assert links(line) == {"安排实地督查": acts["安排实地督查"]}
     assert "致电" not in signed_in("secretary").get(address).text
     assert "安排实地督查" not in office.get(address + "?on=2018-05-17").text

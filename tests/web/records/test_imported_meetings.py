@@ -55,7 +55,7 @@ def test_the_office_above_is_told_and_reviews_the_groups_of_an_import_in_rounds(
     assert "本人导入的记录须由他人审核" in clerk.get(address).text
     second = browser_of(town.district_officer)
     assert "台账0.xlsx" in read_to_do(second)
-    assert f"imported={run.pk}" in second.get("/reviews/?everyone=1").text
+    assert f"imported={run.pk}" in second.get("/inbox/records/?everyone=1").text
     assert re.findall(r"(无疑点|存疑)的记录（(\d)条", second.get(address).text) == [("无疑点", "2"), ("存疑", "1")]
     for remaining in (2, 1):
         assert second.post(address).url == address
