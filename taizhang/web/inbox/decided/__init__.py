@@ -3,12 +3,12 @@
 from taizhang.web.inbox.decided import assessments, cases, duties, findings, organizations, records, registers, reports
 
 CORE_KINDS = (
-    records.KIND,
-    duties.KIND,
-    organizations.KIND,
-    findings.KIND,
-    cases.KIND,
-    registers.KIND,
-    reports.KIND,
-    assessments.KIND,
+    records.build_kind(),
+    duties.build_kind(),
+    organizations.build_kind(),
+    findings.build_kind(),
+    cases.build_kind(),
+    registers.build_kind(),
+    reports.build_kind(),
+    assessments.build_kind(),
 )

@@ -12,6 +12,11 @@ from taizhang.web.past_decisions import OBJECTION_ANSWERED, Matter, Outcome, Pas
 from taizhang.web.ui.pages import PageRequest, within_or_past
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind({"assessments.answer": Outcome(OBJECTION_ANSWERED)}, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(within_or_past(request, placed_objections(), Permission.SCORES_VIEW))
 
@@ -21,6 +26,3 @@ def _describe(_request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[
         url = reverse("scores:objection", args=[entry.subject_id])
         outcome = describe_objection(entry.details.get("upheld"))
         yield Matter(entry.subject_label, url, entry.organization_id, outcome=outcome)
-
-
-KIND = PastKind({"assessments.answer": Outcome(OBJECTION_ANSWERED)}, _select, _describe)

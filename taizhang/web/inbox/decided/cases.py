@@ -20,6 +20,11 @@ OUTCOMES = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(find_visible_cases(request))
 
@@ -30,6 +35,3 @@ def _describe(request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[M
         is_undoable = is_last and case.satisfied is None and request.by.at - entry.at <= UNDO_PERIOD
         undoing = Undoing(reverse("case_taking_back", args=[case.pk])) if is_undoable else None
         yield Matter(f"{case.number} {case.subject or case.term}", reverse("case", args=[case.pk]), undoing=undoing)
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)

@@ -29,6 +29,11 @@ OUTCOMES = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(within_or_past(request, Duty.objects.known(request.on), Permission.DUTIES_VIEW))
 
@@ -55,6 +60,3 @@ def _add_undoing(matter: Matter, entry: AuditEntry, duty: Any) -> Matter:
     one = Undoing(reverse("duties:withdrawal", args=[duty.pk]), WAIVER_REASON)
     together = Undoing(reverse("duties:withdrawals", args=[batch_number(entry.at)]), WAIVER_REASON)
     return replace(matter, undoing=one, undoing_of_all=together)
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)

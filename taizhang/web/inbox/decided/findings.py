@@ -36,6 +36,11 @@ OUTCOMES = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(find_visible_findings(request))
 
@@ -64,6 +69,3 @@ def _find_undoing(entry: AuditEntry, finding: Any) -> Undoing | None:
     if is_decided and rectification.submission.decided_at == entry.at:
         return Undoing(reverse("findings:reconsideration", args=[finding.pk]), GENERAL_REASON)
     return None
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)

@@ -39,6 +39,11 @@ QUARTERS = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(EXEMPTIONS | QUARTERS, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     readable = is_about(within(request, Placement.objects.all(), Permission.ORGS_VIEW), "organization")
     judged = is_about(find_judged_places(request), "organization")
@@ -75,6 +80,3 @@ def _describe_exemptions(
         query = {"decision": str(latest.pk)}
         undoing = Undoing(reverse("reviews:exemption_withdrawal", args=[organization.code], query=query))
     return Matter(name, reverse("organization", args=[organization.code]), organization.pk, undoing)
-
-
-KIND = PastKind(EXEMPTIONS | QUARTERS, _select, _describe)

@@ -41,6 +41,11 @@ REVIEWS = {"records.approve": Outcome(APPROVED, "records.undo"), "records.return
 OUTCOMES = {verdicts.ANSWER: Outcome(OBJECTION_ANSWERED), **VERDICTS, **CORRECTIONS, **REVIEWS}
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(within_or_past(request, Activity.objects.all(), Permission.RECORDS_VIEW))
 
@@ -77,6 +82,3 @@ def _add_undoing(matter: Matter, entry: AuditEntry, record: Any) -> Matter:
     if submission.state == State.RETURNED and not record.is_being_changed:
         return replace(matter, undoing=Undoing(reverse("reviews:recall", args=[submission.pk])))
     return matter
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)

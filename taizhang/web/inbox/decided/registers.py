@@ -31,6 +31,11 @@ OUTCOMES = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     """Leave out the steps that were undone later, and the removals of steps that were no returns."""
     removals = AuditEntry.objects.filter(verb=REMOVAL, subject_id=OuterRef("subject_id"), at__gt=OuterRef("at"))
@@ -62,6 +67,3 @@ def _find_undoing(act: AuditEntry, state: EntryState, rights: Rights) -> Undoing
     if not rights.may_take(state.entry, state.definition.steps[taken.step]):
         return None
     return Undoing(reverse("registers:undoing", args=[taken.pk]), REGISTER_REASON)
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)

@@ -25,6 +25,11 @@ OUTCOMES = {
 }
 
 
+def build_kind() -> PastKind:
+    """Build the kind."""
+    return PastKind(OUTCOMES, _select, _describe)
+
+
 def _select(request: PageRequest) -> Q:
     return is_about(visible_reports(request))
 
@@ -35,6 +40,3 @@ def _describe(request: PageRequest, entries: Sequence[AuditEntry]) -> Iterator[M
         is_undoable = may_write and entry.verb == CHECK and report.state == ReportState.CHECKED
         undoing = Undoing(reverse("reports:return", args=[report.pk]), GENERAL_REASON) if is_undoable else None
         yield Matter(report.title, report.get_absolute_url(), undoing=undoing)
-
-
-KIND = PastKind(OUTCOMES, _select, _describe)
