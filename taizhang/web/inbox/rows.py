@@ -1,12 +1,14 @@
 """Turn the to-do list into the rows of its page, and find the row that is open."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from hashlib import sha256
 
 from django.utils.translation import gettext, pgettext
 
-from taizhang.web.additions import ToDo
+from taizhang.domain.reviews.models import LATE_AFTER
+from taizhang.web.additions import Section, ToDo
 from taizhang.web.decision_kinds import begin_with_verb
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.onward import MARK, NEXT, set_parameters
@@ -80,6 +82,17 @@ def split_lines(request: PageRequest, lines: Sequence[ToDo]) -> Iterator[ToDo]:
         if rest > 0:
             what = gettext("{count} more of this kind").format(count=format_number(rest))
             yield replace(line, what=what, note=line.what, decisions=rest, due_on=None, when="")
+
+
+def sort_by_urgency(lines: Iterable[ToDo], on: date) -> list[ToDo]:
+    """Order the lines by deadline. What came back counts as due today, and what holds somebody up within a week."""
+
+    def find_day(line: ToDo) -> date:
+        if line.section is Section.ALERT:
+            return min(line.due_on or on, on)
+        return line.due_on or (on + LATE_AFTER if line.urgent else date.max)
+
+    return sorted(lines, key=find_day)
 
 
 def split_page(request: PageRequest, lines: Sequence[ToDo], part: slice) -> Iterator[ToDo]:

@@ -12,7 +12,15 @@ from taizhang.web.additions import ToDo
 from taizhang.web.decision_kinds import KINDS, DecisionKind
 from taizhang.web.home.inbox import Inbox, read_inbox
 from taizhang.web.home.later import list_later_work
-from taizhang.web.inbox.rows import Row, find_following, find_marked, number_rows, split_lines, split_page
+from taizhang.web.inbox.rows import (
+    Row,
+    find_following,
+    find_marked,
+    number_rows,
+    sort_by_urgency,
+    split_lines,
+    split_page,
+)
 from taizhang.web.inbox.tabs import render_tab
 from taizhang.web.ui.desk import desks
 from taizhang.web.ui.http import see_other
@@ -62,7 +70,7 @@ def _choose_lines(request: PageRequest, inbox: Inbox) -> tuple[list[ToDo], dict[
     of_kind = [line for line in inbox.lines if kind and line.kind == code]
     if kind is None or not of_kind:
         is_named = kind is not None and MARK not in request.GET
-        return list(split_lines(request, inbox.lines)), {"finished_kind": kind if is_named else None}
+        return sort_by_urgency(split_lines(request, inbox.lines), request.on), {"finished_kind": kind if is_named else None}
     part = _get_page(request, range(sum(line.count for line in of_kind)))
     lines = split_page(request, of_kind, slice(part.start_index() - 1, part.end_index()))
     return list(lines), _describe_choice(kind, part, is_all=False)
