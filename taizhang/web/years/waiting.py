@@ -72,8 +72,9 @@ def _select_records(request: PageRequest, code: str, kind: str, path: str, days:
 
 def _select_entries(request: PageRequest) -> QuerySet[Any, Any]:
     entries = within(request, Entry.objects.listed(request.today).filter(is_in_review()), Permission.RECORDS_REVIEW)
-    registers: QuerySet[Any, Any] = hide_sealed(request, entries).order_by("register_code").values("register_code")
-    return registers.annotate(count=Count("pk"))
+    registers = hide_sealed(request, entries).order_by("register_code").values("register_code")
+    totals: QuerySet[Any, Any] = registers.annotate(count=Count("pk"))
+    return totals
 
 
 def _describe_registers(request: PageRequest, totals: list[RegisterTotal]) -> Iterator[ToDo]:

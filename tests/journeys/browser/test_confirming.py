@@ -160,7 +160,7 @@ def test_a_transfer_is_refused_by_the_other_side(district, live, screen, photogr
     photograph("arrivals")
     screen.locator("summary", has_text="不接收").click()
     screen.get_by_label("理由").fill("本人不在本社区居住")
-    press(screen, "不接收")
+    press(screen, "确认不接收")
     expect(screen.locator("main")).to_contain_text("不予接收")
     visit(screen, live, letter, district.secretary)
     expect(screen.locator("main")).to_contain_text("本人不在本社区居住")

@@ -12,6 +12,7 @@ from tests.support.factories.access import account, grant
 from tests.support.factories.registers import entry, register
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, program_of
+from tests.web.registers.every_job_helpers import User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 from tests.web.registers.helpers import at, read_inputs, said
 
@@ -66,12 +67,14 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
         for reader in (first, second, street)
     ]
     assert offered == [[False, True], [True, False], [False, False]]
-    asked = ["审核“奖补拨付”：" in said(reader.get("/inbox/")) for reader in (first, second, street)]
+    asked = [f"”：{project.name}" in said(reader.get("/inbox/")) for reader in (first, second, street)]
     assert asked == [False, True, False]
     for reader in (first, street):
         reader.post(at("row_confirmation", row.pk))
     assert not LogRow.objects.standing().exists()
-    assert second.post(at("row_confirmation", row.pk)).status_code == 303
+    queue = User(colleague).open_task(page, "审核")
+    assert "600" in queue.page.xpath("string(//article)")
+    assert queue.send(at("row_confirmation", row.pk), {}).startswith("/inbox/")
     second.post(at("row_removal", row.pk), {"because": "重复拨付"})
     assert "重复拨付" in said(first.get(page))
     first.post(at("row_return", LogRow.objects.waiting().get().pk), {"because": "并未重复"})

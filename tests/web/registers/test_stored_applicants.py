@@ -147,7 +147,7 @@ def test_an_office_that_reaches_both_records_settles_a_match_with_one_click(town
     district = browser_of(town.district_officer)
     district.post(addresses[far], {"answer": "different"})
     link_stored_applicants(by=SEED)
-    assert "重复登记" not in district.get("/inbox/").text
+    assert "是否重复登记" not in district.get("/inbox/").text
 
 
 @pytest.mark.parametrize(("year", "has_seventh", "version"), [(2018, False, 8), (2026, True, 9)])

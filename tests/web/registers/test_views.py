@@ -5,9 +5,13 @@ from django.urls import reverse
 
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.registers.models import Entry
+from taizhang.web.additions import OfficeYear, read_lines
+from taizhang.web.ui.desk import desks
+from taizhang.web.years.waiting import list_waiting
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, said
+from tests.web.registers.lookup_helpers import request_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -33,7 +37,10 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     assert at("confirmation", waiting.pk) in said(officer.get(at("entry", made.pk)))
     page = said(officer.get("/registers/steps/", follow=True))
     assert at("confirmation", waiting.pk) in page and "停车楼" not in page
-    listed = said(street.get(at("entries", made.register_code), {"task": "in-review"}))
+    request = request_of(town.street_officer)
+    [before_closing] = read_lines(list_waiting(request, OfficeYear(desks(request)[0], 2018)))
+    assert before_closing.what.endswith("（1项）")
+    listed = said(street.get(before_closing.url))
     assert made.name in listed and "停车楼" not in listed
     street.post(at("confirmation", waiting.pk))
     assert made.steps_taken.waiting().get() == waiting
