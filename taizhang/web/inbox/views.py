@@ -70,7 +70,8 @@ def _choose_lines(request: PageRequest, inbox: Inbox) -> tuple[list[ToDo], dict[
     of_kind = [line for line in inbox.lines if kind and line.kind == code]
     if kind is None or not of_kind:
         is_named = kind is not None and MARK not in request.GET
-        return sort_by_urgency(split_lines(request, inbox.lines), request.on), {"finished_kind": kind if is_named else None}
+        whole = sort_by_urgency(split_lines(request, inbox.lines), request.on)
+        return whole, {"finished_kind": kind if is_named else None}
     part = _get_page(request, range(sum(line.count for line in of_kind)))
     lines = split_page(request, of_kind, slice(part.start_index() - 1, part.end_index()))
     return list(lines), _describe_choice(kind, part, is_all=False)
