@@ -48,7 +48,7 @@ def take(screen: Page, step: str, on: date = MAY, words: str = "", **values: str
 
 def test_a_centre_is_graded_paid_and_corrected(district, live, screen, photograph):
     offices = Offices.of(district)
-    centre = entry(register("building-sites"), district.community, name="汇金党群服务中心", kind="community")
+    centre = entry(register("building-sites"), district.community, MAY, name="汇金党群服务中心", kind="community")
     for step in ("planned", "built", "in_use"):
         step_taken(centre, step, MAY)
     visit(screen, live, centre, offices.street)
@@ -160,7 +160,7 @@ def test_a_transfer_is_refused_by_the_other_side(district, live, screen, photogr
     photograph("arrivals")
     screen.locator("summary", has_text="不接收").click()
     screen.get_by_label("理由").fill("本人不在本社区居住")
-    press(screen, "确认不接收")
+    press(screen, "确定不接收")
     expect(screen.locator("main")).to_contain_text("不予接收")
     visit(screen, live, letter, district.secretary)
     expect(screen.locator("main")).to_contain_text("本人不在本社区居住")
