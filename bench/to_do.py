@@ -79,7 +79,7 @@ def _plan_records(office: Placement) -> Iterator[tuple[RecordEntry, Actor]]:
     today: date = settings.TODAY
     branches = Placement.objects.on(today).under(office.path).branches().values("organization")
     grants = Grant.objects.on(today).filter(role=Role.SECRETARY, organization__in=branches).select_related("person")
-    secretaries = list(grants.order_by("organization").distinct("organization"))
+    secretaries = list(grants.order_by("organization_id").distinct("organization_id"))
     moment = make_aware(datetime.combine(today, time(8)))
     for days in count(1):
         for grant in secretaries:
