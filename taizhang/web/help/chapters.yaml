@@ -4,7 +4,7 @@
   topics: [first-sign-in, sign-in, today, mine, search, languages, notices, first-days, imports, importing-meetings, reach, burden]
 - title: {zh: 每月的组织生活, en: "Every month's gatherings"}
   topics: [duties, light, not-applicable, calendar, plan, leave, feeds, record, roll, vote, evidence, drafts, paper,
-           late-record, returned, record-correction, issuing, review, helping, points]
+           late-record, returned, record-correction, issuing, review, decided, reminding, helping, points]
 - title: {zh: 党员和党组织, en: Members and organisations}
   topics: [people, branch-members, admission, transfers, endings, duplicates, birthdays, talks, organizations]
 - title: {zh: 党费, en: Party dues}

@@ -136,7 +136,7 @@ def test_one_applicant_is_refused_and_the_probation_of_another_is_extended(
     expect(screen.get_by_role("alert")).to_contain_text("须有材料")
     take(screen, "递交入党申请书", words="存支部档案")
     take(screen, "不予接收", today, "支部大会决议第3号")
-    expect(screen.locator("main")).to_contain_text("补录")
+    expect(screen.locator("main")).to_contain_text("支部大会决议第3号")
     visit(screen, live, extended)
     take(screen, "延长预备期", date(2020, 6, 22), "支部大会决议第2号", extension="6", **count_votes("extended"))
     visit(screen, live, extended, district.street_officer)

@@ -19,7 +19,7 @@ def test_a_theme_day_is_recorded_and_approved_and_earns_points(district, live: s
 
     enter(phone, live, district.street_officer)
     phone.goto(f"{live}/inbox/")
-    phone.locator("#list").get_by_role("link", name="主题党日").click()
+    phone.locator("#waiting").get_by_role("link", name="主题党日").click()
     phone.get_by_role("button", name="通过", exact=True).click()
     expect(phone.locator(".tz-undo")).to_contain_text("已通过")
 

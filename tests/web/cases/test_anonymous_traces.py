@@ -14,8 +14,8 @@ from tests.support.scenarios.district import actor
 def test_notices_of_filing_and_reopening_have_random_identifiers(town):
     case = cases.anonymous(about=town.first.pk)
     later = cases.AT + timedelta(days=1, minutes=17)
-    answer_case(case=case, words="下月起只报一次。", by=actor(town.street_officer, later))
     Notice.objects.update(read_at=later)
+    answer_case(case=case, words="下月起只报一次。", by=actor(town.street_officer, later))
     reopen_case(case=case, words="还是报了两次。", by=build_anonymous_actor(later))
     notices = Notice.objects.filter(about_id=case.pk, person=town.street_officer.person)
     assert [(notice.pk.version, notice.at.minute) for notice in notices] == [(4, 0), (4, 0)]
