@@ -8,7 +8,7 @@
     en: Each list that an office keeps in Excel is a register. It has fields, steps and dated rows. Steps with a deadline become duties.
   steps:
     - {zh: "在[/registers/]打开台账，点击右上角的按钮登记，办到一半的事项可从当前环节开始；党建办也可通过“{Import from Excel}”导入现有表格。", en: "Open a register in [/registers/]. Add a matter with the button at the top; one that is half done can begin at a later step. An office can also use “{Import from Excel}” for an existing workbook."}
-    - {zh: "轮到本单位时，在当前环节一次填好日期、内容和材料；收到的环节可“{step|Accept}”或“{Return}”，日期有误的点击“{step|Correct}”。", en: "In your turn, enter the day, the fields and the papers in the open step. Answer a step that reaches you with “{step|Accept}” or “{Return}”. “{step|Correct}” changes a wrong day."}
+    - {zh: "轮到本单位时，在当前环节一次填好日期、内容和材料；收到的环节有误的可“{Send back}”，日期有误的点击“{step|Correct}”。", en: "In your turn, enter the day, the fields and the papers in the open step. If a step that reaches you is wrong, press “{Send back}”. “{step|Correct}” changes a wrong day."}
     - {zh: "批量修改可使用“{Edit in a grid}”，支持粘贴 Excel 单元格；“…”菜单中的“{Export in your own layout}”保留本单位原有的表头、顺序和计量单位。", en: "To change many rows, use “{Edit in a grid}”, where you can paste cells from Excel. In the “…” menu, “{Export in your own layout}” downloads the list with your own headings, order and units."}
     - {zh: "党建办可在[/registers/]上传现有表格，系统按表头匹配台账；无对应台账的，由{district}级党建办填写依据文件后新建，并在“{Register settings}”中修改类型、选项和环节。", en: "An office can upload a workbook in [/registers/], and its headings find its register. If there is none, the {district} office can name its document to create one, and change types, options and steps under “{Register settings}”."}
 
