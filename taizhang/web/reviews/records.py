@@ -122,13 +122,14 @@ def _describe_together(
     records: Sequence[Activity], summaries: Mapping[UUID, RecordSummary], request: PageRequest
 ) -> Decision:
     preview = preview_approvals([record.submission_id for record in records], request.by)
-    choices = Part("reviews/together.html", {"records": records, "summaries": summaries})
+    listed = Part("reviews/together.html", {"records": records, "summaries": summaries})
+    answer = Answer(gettext("Approve all {count}").format(count=len(records)), "approve", needs_reason=False)
     return Decision(
         who="",
         what=_name_records(len(records)),
         url=reverse("waiting_records"),
         effect=describe_approval(preview),
         since=None,
-        form=AnswerForm(reverse("reviews:approvals"), [Answer.approve("approve")], reason_name="", fields=choices),
+        form=AnswerForm(reverse("reviews:approvals"), [answer], reason_name="", fields=listed),
         remarks=list(dict.fromkeys(skipped.why.sentence(gettext) for skipped in preview.skipped)),
     )
