@@ -1,7 +1,7 @@
 """Choose notes that a document may quote in its text, where it names no person and no organisation unasked."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from taizhang.domain.insights.patterns import get_thresholds
 from taizhang.domain.orgs.models import Person, Placement
@@ -35,9 +35,19 @@ class Quoter:
 
     def _may_quote(self, text: str) -> bool:
         """Check a note. One that reads like a forbidden demand would have the whole draft refused."""
-        if not 0 < len(text) <= get_thresholds().longest_quotation or MARKS_A_PERSON.search(text):
+        if not 0 < len(text) <= get_thresholds().longest_quotation:
             return False
         if prose.find_demands(text) or any(name in text for name in self._places):
             return False
-        pieces = {text[start : start + length] for length in NAME_LENGTHS for start in range(len(text))}
-        return not Person.objects.filter(name__in=pieces).exists()
+        return bool(select_impersonal([text]))
+
+
+def select_impersonal(texts: Collection[str]) -> set[str]:
+    """Select the texts that neither name a registered person nor seem to speak of anybody; at most one query."""
+    pieces = {text: _list_possible_names(text) for text in texts if not MARKS_A_PERSON.search(text)}
+    names = set(Person.objects.filter(name__in=set().union(*pieces.values())).values_list("name", flat=True))
+    return {text for text, possible_names in pieces.items() if names.isdisjoint(possible_names)}
+
+
+def _list_possible_names(text: str) -> set[str]:
+    return {text[start : start + length] for length in NAME_LENGTHS for start in range(len(text))}

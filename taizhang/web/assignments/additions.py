@@ -128,6 +128,7 @@ class OwedAssignment:
     due_on: date
     text: str
     origin: Origin
+    watch: str
     office: str
     owner: str
     attachment_id: UUID | None
@@ -203,7 +204,7 @@ def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Add
 
 def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
     duties = Duty.objects.filter(organization=organization_id, recipient__isnull=False, closes_on__gte=today)
-    names = ("text", "origin", "owner", "attachment_id", "wants_file", "wants_words")
+    names = ("text", "origin", "watch", "owner", "attachment_id", "wants_file", "wants_words")
     return (
         duties.filter(~accounted_for(today), fulfilment=None, waiver=None)
         .order_by()
@@ -253,7 +254,10 @@ def _write_note(duty: OwedAssignment) -> str:
     parts = [duty.office, str(duty.origin.label), duty.owner]
     if duty.repeated:
         parts.append(gettext("Made in {count} documents").format(count=duty.repeated + 1))
-    if duty.open_rows:
+    if duty.open_rows and duty.watch == "duties":  # The lists of overdue duties leave the explained ones out.
+        text = gettext("Still unrecorded, including those explained as not done: {count}")
+        parts.append(text.format(count=duty.open_rows))
+    elif duty.open_rows:
         parts.append(gettext("Matters still open: {count}").format(count=duty.open_rows))
     if duty.returned_because:
         parts.append(gettext("Sent back: %(because)s") % {"because": shorten_reason(duty.returned_because)})

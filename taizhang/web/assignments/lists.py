@@ -18,6 +18,7 @@ from taizhang.domain.records.models import Closing
 from taizhang.web.assignments.lookups import find_visible_duties, list_own_ids
 from taizhang.web.duties.labels import BADGES, describe_state
 from taizhang.web.reminders.lists import with_contacts
+from taizhang.web.reminders.offices import FOLLOWED_BY
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -92,6 +93,7 @@ class RecipientFilter(Filter):
 
     q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     state: str = condition(_("State"), applied_by_view, default="", options=list(DUTY_STATES.items()))
+    followed_by: str = condition(FOLLOWED_BY, applied_by_view, default="", type="hidden")
     on: date | None = None
 
 

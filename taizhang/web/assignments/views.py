@@ -35,11 +35,12 @@ from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.reminders.lists import list_calls
+from taizhang.web.reminders.offices import name_office, select_below
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import redirect_back, refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
@@ -92,6 +93,10 @@ def assignment_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
     assignment = lookups.find_assignment(request, key)
     lists.describe_assignments([assignment])
     duties = lists.find_recipient_duties(request, assignment)
+    chosen = lists.RecipientFilter.from_query(request.GET)
+    office = find_organization(request, chosen.followed_by) if chosen.followed_by else None
+    if office:
+        duties = select_below(duties.within_reach(request.on).to_do(request.on), office)
     may_give = request.on == request.today and policy.may(
         request.account, GIVE, assignment.organization_id, on=request.on
     )
@@ -103,12 +108,14 @@ def assignment_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
         "may_copy": may_give and assignment.origin == Origin.HAND,
         "has_files": assignment.done and duties.filter(stood="done", closings__evidence__isnull=False).exists(),
         "write_reminder": partial(write_assignment_reminder, assignment, duties.filter(stood="")),
+        "followed_by": office,
         "calls": list_calls,
         "extension": ExtensionForm(),
         "addition": AdditionForm(),
     }
     listing = lists.build_recipient_listing(request, assignment)
-    return render_list(request, listing, lists.RecipientFilter.from_query(request.GET), duties, context=context)
+    options = name_office(chosen.followed_by, office)
+    return render_list(request, listing, chosen, duties, options=options, context=context)
 
 
 @page(GIVE, methods=("POST",))

@@ -5,8 +5,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
+from urllib.parse import urlencode
 
-from django.db.models import Count, F, Q
+from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Greatest, Least
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
@@ -30,8 +31,9 @@ from taizhang.web.duties.reminders import describe_owed_duties
 from taizhang.web.inspections.findings.lookups import find_visible_findings
 from taizhang.web.inspections.findings.reminders import describe_owed_findings
 from taizhang.web.reminders.lists import OwedItem
+from taizhang.web.reminders.offices import select_below
 from taizhang.web.ui.desk import Desk, View
-from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest, within
 
 
@@ -110,8 +112,13 @@ def _count_late_reviews(request: PageRequest, offices: Sequence[Placement]) -> I
         office = by_id[office_id]
         query = {"view": "records", "state": "submitted", "reviewer": office.organization.code}
         url = reverse("ledger:ledger", query={**query, "submitted_before": before.isoformat()})
-        text = ngettext("Review {count} waiting record", "Review {count} waiting records", count)
-        yield _describe_count(office, text.format(count=format_number(count)), url)
+        text = ngettext(
+            "Review {count} record that has waited for over a week as of {day}",
+            "Review {count} records that have waited for over a week as of {day}",
+            count,
+        )
+        what = text.format(count=format_number(count), day=format_day(request.today, "short"))
+        yield _describe_count(office, what, url)
 
 
 def _describe_count(office: Placement, what: str, url: str) -> OwedItem:
@@ -127,20 +134,28 @@ def _pass_to_offices(placed: Iterable[tuple[str, OwedItem]], offices: Sequence[P
             below[office_path, item.url].append(item)
         else:
             yield item
-    for (office_path, _url), items in below.items():
+    for (office_path, url), items in below.items():
+        office = by_path[office_path]
         first = min(items, key=lambda item: item.due_on or date.max)
         text = ngettext("Follow up {count} organisation: {what}", "Follow up {count} organisations: {what}", len(items))
         what = text.format(count=format_number(len(items)), what=first.what)
-        yield replace(first, organization_id=by_path[office_path].organization_id, what=what, reminder=what)
+        rows_url = f"{url}?{urlencode({'followed_by': office.organization.code})}"
+        yield replace(first, organization_id=office.organization_id, what=what, url=rows_url, reminder=what)
+
+
+def _select_issuers(request: PageRequest, desk: Desk) -> QuerySet[Any, Any]:
+    """Select the desk's office and those above it, which ask it to follow up their assignments and forms."""
+    paths = (*trees.above(desk.place.path), desk.place.path)
+    return Placement.objects.on(request.today).filter(path__in=paths).values("organization")
 
 
 def _list_assignments(request: PageRequest, desk: Desk) -> Iterator[tuple[str, OwedItem]]:
     """List the unanswered assignments. Demands are left out, because they only repeat other work."""
     today = request.today
-    office_id = desk.place.organization_id
-    duties = Duty.objects.filter(recipient__assignment__organization=office_id, recipient__assignment__watch="")
-    duties = duties.exclude(organization=office_id).within_reach(today).to_do(today).placed(today)
-    visible: Any = within(request, duties, Permission.DUTIES_VIEW).order_by("due_on", "id")
+    issuers = _select_issuers(request, desk)
+    duties = Duty.objects.filter(recipient__assignment__organization__in=issuers, recipient__assignment__watch="")
+    duties = duties.within_reach(today).to_do(today).placed(today)
+    visible = select_below(within(request, duties, Permission.DUTIES_VIEW), desk.place).order_by("due_on", "id")
     columns = ("org_path", "pk", "organization", "due_on", "source_id", "recipient__assignment__text")
     for path, key, organization_id, due_on, assignment_id, text in visible.values_list(*columns):
         what = Assignment(text=text).shorten(LINE_LENGTH)
@@ -158,10 +173,10 @@ def _list_findings(request: PageRequest, desk: Desk) -> list[OwedItem]:
 
 
 def _list_forms(request: PageRequest, desk: Desk) -> Iterator[tuple[str, OwedItem]]:
-    """List the missing answers to the office's forms, while they can be given."""
-    office_id = desk.place.organization_id
-    answers = Answer.objects.waiting(request.today).filter(sending__form__organization=office_id)
-    visible: Any = within(request, answers.exclude(organization=office_id), Permission.FORMS_VIEW)
+    """List the missing answers to forms, while they can be given."""
+    answers = Answer.objects.waiting(request.today)
+    answers = answers.filter(sending__form__organization__in=_select_issuers(request, desk))
+    visible = select_below(within(request, answers, Permission.FORMS_VIEW), desk.place)
     last_day = Least(Greatest("sending__due_on", "reopened_until"), "sending__form__expires_on")
     columns = ("org_path", "pk", "organization", "sending", "sending__form__title", last_day)
     for path, key, organization_id, sending_id, title, due_on in visible.order_by("sending").values_list(*columns):

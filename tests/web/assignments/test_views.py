@@ -183,7 +183,8 @@ def test_a_demand_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
         page = office.get(f"/duties/{duty.pk}/").text
         assert f'href="{link}"' in page and "/answer/" not in page
     # Only the reviews are the office's own work.
-    assert office.get("/inbox/?view=others").text.count("还有1项未办") == len(links) - 1
+    others = office.get("/inbox/?view=others").text
+    assert (others.count("还有1项未办"), others.count("还有1项未登记（含已说明未开展的）")) == (len(links) - 2, 1)
     assert "还有1项未办" in office.get("/inbox/").text
     assert "自动记为完成" in office.post(f"/duties/{duty.pk}/answer/", follow=True).text
     assert not Duty.objects.met().filter(pk=duty.pk).exists()

@@ -44,12 +44,13 @@ from taizhang.web.burden.lookups import (
 )
 from taizhang.web.orgs.acts import offer_call, select_contact
 from taizhang.web.reminders.lists import MOST_LISTED, number_lines
+from taizhang.web.reminders.offices import FOLLOWED_BY, name_office, select_below
 from taizhang.web.ui.http import return_refusal, see_other, show_message
 from taizhang.web.ui.lists.exports import mark_download
-from taizhang.web.ui.lists.filters import Filter, condition
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
-from taizhang.web.ui.pages import PageRequest, page, within
+from taizhang.web.ui.pages import PageRequest, find_organization, page, within
 
 MISSING = Q(is_required=True, submitted_at=None)
 STATES = {
@@ -77,12 +78,23 @@ class AnswerFilter(Filter):
     )
 
 
+@dataclass(frozen=True)
+class AnswerPageFilter(AnswerFilter):
+    """The same on the page, which can also list only the missing answers below one office."""
+
+    followed_by: str = condition(FOLLOWED_BY, applied_by_view, default="", type="hidden")
+
+
 @page(VIEW)
 def answer_list(request: PageRequest, key: UUID) -> HttpResponseBase:
     """List the answers to a sending within reach, the missing ones first."""
     sending = find_sending(request, key)
     form = find_form(request, sending.form_id)
     rows = within(request, Answer.objects.filter(sending=sending)).select_related("organization")
+    chosen = AnswerPageFilter.from_query(request.GET)
+    office = find_organization(request, chosen.followed_by) if chosen.followed_by else None
+    if office:
+        rows = select_below(rows.waiting(request.today), office)
     counts = rows.aggregate(asked=Count("pk"), missing=Count("pk", filter=MISSING))
     questions = list(form.questions.all())
     table = _build_table([question for question in questions if question.typed or not question.key])
@@ -96,11 +108,12 @@ def answer_list(request: PageRequest, key: UUID) -> HttpResponseBase:
         "calls": offer_call,
         "totals": TotalsForm(None, questions) if may_issue(request, form) else None,
         "may_reopen": form.stage(request.today) is Stage.LIVE and may_issue(request, form),
-        **_describe_files(request, sending, form),
+        "followed_by": office,
+        **({} if office else _describe_files(request, sending, form)),
         **counts,
     }
     rows = rows.annotate(contact=select_contact(request.today))
-    return render_list(request, listing, AnswerFilter.from_query(request.GET), rows, context=context)
+    return render_list(request, listing, chosen, rows, options=name_office(chosen.followed_by, office), context=context)
 
 
 @page(VIEW, methods=("GET", "POST"))

@@ -6,23 +6,40 @@ from uuid import UUID
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.insights.quotations import select_impersonal
+from taizhang.domain.inspections.findings.models import CameToLight
 from taizhang.domain.inspections.models import Finding
 from taizhang.web.reminders.lists import OwedItem
 from taizhang.web.ui.pages import PageRequest
 
+LONGEST_QUOTED = 100  # characters of a finding in the message
+
 
 def describe_owed_findings(request: PageRequest, keys: Collection[UUID]) -> list[OwedItem]:
-    """Describe some open findings; one query. The message has only their numbers, as their words may name people."""
+    """Describe some open findings; two queries. The message has only the number of one that it must not quote."""
     findings = Finding.objects.filter(pk__in=keys).select_related("rectification").order_by("year", "serial")
+    quoted = select_impersonal([finding.words for finding in findings if _may_quote(finding)])
     return [
         OwedItem(
             finding.pk,
             finding.organization_id,
             gettext("Rectify: {finding}").format(finding=finding.words),
             reverse("findings:finding", args=[finding.pk]),
-            gettext("Rectify finding {number}").format(number=finding.number),
+            _write_reminder(finding, is_quoted=_may_quote(finding) and finding.words in quoted),
             due_on=finding.rectification.due_on,
             is_overdue=finding.rectification.due_on < request.today,
         )
         for finding in findings
     ]
+
+
+def _may_quote(finding: Finding) -> bool:
+    """Check whether it is short and follows from no complaint, whose words could betray who complained."""
+    is_from_case = finding.case_id is not None or finding.came_to_light == CameToLight.COMPLAINT
+    return not is_from_case and len(finding.words) <= LONGEST_QUOTED
+
+
+def _write_reminder(finding: Finding, *, is_quoted: bool) -> str:
+    if is_quoted:
+        return gettext("Rectify “{finding}”").format(finding=" ".join(finding.words.split()).rstrip("。."))
+    return gettext("Rectify finding {number}").format(number=finding.number)
