@@ -15,8 +15,8 @@ from taizhang.core.models import AuditEntry
 from taizhang.web.ui.pages import PageRequest
 
 M = TypeVar("M", bound=Model)
-APPROVED = pgettext_lazy("decision", "Approve")
-SENT_BACK = _("Send back")
+APPROVED = pgettext_lazy("decided", "Approved")
+SENT_BACK = pgettext_lazy("decided", "Sent back")
 OBJECTION_ANSWERED = _("Answer to an objection")
 KINDS: dict[str, "PastKind"] = {}
 

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext_lazy
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access import policy
@@ -33,8 +32,8 @@ def register() -> None:
     """Register both kinds."""
     remittances = {"dues.confirm": Outcome(RECEIVED, REOPENING), "dues.dispute": Outcome(SENT_BACK, REOPENING)}
     reliefs = {
-        "dues.approve": Outcome(_("Approve relief"), REOPENING),
-        "dues.decline": Outcome(_("Do not approve"), REOPENING),
+        "dues.approve": Outcome(pgettext_lazy("decided", "Relief approved"), REOPENING),
+        "dues.decline": Outcome(pgettext_lazy("decided", "Not approved"), REOPENING),
     }
     register_past_kind("remittances", PastKind(remittances, _select_remittances, _describe_remittances))
     register_past_kind("reliefs", PastKind(reliefs, _select_reliefs, _describe_reliefs))

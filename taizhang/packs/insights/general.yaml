@@ -360,11 +360,11 @@ kinds:
     matter: 通报的本级积压记录
   overdue_findings:
     worth: 10
-    heading: {zh: 问题整改不够及时, en: Findings are overdue}
+    heading: {zh: 问题整改不够及时, en: Corrections are slow}
     brief: 问题整改超期
     text:
       zh: "[{who}]有{count}个问题已过整改期限，仍未销号[{aside}][，最长已超期{days}天]。"
-      en: "Findings past their deadline without a correction[ in {who}][{aside}]: {count}.[ The oldest is {days} days late.]"
+      en: "Overdue findings[ in {who}][{aside}]: {count}.[ The oldest is {days} days late.]"
     words:
       aside: {zh: （不含已提交、待验收的）, en: ", besides those that await acceptance"}
     request: "抓紧整改销号。[{who}][{anybody}]要于{due}前完成超期问题的整改并提交验收。"

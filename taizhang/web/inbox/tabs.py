@@ -14,7 +14,7 @@ def build_context(request: PageRequest, inbox: Inbox) -> dict[str, Any]:
     """Build the context of `inbox/page.html`. Only the first tab has a number, which is that of the badge."""
     views = [
         ("", pgettext("inbox", "For me"), True),
-        ("others", pgettext("inbox", "Waiting for others"), inbox.is_of_office or inbox.others),
+        ("others", pgettext("inbox", "Waiting"), inbox.is_of_office or inbox.others),
         ("later", pgettext("inbox", "Later"), inbox.desks or inbox.later),
         ("done", pgettext("inbox", "Done"), inbox.is_of_office),
         ("messages", gettext("Messages"), True),

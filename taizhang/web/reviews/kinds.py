@@ -47,7 +47,7 @@ OTHER_KINDS = (
     ),
     DecisionKind(
         "second-looks",
-        _("Second looks at records"),
+        _("Sampled records"),
         (REVIEW, Permission.SAMPLES_DRAW),
         second_looks.select_doubted,
         second_looks.describe_approvals,

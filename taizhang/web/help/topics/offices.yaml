@@ -10,7 +10,7 @@
     - {zh: "同意的点击“{decision|Approve}”；不同意的点击“{Send back}”并写明理由。退回记录时选择“{Part in question}”，支部可直接定位到该栏。", en: "Press “{decision|Approve}”, or press “{Send back}” and say why. If you choose the “{Part in question}” of a record, the branch's form opens there."}
     - {zh: "没有疑问的记录合为一行，可一起通过；数量较多时，点击“{List of records to review}”。", en: "Records without doubts share one row, and are approved together. For many records, open “{List of records to review}”."}
     - {zh: "有疑问的记录须逐条写明意见，通过后标记仍然保留。支部申请修改已通过的记录的，通过前仍以原记录为准。", en: "A doubtful record needs a sentence from you, and keeps its mark after approval. If a branch asks to change an approved record, the old version counts until you approve."}
-    - {zh: "催办见“{inbox|Waiting for others}”；撤销见“{inbox|Done}”。", en: "To remind others, open “{inbox|Waiting for others}”. To undo a decision, open “{inbox|Done}”."}
+    - {zh: "催办见“{inbox|Waiting}”；撤销见“{inbox|Done}”。", en: "To remind others, open “{inbox|Waiting}”. To undo a decision, open “{inbox|Done}”."}
 
 - code: helping
   pages: []

@@ -32,7 +32,7 @@ OUTCOMES = {
     "findings.answer-objection": Outcome(OBJECTION_ANSWERED),
     "findings.accept": Outcome(pgettext_lazy("decided", "Accepted"), "findings.reconsider"),
     "findings.return": Outcome(SENT_BACK, "findings.reconsider"),
-    RECHECK: Outcome(pgettext_lazy("finding", "Re-check"), "findings.undo-recheck"),
+    RECHECK: Outcome(pgettext_lazy("decided", "Re-checked"), "findings.undo-recheck"),
 }
 
 

@@ -37,7 +37,7 @@ PAGES = {
     "/findings/new/": (_("Enter a finding"), Permission.FINDINGS_RAISE),
     "/findings/self-check/": (_("Enter a finding of a self-check"), Permission.FINDINGS_RECTIFY),
     "/calendar/plans/new/": (_("Plan a gathering"), Permission.RECORDS_WRITE),
-    "/inbox/?view=others": (pgettext_lazy("inbox", "Waiting for others"), Permission.DUTIES_VIEW),
+    "/inbox/?view=others": (pgettext_lazy("inbox", "Waiting"), Permission.DUTIES_VIEW),
     "/ledger/?view=duties": (_("Duties"), Permission.DUTIES_VIEW),
     "/ledger/?view=records": (_("Records"), Permission.RECORDS_VIEW),
     "/paper/": (_("Paper sheets"), Permission.PAPER_ENTER),
