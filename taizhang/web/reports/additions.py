@@ -54,7 +54,8 @@ def list_reports(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Add those passed to the reader; of those passed to nobody the own drafts, and what the office is to sign."""
     if desk.may(SIGN):
         reports = prepare(_select_waiting, request, desk.place.organization_id, desk.may(WRITE))
-        yield Lookup(reports.limit(MOST_REPORTS), WaitingReport, partial(_describe, desk.place.organization_id))
+        describe = partial(_describe, desk.place.organization_id, desk.may(WRITE))
+        yield Lookup(reports.limit(MOST_REPORTS), WaitingReport, describe)
 
 
 def _select_waiting(request: PageRequest, office_id: UUID, may_write: bool) -> QuerySet[Any, Any]:
@@ -73,11 +74,11 @@ def _select_waiting(request: PageRequest, office_id: UUID, may_write: bool) -> Q
     return reports.annotate(because=Subquery(steps.values("because")[:1])).order_by("as_of", "id")
 
 
-def _describe(office_id: UUID, reports: list[WaitingReport]) -> Iterator[ToDo]:
+def _describe(office_id: UUID, may_write: bool, reports: list[WaitingReport]) -> Iterator[ToDo]:
     """Yield a line for each; a full inbox must hide neither a request by name nor the way to the latest draft."""
     requests = [report for report in reports if report.passed_to_id and report.state is not ReportState.SIGNED]
     for report in reports:
-        note, action = _describe_step(report)
+        note, action = _describe_step(report, may_write=may_write, is_own_office=report.organization_id == office_id)
         if report.state is not ReportState.SIGNED:  # only its own page can afford to compare them with today's
             note += " · " + gettext("numbers as of %(day)s") % {"day": format_day(localdate(report.as_of), "short")}
         section = Section.ALERT if report in requests[:MOST_ALERTS] else Section.WAITING
@@ -93,7 +94,8 @@ def _describe(office_id: UUID, reports: list[WaitingReport]) -> Iterator[ToDo]:
         yield ToDo(what, "", draft.url, "report", section=Section.SHORTCUT)
 
 
-def _describe_step(report: WaitingReport) -> tuple[str, str]:
+def _describe_step(report: WaitingReport, *, may_write: bool, is_own_office: bool) -> tuple[str, str]:
+    """Say where a report stands, and give the verb of the main button that `decisions.py` offers for it."""
     if report.state is ReportState.SIGNED:
         return gettext("Signed, not issued yet"), pgettext("report", "Issue")
     if report.state is ReportState.CHECKED:
@@ -103,7 +105,9 @@ def _describe_step(report: WaitingReport) -> tuple[str, str]:
     if report.passed_to_id is None:
         return gettext("Your draft, not passed on yet"), pgettext("report", "Pass on")
     note = gettext("Written by %(name)s, waiting for you to check it") % {"name": report.written_by_name}
-    return note, pgettext("report", "Check")
+    if not may_write:
+        return note, gettext("Approve and sign")
+    return note, gettext("Sign") if is_own_office else pgettext("report", "Check")
 
 
 def _decide(key: UUID, what: str, request: PageRequest) -> Decision | None:

@@ -1,7 +1,7 @@
 """What the reader of a report can decide: to check, sign or issue it. Its page and the to-do page offer the same."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.urls import reverse
@@ -10,6 +10,7 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.reports.states import ReportState
 from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
 
 ANSWER_NAME = "verdict"
@@ -62,16 +63,16 @@ def _choose_move(request: PageRequest, context: Mapping[str, Any]) -> Move | Non
     report = context["report"]
     may_issue = context["may_write"] and context.get("issuing")
     if report.state == ReportState.SIGNED and may_issue:
-        return Move("issue", pgettext("report", "Issue"), gettext("The recipients get the report at once."))
+        return _build_issue(context["issuing"].people)
     if report.state == ReportState.CHECKED and context["may_sign"]:
-        return _build_release() if may_issue else _build_signature(gettext("Sign"))
+        return _build_release(context["issuing"].people) if may_issue else _build_signature(gettext("Sign"))
     if report.state != ReportState.DRAFT or context["own_hand"]:
         return None
     if not context["may_write"]:
         is_asked = context["may_sign"] and report.passed_to_id == request.account.person_id
         return _build_signature(gettext("Approve and sign")) if is_asked else None
     if may_issue and context["may_sign"] and context["is_own_office"]:
-        return _build_release()
+        return _build_release(context["issuing"].people)
     if context["people"]:
         effect = gettext("Once it is checked, it goes to {name} for signing.").format(name=context["people"][0][1])
     else:
@@ -79,9 +80,13 @@ def _choose_move(request: PageRequest, context: Mapping[str, Any]) -> Move | Non
     return Move("approval", pgettext("report", "Check"), effect)
 
 
-def _build_release() -> Move:
-    effect = gettext("The recipients get the report at once, and its text and numbers can no longer change.")
-    return Move("release", gettext("Sign and issue"), effect)
+def _build_issue(people: int) -> Move:
+    effect = gettext("It is issued at once (people in the proposed audience: {count}), and can no longer be changed.")
+    return Move("issue", pgettext("report", "Issue"), effect.format(count=format_number(people)))
+
+
+def _build_release(people: int) -> Move:
+    return replace(_build_issue(people), route="release", label=gettext("Sign and issue"))
 
 
 def _build_signature(label: str) -> Move:

@@ -28,12 +28,12 @@ def test_the_street_sends_one_record_back_and_approves_all_others(hand):
 def test_the_monthly_report_is_issued_by_two_people(hand):
     title = "淮河路街道2018年4月基层党建工作情况"
     hand.become("liangdong")
-    hand.tap(re.compile(f"^(草稿：|送审：){title}$"))  # on the to-do list, or else among the shortcuts
+    hand.tap(re.compile(f"^(草稿：|送核：){title}$"))  # on the to-do list, or else among the shortcuts
     hand.tap("送王辉核稿")
     hand.expect_text("已送王辉核稿")
     hand.become("wanghui")
     hand.expect_text(title)
-    hand.tap(re.compile("^核稿"))
+    hand.tap(f"签发：{title}")
     hand.expect_text("印发给下级的书记")
     hand.tap("签发并印发")
     hand.expect_text("已印发")

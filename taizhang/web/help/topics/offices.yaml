@@ -175,7 +175,7 @@
     en: "The yearly report can be drafted from 1 December, and is addressed to the office above. Its numbers are calculated, and subjects without data are left out. The circular about the year's results can be drafted once they are published. Branches write no yearly report."
   steps:
     - {zh: "在[/reports/]的“{Ready to draft}”中选择年度工作总结；以前年度的通过“{Draft another report}”选择。", en: "In [/reports/], choose the yearly report under “{Ready to draft}”. For an earlier year, press “{Draft another report}”."}
-    - {zh: "补充做法、问题和打算，再送核稿、签发。", en: "Add what you did, what went wrong and what you plan. Then pass it on for checking and signing."}
+    - {zh: "补充做法、问题和打算，再送核、签发。", en: "Add what you did, what went wrong and what you plan. Then pass it on for checking and signing."}
     - {zh: "签发前数字如有变化，页面会提示，点击“{Recalculate the numbers}”即可更新。", en: "If the numbers change before it is signed, its page says so. Press “{Recalculate the numbers}” to update them."}
 
 - code: document-words

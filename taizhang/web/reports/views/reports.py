@@ -2,6 +2,7 @@
 
 import json
 from dataclasses import dataclass
+from datetime import date
 from hashlib import sha256
 from heapq import nlargest
 from typing import Any
@@ -188,6 +189,8 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
         context["successor"] = visible_reports(request).filter(corrects=report).first()
     if not report.signed:
         context |= _build_warnings(request, report, kind, context["numbers"])
+    if report.state in (ReportState.DRAFT, ReportState.CHECKED, ReportState.SIGNED):
+        context["passed_day"] = _find_passed_day(report, request.today)
     if kind and not report.signed:
         context["addressing"] = build_addressing(context["document"], kind)
         if context["may_sign"] and not (context["own_hand"] and report.state == ReportState.DRAFT):
@@ -229,12 +232,14 @@ def build_version(report: Report) -> str:
 def _build_warnings(
     request: PageRequest, report: Report, kind: DocumentKind | None, numbers: list[Any]
 ) -> dict[str, Any]:
-    """Build what the reader of an unsigned report should know about its numbers and deadlines."""
+    """Build what the reader of an unsigned report should know about its numbers."""
+    return _compare_numbers(request, report, numbers) | {"backlog": _find_backlog(request, report, kind, numbers)}
+
+
+def _find_passed_day(report: Report, today: date) -> date | None:
+    """Find the earliest deadline that a requirement in the text sets and that has passed."""
     days = (demand.due_on for point, demand, _key in list_demands(report) if LAST_DAY.search(point.text))
-    return _compare_numbers(request, report, numbers) | {
-        "passed_day": min((day for day in days if day < request.today), default=None),
-        "backlog": _find_backlog(request, report, kind, numbers),
-    }
+    return min((day for day in days if day < today), default=None)
 
 
 def _compare_numbers(request: PageRequest, report: Report, numbers: list[Any]) -> dict[str, Any]:
