@@ -61,7 +61,7 @@ def build_entrusting_form(consultation: Consultation, today: date, data: Any = N
         (expert.pk, f"{person_names[expert.person_id]} · {describe_fields(expert.institutions, names)}")
         for expert in ordered
     ]
-    return EntrustingForm(data, choices={"expert": choices})
+    return EntrustingForm(data, choices={"expert": [("", gettext("Choose an expert")), *choices] if choices else []})
 
 
 def _select_unassigned(decider: Decider) -> QuerySet[Any, Any]:

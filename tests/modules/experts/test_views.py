@@ -43,9 +43,12 @@ def expert(town, asked) -> Expert:
     form = {"person": name, "about": "当了十二年书记", "institutions": ["L05", "L04"]}
     assert district.post(at("joining"), form).status_code == 303
     found = Expert.objects.get()
-    assert PROBLEM in open_row(district, "指定专家").text_content()
+    row = open_row(district, "指定专家")
+    assert PROBLEM in row.text_content()
+    assert row.xpath(".//select[@required]/option/@value") == ["", str(found.pk)]
     decide(district, "指定专家", "指定该专家", expert=found.pk)
     assert Consultation.objects.get().expert == found
+    assert f"指定专家：{name}" in said(district.get("/inbox/?view=done"))
     return found
 
 
