@@ -8,6 +8,7 @@ from django.utils import timezone
 from taizhang.core.retention import find_retention_rule, retention_sweep
 from taizhang.domain.cases.kinds import CaseMove
 from taizhang.domain.cases.models import ENDING_MOVES, Case, CaseQuerySet, CaseStep, Reading
+from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 
 FILERS = (CaseMove.FILED, CaseMove.REOPENED, CaseMove.ASKED)
@@ -49,6 +50,7 @@ def _clear(due: CaseQuerySet, at: datetime) -> int:
     keys = [case.pk for case in due.only("pk")]
     steps = CaseStep.objects.filter(case__in=keys)
     steps.update(words="")
+    Notice.objects.filter(kind=Kind.CASE_ANSWERED.value, about_id__in=keys).delete()  # They name the subject.
     steps.filter(Q(move__in=FILERS) | Q(by_person_id=F("case__person"))).update(by_person_id=None, by_name="")
     cleared = {"subject": "", "text": "", "place": "", "organization_words": "", "value": "", "receipt": None}
     return Case.objects.filter(pk__in=keys).update(**cleared, person=None, cleared_on=timezone.localtime(at).date())

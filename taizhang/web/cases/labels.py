@@ -10,7 +10,7 @@ from uuid import UUID
 from django.urls import Resolver404, resolve
 from django.utils.translation import gettext, pgettext
 
-from taizhang.domain.cases.kinds import CaseMove, CaseState
+from taizhang.domain.cases.kinds import CaseKind, CaseMove, CaseState
 from taizhang.domain.cases.models import MOVE_LABELS, STATE_LABELS, Case, CaseStep
 from taizhang.domain.cases.texts import ENCRYPTED_ITEMS, PERSON_ITEMS, mask_item
 from taizhang.domain.orgs.models import Placement
@@ -101,6 +101,7 @@ def build_case_detail(case: Case, on: date) -> dict[str, Any]:
         "filer": describe_filer(case),
         "office": names.get(case.office_id, ""),
         "about": names.get(case.organization_id, "") if case.organization_id else case.organization_words,
+        "place_label": gettext("Comes from") if case.kind == CaseKind.REQUEST else gettext("Page or form"),
         "steps": describe_steps(steps, names),
         "open": case.state is CaseState.OPEN,
         "reopening": next((step for step in steps if step.move == CaseMove.REOPENED), None),

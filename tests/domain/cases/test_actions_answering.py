@@ -43,6 +43,13 @@ def now(case: Case) -> Case:
     return Case.objects.standing().get(pk=case.pk)
 
 
+@pytest.mark.parametrize(("kind", "label"), [("suggestion", "2018-0001 少填表"), ("complaint", "2018-0001 投诉")])
+def test_the_filer_is_told_the_subject_unless_it_is_a_complaint(filed, officer, kind, label):
+    Case.objects.update(kind=kind, subject="少填表")
+    answer_case(case=now(filed), words="下月起只报一次。", by=officer)
+    assert Notice.objects.get(kind="case-answered").about_label == label
+
+
 def test_an_answer_ends_a_case_and_tells_whoever_filed_it(filed, officer):
     answer_case(case=filed, words="下月起只报一次。", by=officer)
     assert now(filed).state is CaseState.ANSWERED

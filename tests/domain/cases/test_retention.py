@@ -17,6 +17,7 @@ from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.kinds import CaseKind, CaseMove
 from taizhang.domain.cases.models import Case, CaseStep, Reading
 from taizhang.domain.cases.retention import clear_anonymous_cases, clear_corrections, clear_named_cases
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
@@ -109,6 +110,7 @@ def test_words_of_a_case_go_after_its_end_and_its_number_stays(named, days):
     cleared = Case.objects.get()
     assert (cleared.subject, cleared.text, cleared.person, cleared.receipt) == ("", "", None, None)
     assert cleared.number == "2018-0001"
+    assert not Notice.objects.filter(kind="case-answered").exists()
     assert cleared.cleared_on == (end + (days + 1) * DAY).date()
     assert set(cleared.steps.values_list("words", flat=True)) == {""}
     assert {step.by_name for step in cleared.steps.filter(move="filed")} == {""}

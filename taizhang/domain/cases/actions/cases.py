@@ -71,12 +71,16 @@ def notify_office(case: Case, by: Actor) -> None:
 
 
 def notify_filer(case: Case, by: Actor) -> None:
-    """Notify the person who filed a case, if known, that it was answered."""
+    """Notify the person who filed a case, if known, that it was answered.
+
+    A notice can leave the system in a digest, so it does not say what a complaint is about.
+    """
     if case.person_id is not None:
+        subject = in_site_language(N_("Complaint")) if case.kind == CaseKind.COMPLAINT else case.subject
         notify(
             people=[case.person_id],
             kind=Kind.CASE_ANSWERED,
-            about=_about_case(case),
+            about=About("case", case.pk, f"{case.number} {subject}".strip()),
             link=f"/me/cases/{case.pk}/",
             by=by,
         )

@@ -18,7 +18,7 @@ from taizhang.domain.registers.log_rights import find_log
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.pasted_rows import read_log_day, read_pasted_rows
 from taizhang.domain.registers.queries import find_names
-from taizhang.domain.registers.sealing import is_sealed
+from taizhang.domain.registers.sealing import is_sealed, label_openly
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.domain.registers.written import list_misfits
 from taizhang.kernel.errors import N_, Refused
@@ -161,8 +161,8 @@ def log_row_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a change as the second person."""
     row = get_log_row(request, key)
     taken = confirm_row_with_steps(row=row, steps=read_ticked_steps(request), by=request.by)
-    message = join_sentences(gettext("The change has been approved."), *map(describe_outcome, taken))
-    return _return_to_entry(request, row, message)
+    approval = gettext("Approved: {subject}.").format(subject=_name_log(row))
+    return _return_to_entry(request, row, join_sentences(approval, *map(describe_outcome, taken)))
 
 
 @page(WRITE, methods=("POST",))
@@ -170,7 +170,7 @@ def log_row_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send a change back as the second person."""
     row = get_log_row(request, key)
     return_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
-    return _return_to_entry(request, row, gettext("The change has been sent back."))
+    return _return_to_entry(request, row, gettext("Sent back: {subject}.").format(subject=_name_log(row)))
 
 
 @page(WRITE, methods=("POST",))
@@ -179,6 +179,10 @@ def log_row_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     row = get_log_row(request, key)
     withdraw_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
     return _return_to_entry(request, row, gettext("The change has been withdrawn."))
+
+
+def _name_log(row: LogRow) -> str:
+    return f"{label_openly(row.entry)} · {in_words(row.entry.register.definition.logs[row.log].label)}"
 
 
 def _return_to_entry(request: PageRequest, row: LogRow, message: str) -> HttpResponse:

@@ -13,6 +13,7 @@ from taizhang.domain.registers.actions.step_days import correct_step_day
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.sealing import label_openly
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.decisions import conceal_decisions
 from taizhang.web.registers.lookups import (
@@ -88,7 +89,7 @@ def step_undoing(request: PageRequest, key: UUID) -> HttpResponse:
     undone = (
         gettext("The request for a change has been withdrawn.")
         if step.proposes
-        else gettext("The step has been undone.")
+        else gettext("Revoked: {subject}.").format(subject=_name_step(step))
     )
     show_message(request, describe_proposal() if proposal else undone)
     return see_other(reverse("registers:entry", args=[step.entry_id]))
@@ -99,7 +100,7 @@ def step_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a step as the office above."""
     step = get_waiting_step(request, key)
     confirm_step(step=step, by=request.by)
-    show_message(request, gettext("The step has been approved."))
+    show_message(request, gettext("Approved: {subject}.").format(subject=_name_step(step)))
     return see_other(reverse("registers:entry", args=[step.entry_id]))
 
 
@@ -108,7 +109,7 @@ def step_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send a step back."""
     step = get_step_to_return(request, key)
     return_step(step=step, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("The step has been sent back."))
+    show_message(request, gettext("Sent back: {subject}.").format(subject=_name_step(step)))
     return see_other(reverse("registers:entry", args=[step.entry_id]))
 
 
@@ -116,3 +117,10 @@ def describe_outcome(taken: StepTaken) -> str:
     """Say whether a step that was just recorded counts or waits."""
     text = gettext("“%(step)s” is done.") if taken.confirmed else gettext("“%(step)s” is waiting for review.")
     return text % {"step": in_words(taken.entry.register.definition.steps[taken.step].label)}
+
+
+def _name_step(taken: StepTaken) -> str:
+    """Name a step with its entry. A proposal to change or remove the entry may have no step."""
+    step = taken.entry.register.definition.steps.get(taken.step)
+    name = " · ".join([label_openly(taken.entry), *([in_words(step.label)] if step else [])])
+    return gettext("request to change {name}").format(name=name) if taken.proposes else name
