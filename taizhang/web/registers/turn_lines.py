@@ -10,6 +10,7 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.models import HORIZON
+from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
 from taizhang.domain.registers.turn_filters import LATER, NOW, RETURNS, REVIEWS
@@ -22,6 +23,7 @@ from taizhang.web.decision_kinds import begin_with_verb
 from taizhang.web.decisions import Act
 from taizhang.web.registers.turn_decisions import decide_turn
 from taizhang.web.ui.formats import format_day, format_number
+from taizhang.web.ui.onward import set_parameters
 
 ICON = "ledger"
 OF_LOGS = (TurnKind.ROW, TurnKind.REPORT, TurnKind.CONFIRM_ROW, TurnKind.RETURNED_ROW)
@@ -107,6 +109,10 @@ def describe_single(
     )
     if task.kind in RETURNS:
         line = replace(line, section=Section.ALERT)
+    if links := _offer_postponement(task, definition):
+        action = gettext("Record “{step}”").format(step=in_words(definition.steps[task.code].label))
+        opened_form = set_parameters(line.url, {"step": task.code})
+        line = replace(line, action=action, action_url=opened_form, links=links)
     if is_decision(task) and not _needs_own_page(task, definition):
         decide = partial(
             decide_turn,
@@ -159,6 +165,17 @@ def _schedule(line: ToDo, task: Task, on: date) -> ToDo:
         return replace(line, due_on=None if task.is_due else task.last_on, when=when, urgent=task.kind in RETURNS)
     line = replace(line, due_on=task.last_on, when=when if task.last_on > on else "", urgent=task.is_awaited)
     return replace(line, affects_light=task.last_on <= Period.containing(on, Kind.MONTH).last)
+
+
+def _offer_postponement(task: SingleTask, definition: RegisterDefinition) -> tuple[Act, ...]:
+    """Offer to change the day for which a light asks for an optional step, such as the last day of a lease."""
+    step = definition.steps.get(task.code) if task.kind is TurnKind.STEP else None
+    if step is None or step.expected or task.keeper:
+        return ()
+    watched = {name for rule in definition.light_rules if rule.action == step.code for name in rule.condition.mentions}
+    days = (field for code, field in definition.fields.items() if code in watched and field.type is FieldType.DAY)
+    address = reverse("registers:changing", args=[task.entry_id])
+    return tuple(Act(gettext("Change “{field}”").format(field=in_words(day.label)), address) for day in days)
 
 
 def _needs_own_page(task: Task, definition: RegisterDefinition) -> bool:

@@ -139,6 +139,7 @@ SCRIPT_MODULES = {
     "[data-help]": "js/help.js",
     "[data-tour]": "js/tour.js",
     "[data-badge]": "js/badge.js",
+    "[data-onward]": "js/onward.js",
     "[data-keys]": "js/keys.js",
     "[data-palette]": "js/palette.js",
     "form[data-upload]": "js/upload.js",

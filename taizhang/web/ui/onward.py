@@ -3,6 +3,8 @@
 The to-do page adds `?todo=` to the addresses of its matters. A form on such a page is answered with a redirect to the
 to-do page, which names the view's own destination as `next`. The to-do page knows whether the matter is finished: if so
 it opens the following one, and otherwise it passes the reader on. Nothing is stored about the reader's way.
+
+`js/onward.js` hands the mark from such a page to its forms, and to its links to other pages of the same matter.
 """
 
 from collections.abc import Mapping
@@ -22,7 +24,7 @@ def lead_onward(request: HttpRequest, response: HttpResponseBase) -> HttpRespons
     if request.method != "POST" or not isinstance(response, HttpResponseRedirect) or is_htmx(request):
         return response
     origin = urlsplit(find_origin(request))
-    mark = QueryDict(origin.query).get(MARK)
+    mark = QueryDict(origin.query).get(MARK) or request.GET.get(MARK)
     if mark and not urlsplit(response.url).netloc.removeprefix(request.get_host()):
         inbox = reverse("inbox")
         address = f"{inbox}?{origin.query}" if origin.path == inbox else inbox

@@ -12,7 +12,7 @@ from tests.domain.registers.logs_helpers import TEXT
 from tests.journeys.browser.helpers import press
 from tests.support.factories import exams, orgs
 from tests.support.factories.duties import pack_draft
-from tests.support.factories.registers import entry, register
+from tests.support.factories.registers import entry, register, step_taken
 from tests.support.plugins.ready_pages import wait_until_ready
 from tests.support.scenarios.district import enter
 
@@ -41,6 +41,25 @@ def test_an_office_opens_the_tree_chooses_recipients_and_sees_what_it_changed_in
     expect(changed).to_have_count(0)
     page.get_by_label("党小组会：频次", exact=True).select_option(label="每季度")
     expect(changed).to_have_count(1)
+
+
+def test_a_lease_that_is_renewed_on_a_further_page_opens_the_next_matter(district, live, page):
+    flats = register("talent-apartments")
+    for name in ("101", "102"):
+        flat = entry(flats, district.district, name=name, unit="区医院", let_until="2018-06-09")
+        step_taken(flat, "built")
+        step_taken(flat, "allotted")
+    enter(page, live, district.district_officer)
+    page.goto(f"{live}/inbox/")
+    page.get_by_role("link", name="续租或退出：101").click()
+    expect(page.get_by_role("link", name="修改“租期截止日”")).to_be_visible()
+    page.get_by_role("link", name="登记“退出”").click()
+    wait_until_ready(page)
+    page.locator("main a[href$='/change/']").click()
+    page.get_by_label("租期截止日").fill("2019-06-09")
+    press(page, "保存")
+    expect(page.locator(".tz-decision-next")).to_be_visible()
+    expect(page.locator("#waiting")).not_to_contain_text("续租或退出：101")
 
 
 def test_a_link_opens_the_form_of_a_log_and_an_explanation_stays_on_the_screen(district, live, page):
