@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import F, QuerySet, Value
 from django.db.models.functions import Coalesce
 from django.urls import reverse
-from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.cases.last_days import LAST_DAYS, find_waiting_quarters, list_recent_quarters
@@ -74,12 +74,13 @@ def _offer_verdicts(record: Any, *, needs_reason: bool) -> tuple[AnswerForm | No
             "Upholding it does not change those results."
         )
     answers = (
-        Answer.approve(Verdict.UPHELD, needs_reason=needs_reason),
-        Answer.send_back(Verdict.OVERTURNED),
+        Answer(gettext("Uphold the approval"), Verdict.UPHELD, needs_reason=needs_reason),
+        Answer(gettext("Overturn the approval"), Verdict.OVERTURNED),
     )
     form = AnswerForm(reverse("second_look_verdict", args=[record.pk]), answers, {"round": record.submission.round})
     return form, gettext(
-        "If you approve, its duties are met. If you send it back to its branch, that counts against its approver."
+        "If you uphold the approval, its duties are met. If you overturn it, the record goes back to its branch, "
+        "and that counts against its approver."
     )
 
 
@@ -98,8 +99,8 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
     earliest = min(row["quarter_on"] for row in rows)
     records = list(Activity.objects.approved().filter(organization__in=keys, held_on__gte=earliest).reverse())
     answers = (
-        Answer.approve(Verdict.UPHELD, needs_reason=True),
-        Answer(pgettext("decision", "Do not approve"), Verdict.OVERTURNED),
+        Answer(gettext("Entries verified"), Verdict.UPHELD),
+        Answer(gettext("Entries not verified"), Verdict.OVERTURNED),
     )
     for row in rows:
         key = row["organization"]
@@ -117,7 +118,10 @@ def describe_quarters(request: PageRequest, rows: Sequence[Any]) -> Iterator[Dec
             since=row["since"],
             form=AnswerForm(reverse("quarter_verdict", args=[codes[key]]), answers, {"period": str(quarter)}),
             parts=[_link_record(record) for record in own],
-            remarks=[remark.format(**row, day=format_day(quarter.last - LAST_DAYS, "short"))],
+            remarks=[
+                remark.format(**row, day=format_day(quarter.last - LAST_DAYS, "short")),
+                gettext("One record can meet several duties. These are the approved records of the quarter:"),
+            ],
         )
 
 

@@ -109,7 +109,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     district = signed_in("district_officer")
     [row] = read_rows(district)
     assert "五月的会" not in row.text_content()
-    press(district, row, "不通过")
+    press(district, row, "复核不通过")
     assert is_unchecked()
     assert not read_rows(district, "?kind=quarters&period=2018")
     look = QuarterLook.objects.get()
@@ -118,7 +118,7 @@ def test_one_verdict_settles_a_quarter_and_an_upheld_objection_reopens_it(signed
     assert address in secretary.get(look.get_absolute_url()).text
     secretary.post(address, {"because": WORDS})
     press(district, read_rows(district)[0], "异议成立")
-    press(district, read_rows(district, "?kind=quarters&all=1")[0], "通过")
+    press(district, read_rows(district, "?kind=quarters&all=1")[0], "复核通过")
     assert not is_unchecked()
 
 
@@ -127,7 +127,7 @@ def test_branch_and_office_are_told_of_a_verdict_and_its_withdrawal_and_can_obje
     met = Fulfilment.objects.standing().filter(source_id=record.pk)
     district = signed_in("district_officer")
     both = {cast.secretary.person_id, cast.street_officer.person_id}
-    press(district, read_rows(district)[0], "通过")
+    press(district, read_rows(district)[0], "复核通过")
     assert both <= list_told("verdict-given")
     address = f"/samples/verdicts/{SecondLook.objects.get().pk}"
     district.post(f"{address}/withdrawal/")

@@ -7,13 +7,14 @@ from uuid import UUID
 
 from django.db.models import F, QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.last_days import find_waiting_quarters
-from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.cases.second_looks import Cause, find_waiting, keep_period
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import office_name
@@ -34,6 +35,11 @@ CAUSE_LABELS = {
     Cause.QUESTIONED: _("Questioned by a peer"),
     Cause.DRAWN: _("Drawn at random"),
 }
+EXPORTED_CAUSES = CAUSE_LABELS | {Cause.DOUBTED: pgettext_lazy("workbook", "Not scored until upheld")}
+EXPORTED_VERDICTS = {
+    Verdict.UPHELD.value: pgettext_lazy("workbook", "Approval upheld"),
+    Verdict.OVERTURNED.value: pgettext_lazy("workbook", "Approval overturned"),
+}
 WAITING_LISTING = Listing(
     _("Waiting for a second look"),
     Table(
@@ -42,7 +48,13 @@ WAITING_LISTING = Listing(
             Column("org_name", _("Organisation"), by=("org_path",)),
             Column("held_on", _("Held on"), by=("held_on",)),
             Column("approved_by", _("Reviewed by"), "submission.decided_by_name"),
-            Column("cause", _("Why it waits"), lambda row: CAUSE_LABELS[row.cause], by=("cause",)),
+            Column(
+                "cause",
+                _("Why it waits"),
+                lambda row: CAUSE_LABELS[row.cause],
+                by=("cause",),
+                exported=lambda row: EXPORTED_CAUSES[row.cause],
+            ),
         ),
         order=("cause", "-held_on", "id"),
         phone=("org_name", "held_on"),
@@ -58,7 +70,12 @@ VERDICT_LISTING = Listing(
             Column("org_name", _("Organisation"), by=("org_path",)),
             Column("held_on", _("Held on"), "activity.held_on", by=("activity__held_on",)),
             Column("office", _("Approving office"), by=("office",)),
-            Column("verdict", _("Verdict of the second look"), lambda row: VERDICT_LABELS[row.verdict]),
+            Column(
+                "verdict",
+                _("Verdict of the second look"),
+                lambda row: VERDICT_LABELS[row.verdict],
+                exported=lambda row: EXPORTED_VERDICTS[row.verdict],
+            ),
             Column("reason", _("Reason"), width="wide"),
         ),
         order=("-at", "id"),

@@ -11,7 +11,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.actions import objections
 from taizhang.domain.cases.actions.quarter_looks import judge_quarter
 from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
-from taizhang.domain.cases.models import Verdict
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict
 from taizhang.domain.cases.queries import find_offices
 from taizhang.domain.records.models import Activity
 from taizhang.web.cases.forms import clean_form
@@ -69,11 +69,7 @@ def verdict(request: PageRequest, key: UUID) -> HttpResponse:
     values = clean_form(VerdictForm(request.POST))
     entry = VerdictEntry(Verdict(values["verdict"]), values["round"], values["because"])
     look = give_verdict(activity=activity, entry=entry, by=request.by)
-    if entry.verdict == Verdict.UPHELD:
-        undoing = reverse("second_look_withdrawal", args=[look.pk])
-        show_message(request, gettext("Upheld: %(title)s.") % {"title": activity.title}, undo=undoing)
-    else:
-        show_message(request, gettext("Overturned and sent back: %(title)s.") % {"title": activity.title})
+    _show_verdict(request, look)
     origin = find_origin(request)
     queue = reverse("inbox")
     return see_other(origin if origin.startswith(queue) else f"{queue}?kind=second-looks")
@@ -103,6 +99,10 @@ def quarter_verdict(request: PageRequest, code: str) -> HttpResponse:
         reason=values["because"],
         by=request.by,
     )
-    message = gettext("The verdict has been saved. The organisation and its office have been told.")
-    show_message(request, message, undo=reverse("second_look_withdrawal", args=[look.pk]))
+    _show_verdict(request, look)
     return redirect_back(request, look.get_absolute_url())
+
+
+def _show_verdict(request: PageRequest, look: SecondLook | QuarterLook) -> None:
+    message = gettext("{verdict}: {title}.").format(verdict=gettext(look.label), title=look.title)
+    show_message(request, message, undo=reverse("second_look_withdrawal", args=[look.pk]))

@@ -150,10 +150,10 @@
   posts: [office, district_office]
   question: {zh: "已通过的记录如何复核？", en: "How does an approved record get a second look?"}
   answer:
-    zh: 存疑通过的记录和每月随机抽中的记录列入复核。存疑的任务经复核维持后计入得分；复核撤销的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可撤销。
+    zh: 存疑通过的记录和每月随机抽中的记录列入复核。存疑的任务复核通过后计入得分；复核退回的，记录退回支部，并计入原审核单位的考核。不能复核本人经手的记录；已计入锁定结果的，解锁后方可退回。
     en: Records that were approved in spite of doubts, and those of the monthly draw, wait for a second look. Doubted duties count in a score once the approval is upheld. An overturned record goes back to its branch and counts against the office that approved it. Nobody judges a record that they had a part in. An approval on which locked results rest can be overturned only after unlocking.
   steps:
-    - {zh: "在[/inbox/]打开该记录，点击“{decision|Approve}”或“{Send back}”。", en: "Open the record in [/inbox/], and press “{decision|Approve}” or “{Send back}”."}
+    - {zh: "在[/inbox/]打开该记录，点击“{Uphold the approval}”或“{Overturn the approval}”。", en: "Open the record in [/inbox/], and press “{Uphold the approval}” or “{Overturn the approval}”."}
     - {zh: "结论有误的，在记录页面点击“{Revoke the verdict}”。", en: "If the verdict was wrong, press “{Revoke the verdict}” on the record's page."}
 
 - code: feeds
