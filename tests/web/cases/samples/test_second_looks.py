@@ -8,7 +8,7 @@ from taizhang.domain.cases.models import SecondLook
 from tests.web.cases.samples.helpers import approve, judge
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-LINE = "1条存疑记录待复核"
+LINE = ">复核："
 
 
 def test_a_doubted_approval_is_one_line_until_it_is_upheld_and_again_when_that_is_withdrawn(signed_in, cast):
