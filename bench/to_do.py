@@ -16,6 +16,7 @@ from bench.district_folders import SMALL, folders
 from bench.earlier_commit import install_with_demo
 from bench.measurements import Figure
 from bench.page_timer import Site
+from taizhang.config.data_folder import find_data_folder
 from taizhang.config.database import analyze
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.models import Grant
@@ -67,7 +68,7 @@ def _measure_queue() -> Figure:
     office = Placement.objects.on(settings.TODAY).get(organization=grant.organization_id)
     entries = list(islice(_plan_records(office), WAITING))
     submit_records(entries=entries, by=entries[-1][1])
-    analyze()
+    analyze(find_data_folder())
     page_timer.user_cost(username, "/inbox/")  # This loads the code, and fails unless the page opens.
     milliseconds = median(page_timer.first(username, "/inbox/") for _visit in range(COLD_VISITS))
     what = f"Response time of the to-do page with {WAITING:,} waiting records and empty caches"

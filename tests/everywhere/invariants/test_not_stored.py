@@ -31,6 +31,7 @@ WITHOUT_MARKER = {
         *("These features have no switch", "is not collected again", "no names are collected"),
         *("no reason for declining or for a visit", "No identity documents are collected"),
     ),
+    "It names periods of retention, which the tests of the notices check.": ("A message is deleted {read} days",),
     "It concerns the browser's own storage.": ("is deleted from this device",),
     "They use the words in another sense.": (
         *("Nothing is stored about you under", "no more dues are collected", "The round is deleted"),

@@ -107,7 +107,7 @@ def test_administrators_enter_no_page_of_business(town):
     client = seen_lately(browser_of(town.system_admin))
     assert [client.get(page).status_code for page in ("/grants/", "/audit/")] == [200, 200]
     pages = business_pages()
-    assert {"/organizations/", "/people/", "/inbox/", "/ledger/", "/points/"} <= set(pages)
+    assert {"/organizations/", "/people/", "/inbox/records/", "/ledger/", "/points/"} <= set(pages)
     assert [page for page in pages if client.get(page).status_code == 200] == []
     for address in (
         f"/records/{activity.pk}/",
@@ -175,5 +175,5 @@ def test_a_day_in_the_past_revives_no_grant_that_has_ended(town):
     activity = gathering(town)
     end_grant(grant=grant, on=date(2018, 5, 17), by=actor(town.security_admin))
     client = browser_of(town.street_officer)
-    for address in ("/inbox/", f"/reviews/{activity.submission_id}/", f"/records/{activity.pk}/", "/people/"):
+    for address in ("/inbox/records/", f"/reviews/{activity.submission_id}/", f"/records/{activity.pk}/", "/people/"):
         assert client.get(f"{address}?on=2018-05-10").status_code in (403, 404), address
