@@ -53,7 +53,7 @@ class Section(Enum):
     SHORTCUT = auto()  # a link below the list
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # With slots, it would take several times as long to read from the cache.
 class ToDo:
     """One thing to do or to open: a sentence, a note below it, and its page."""
 

@@ -44,7 +44,7 @@ from taizhang.kernel.periods import Period
 Counted: TypeAlias = tuple[UUID, bool, int, int, int, int, int]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # With slots, it would take several times as long to read from the cache.
 class LightStatus:
     """The number of duties of an organisation, how many of them are unfinished, and the resulting colour.
 

@@ -81,7 +81,7 @@ WORKBOOK_WORDING: Wording = {
 }
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # With slots, it would take several times as long to read from the cache.
 class DutyDetail:
     """A duty as shown on a day."""
 

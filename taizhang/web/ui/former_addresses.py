@@ -1,10 +1,11 @@
 """Redirect the addresses of pages that were merged into others, so that bookmarks and stored links keep working."""
 
 from collections.abc import Callable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect, QueryDict
-from django.urls import Resolver404, URLPattern, path, resolve
+from django.urls import Resolver404, ResolverMatch, URLPattern, path, resolve
 
 from taizhang.web.ui.http import SAFE
 
@@ -35,13 +36,19 @@ def redirect_former_addresses(get_response: GetResponse) -> GetResponse:
     """Middleware that answers a former address. The page that it leads to checks the user's rights."""
 
     def answer(request: HttpRequest) -> HttpResponse:
-        try:
-            match = resolve(request.path_info, urlconf="taizhang.web.former_urls")
-        except Resolver404:
-            match = None
-        if match is None:  # Outside the handler, so that the page's errors are not chained to that one.
+        match = _find_former(request.path_info)
+        if match is None:
             return get_response(request)
         response: HttpResponse = match.func(request, **match.kwargs)
         return response
 
     return answer
+
+
+@lru_cache(maxsize=1000)
+def _find_former(address: str) -> ResolverMatch | None:
+    """Find the former route of a path. Nearly every request has none, and finding that out tries them all."""
+    try:
+        return resolve(address, urlconf="taizhang.web.former_urls")
+    except Resolver404:
+        return None

@@ -27,7 +27,7 @@ RATE = "duties.rate"
 T = TypeVar("T")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)  # With slots, it would take several times as long to read from the cache.
 class Progress:
     """Some duties that are owed. Those that are not `due` were met early."""
 
