@@ -19,7 +19,8 @@ DAILY = (
     *("duties/ledger/*.html", "records/calendar/*.html"),
     *("records/*.html", "reviews/*.html", "orgs/people/list.html", "points/*.html"),
     *("orgs/people/branch.html", "orgs/people/calls.html", "indicators/*.html", "orgs/list.html"),
-    *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "inbox/*.html"),
+    *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "help/tour_bar.html"),
+    *("orgs/as_of.html", "inbox/*.html"),
     *("inspections/findings/beside.html", "access/staffing/parts.html", "programme/parts.html", "wall/*.html"),
     *("account/login.html", "me/me.html", "me/parts.html", "failure.html", "errors/fragment.html"),
 )

@@ -195,8 +195,9 @@ def test_later_work_is_what_the_ledger_calls_so(signed_in, settings):
     ledger = fromstring(read(secretary, "/ledger/?view=duties&period=2018"))
     later = set(ledger.xpath("//tr[contains(., '稍后办理')]//a[starts-with(@href, '/duties/')]/@href"))
     assert later
-    assert {link for link in list_links(read(secretary), "later") if link.startswith("/duties/")} == later
-    assert later <= set(list_links(read(secretary, "/inbox/?view=later"), "later"))
+    assert "/inbox/?view=later" in list_links(read(secretary), "later")
+    links = list_links(read(secretary, "/inbox/?view=later"), "later")
+    assert {link for link in links if link.startswith("/duties/")} == later
 
 
 def test_the_light_of_a_secretary_of_two_branches_speaks_of_one(cast):
