@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.burden.models import Answer
 from taizhang.domain.cases.models import Reading
 from taizhang.domain.inspections.models import Rectification
+from taizhang.domain.notices.actions.circulars import recall_circular
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.drafts import save_draft
@@ -127,7 +128,7 @@ def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
     assert "待我评阅的记录" not in signed_in("other_secretary").get(news).text
     Answer.objects.filter(pk=asked.pk).update(submitted_at=MOMENT)
     Reading.objects.update(declined_at=MOMENT)
-    assert "困难党员摸底表" not in secretary.get("/inbox/?view=later").text
+    assert "困难党员摸底表" not in [what for what, _url, _act in read_lines(secretary, folded=True)]
     assert "待我评阅的记录" not in secretary.get(news).text
 
 
@@ -141,7 +142,8 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     finding = inspections.finding(inspections.visited(cast.first))
     Rectification.objects.filter(finding=finding).update(due_on=date(2018, 5, 17))
     send_circular(cast, "六月提示", cast.secretary)
-    notices.recall(send_circular(cast, "已收回的", cast.secretary))
+    recalled = send_circular(cast, "已收回的", cast.secretary)
+    recall_circular(circular=recalled, because="日期有误", by=actor(cast.street_officer))
     secretary = signed_in("secretary")
 
     lines = read_lines(secretary, folded=True)
@@ -149,9 +151,12 @@ def test_a_secretary_finds_every_kind_in_one_list_and_another_secretary_none(
     assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
     with django_assert_max_num_queries(10):
         page = secretary.get("/inbox/").text
-    assert "六月提示" not in page and "已收回的" not in page
-    assert "六月提示" in secretary.get("/inbox/?view=messages").text
-    assert not re.search("党员大会缺少|补议题|修缮活动室", signed_in("other_secretary").get("/inbox/").text)
+    assert "六月提示" not in page
+    messages = secretary.get("/inbox/?view=messages").text
+    assert "六月提示" in messages and "已收回的" not in messages
+    other = signed_in("other_secretary")
+    for tab in ("/inbox/", "/inbox/?view=later", "/inbox/?view=others", "/inbox/?view=messages"):
+        assert not re.search("党员大会缺少|补议题|修缮活动室", other.get(tab).text), tab
 
 
 def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_in, cast):

@@ -145,6 +145,7 @@ def test_an_office_that_reaches_both_records_settles_a_match_with_one_click(town
     assert street.post(addresses[doubled], {"answer": "same"}).url == LIST
     assert (reload(doubled).person, reload(unsure).person, double.memberships.count()) == (member, namesake, 0)
     district = browser_of(town.district_officer)
+    assert "是否重复登记" in district.get("/inbox/").text
     district.post(addresses[far], {"answer": "different"})
     link_stored_applicants(by=SEED)
     assert "是否重复登记" not in district.get("/inbox/").text

@@ -44,6 +44,7 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     assert made.name in listed and "停车楼" not in listed
     street.post(at("confirmation", waiting.pk))
     assert made.steps_taken.waiting().get() == waiting
+    assert at("confirmation", waiting.pk) in said(officer.get("/inbox/"))
     assert officer.post(at("confirmation", waiting.pk)).status_code == 303
     assert at("confirmation", waiting.pk) not in said(officer.get("/inbox/"))
     assert Entry.objects.get(pk=made.pk).step == "started"

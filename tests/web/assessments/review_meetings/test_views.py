@@ -320,7 +320,7 @@ class TestResults:
         for who in ("甲", "乙", "丙"):
             review.vote(who, G.GOOD, G.POOR)
         assert "测评结束后才能查看票数" in said(browser.get(at("results", review.meeting.pk)))
-        assert "票数</h2>" not in said(browser.get(at("report", review.first.pk)))
+        assert "有效票</h2>" not in said(browser.get(at("report", review.first.pk)))
         live = browser.get(at("meeting", review.meeting.pk), headers={"HX-Request": "true"})
         assert "<b>3</b>" in said(live)
         assert "<html" not in said(live)
@@ -347,7 +347,7 @@ class TestResults:
         page = main(browser.get(at("results", review.meeting.pk)))
         assert "第一支部" in page
         assert "第二支部" not in page
-        assert "有效票" in said(browser.get(at("report", review.first.pk)))
+        assert "有效票</h2>" in said(browser.get(at("report", review.first.pk)))
 
     def test_closing_with_too_few_ballots_is_refused(self, town):
         review = voting(town)
