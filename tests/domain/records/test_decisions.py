@@ -61,7 +61,7 @@ def test_a_decision_is_closed_once_with_words_and_a_possible_day_and_leaves_the_
 def test_only_an_open_decision_is_closed(place, decided):
     with pytest.raises(Refused, match="Only decisions"):
         close(place, duty(place.place))
-    with pytest.raises(Refused, match="not closed"):
+    with pytest.raises(Refused, match="not marked as done"):
         reopen_decision(duty=decided, by=place.recorder)
     waive_duty(duty=decided, because="物业已更换", by=place.reviewer)
     with pytest.raises(Refused, match="waived"):

@@ -116,8 +116,10 @@ def test_an_account_shows_what_waits_only_to_those_who_decide_on_it(books, reade
 
 @pytest.mark.parametrize(("reader", "is_shown"), [("street_officer", True), ("street_leader", False)])
 def test_the_home_page_counts_what_waits_only_for_those_who_decide_on_it(books, reader, is_shown):
-    page = read(getattr(books, reader), "/")
-    assert [text in page for text in ("2笔党费待确认", "77.77", "2项的党费减免")] == [is_shown] * 3
+    home = read(getattr(books, reader), "/")
+    assert [text in home for text in ("确认收到：党费2件", "少交、免交党费2件")] == [is_shown] * 2
+    to_do = read(getattr(books, reader), "/inbox/")
+    assert [text in to_do for text in ("33.33", "44.44", "王师傅的党费减免")] == [is_shown] * 3
 
 
 def test_a_reader_who_does_not_collect_is_offered_neither_the_roll_nor_the_members(books):

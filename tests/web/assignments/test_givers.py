@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from lxml import html
 
 from taizhang.domain.assignments.actions.answers import answer_assignment, return_answer, withdraw_answer
 from taizhang.domain.assignments.actions.assignments import add_recipients, extend_assignment, withdraw_assignment
@@ -61,7 +62,9 @@ def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, 
         assert "还差&lt;两&gt;户" in page and "请于6月15日前修改" in page
         assert str(given.pk) not in client.get("/assignments/?state=overdue&side=all").text
         assert "6月15日 星期五前" in page
-    assert "最早的一项6月15日到期" in client.get("/inbox/").text
+    others = html.fromstring(client.get("/inbox/?view=others").text)
+    [owed] = others.xpath(f"//li[span/a[contains(@href, '{given.pk}')]]")
+    assert "6月15日前" in owed.text_content()
     answer_assignment(duty=duty, by=SEED.later(JUNE_8.replace(day=15)))
     assert read_timeliness(duty) == "on_time"
 

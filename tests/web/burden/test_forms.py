@@ -88,7 +88,7 @@ def test_the_district_publishes_an_upload_and_a_streets_office_answers_its_copy(
     assert not Sending.objects.exists()  # Its cost has not been shown yet.
     sent = district.post(f"{upload}publication/", terms | {"audience": "children"}).url
     here = f"/forms/answers/{Answer.objects.get(organization=cast.street).pk}/"
-    assert here in read(street, "/")
+    assert here in read(street, "/inbox/?view=later")
     assert here in read(street, "/filling/")
     [name] = re.findall('name="(field-[^"]+)"', read(street, here))
     page = street.post(here, {name: "37"}, follow=True).text

@@ -219,10 +219,11 @@ def test_what_was_sent_back_stands_first_and_leads_into_the_form(signed_in, cast
     assert f'href="/records/{sent.pk}/revision/"' in above
     assert "请补充主持人" not in read(signed_in("other_secretary"))
 
-    # The row of messages opens to the one that it counts, until the record is repaired.
+    # The messages do not repeat the line, and its notice does not become news when the record is repaired.
     address = reverse("notices:notice", args=[Notice.objects.get(kind=Kind.RETURNED).pk])
-    assert address in list_links(page, "news")
     secretary = signed_in("secretary")
+    assert address in read(secretary, f"/inbox/?view=messages&kind={Kind.RETURNED.value}")
+    assert address not in list_links(page, "news")
     assert secretary.post(f"/records/{sent.pk}/revision/", typed(sent.pk)).status_code == 303
     assert address not in list_links(read(secretary), "news")
 

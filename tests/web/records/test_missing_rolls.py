@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
+from lxml import html
 from openpyxl import load_workbook
 
 from taizhang.domain.records.models import Activity
@@ -74,7 +75,7 @@ def test_a_members_pages_say_how_many_gatherings_name_nobody(town):
     for account, address in ((town.member, "/me/attendances/"), (town.secretary, person + "ledger/")):
         page = read_page(account, address)
         assert "without a list of names: 3." in page
-        assert "not present" in page
+        assert html.fromstring(page).xpath("string(//td[@data-label='Presence'])").lower() == "not present"
     assert "without a list of names: 3." in read_page(town.secretary, person)
 
 

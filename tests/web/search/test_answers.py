@@ -36,8 +36,9 @@ def count_both(client, words) -> tuple[int, int]:
     """The number in the answer's sentence, and the rows of the list that its button opens."""
     hits = html.fromstring(client.get("/search/", {"q": words}).text).get_element_by_id("hits")
     number = re.search(r"[有：](\d+)", hits.findtext(".//h2"))
-    listed = client.get(hits.xpath(".//p[@class='tz-actions']/a/@href")[0])
-    return int(number[1]) if number else 0, len(html.fromstring(listed.text).xpath("(//main//tbody)[last()]/tr"))
+    listed = html.fromstring(client.get(hits.xpath(".//p[@class='tz-actions']/a/@href")[0]).text)
+    rows = listed.find_class("tz-owed-item") or listed.xpath("(//main//tbody)[last()]/tr")
+    return int(number[1]) if number else 0, len(rows)
 
 
 def test_a_question_opens_the_list_with_its_count(town, office):

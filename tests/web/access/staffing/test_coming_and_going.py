@@ -185,7 +185,7 @@ def test_a_record_for_an_office_without_staff_says_so_and_goes_to_the_office_abo
 
     def seen() -> list[bool]:
         told = "暂无审核人员" in browser_of(town.secretary).get(f"/records/{record.pk}/").text
-        return [told, record.title in top.get("/inbox/").text, "条记录待您审核" in top.get("/").text]
+        return [told, record.title in top.get("/inbox/").text, "审核：1条组织生活记录" in top.get("/").text]
 
     assert seen() == [False] * 3
     close_account(account=town.street_officer, by=orgs.SEED)

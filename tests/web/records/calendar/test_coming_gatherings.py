@@ -60,7 +60,8 @@ def test_a_plan_is_listed_from_two_weeks_ago_to_the_end_of_next_month_for_its_ow
         return {plan.theme for plan in plans if str(plan.pk) in page}
 
     assert themes(find_plans_to_record(cast.first.pk, TODAY)) == {"lately"}
-    assert list_linked("/inbox/") == {"lately", "June"}
+    assert list_linked("/inbox/") == {"lately"}
+    assert list_linked("/inbox/?view=later") == {"June"}
     assert list_linked("/calendar/next-month/") == {"June"}
     assert [find_plan(request_of(cast.street_officer), plan.pk) for plan in plans[:2]] == plans[:2]
 
