@@ -1,8 +1,7 @@
 """Complete a branch's later work with the duties that the ledger calls due later."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import date
-from functools import partial
 from uuid import UUID
 
 from taizhang.core.statements import prepare
@@ -30,13 +29,18 @@ def list_later_work(request: PageRequest, desks: Sequence[Desk], inbox: Inbox) -
     return sort_by_day(lines, request.on)
 
 
-def _describe_duties(request: PageRequest, desk: Desk, listed: Sequence[ToDo]) -> Iterator[ToDo]:
+def _describe_duties(request: PageRequest, desk: Desk, listed: Sequence[ToDo]) -> list[ToDo]:
+    """Describe the later duties for which none of the listed lines stands."""
     on = request.on
-    read = partial(_read_duties, desk.place.organization_id, on)
     may_act = may_record(request, desk)
-    for detail in cached_for_user(request, ("own later duties", desk.code, on), read, (desk.place.path,)):
-        if not any(stands_for(line, detail, on) for line in listed):
-            yield describe_duty_line(detail, desk.code, may_act, on)
+
+    def describe() -> list[ToDo]:
+        details = _read_duties(desk.place.organization_id, on)
+        unlisted = (detail for detail in details if not any(stands_for(line, detail, on) for line in listed))
+        return [describe_duty_line(detail, desk.code, may_act, on) for detail in unlisted]
+
+    subjects = repr([(line.about, line.meets, line.due_on) for line in listed])
+    return cached_for_user(request, ("own later duties", desk.code), describe, (desk.place.path,), subjects)
 
 
 def _read_duties(organization_id: UUID, on: date) -> list[DutyDetail]:

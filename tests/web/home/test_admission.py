@@ -50,7 +50,7 @@ def test_issuing_is_urgent_only_for_the_report_of_the_own_office():
     signed = [
         WaitingReport(uuid7(), key, "月报", ReportState.SIGNED, uuid7(), "", MOMENT, None) for key in (office, street)
     ]
-    assert [listed.urgent for listed in _describe(office, signed)] == [True, False]
+    assert [listed.urgent for listed in _describe(office, True, signed)] == [True, False]
 
 
 def test_a_returned_record_leaves_the_list_when_its_whole_year_is_locked(signed_in, cast, settings):
