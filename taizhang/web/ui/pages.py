@@ -154,7 +154,8 @@ def page(
             try:
                 with request_cache(states) if request.method in READING_METHODS else nullcontext():
                     response = handle(_read_typed_filters(prepare_request(request, gate)), *args, **values)
-                response = lead_onward(request, response)
+                if not public:  # A public form, such as a sign-in, belongs to no matter of the to-do page.
+                    response = lead_onward(request, response)
             except Refused as refusal:
                 response = refusal_response(request, refusal)
             if not public:

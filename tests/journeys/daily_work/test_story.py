@@ -55,7 +55,7 @@ def hand_on_the_subsidy(hand):
     go_on(hand, "王辉", "同事审核后上报")
     hand.tap(CENTRE)
     hand.tap("通过")
-    hand.expect_text("已审核通过")
+    hand.expect_text("已通过：兴华街社区党群服务中心")
 
     go_on(hand, "李佳艳", "上级党建办复核定级")
     hand.tap(CENTRE)
