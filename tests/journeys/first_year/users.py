@@ -12,6 +12,8 @@ from tests.support.factories.access import app_code
 from tests.web.first_day import PASSWORD
 from tests.web.signed import browser_of
 
+LATER_TAB = ".//*[@class='tz-queue-tabs']//a[contains(@href, 'view=later')]"
+
 
 @dataclass
 class User:
@@ -37,10 +39,11 @@ class User:
         return open_page(self.browser, address)
 
     def list_tasks(self) -> list[Page]:
-        """Return the lines of the whole to-do list."""
+        """Return the lines of the work that is due now, and of the work that is due later."""
         inbox = self.open("/inbox/")
         assert not inbox.address.startswith("/accounts/"), f"{self.username} is not signed in: {inbox}"
-        return inbox.list_parts("tz-task")
+        later = [tab.follow() for tab in inbox.select(LATER_TAB)]
+        return [task for tab in (inbox, *later) for task in tab.list_parts("tz-task")]
 
     def _sign_in(self, page: Page) -> None:
         page = _submit(page, login=self.username, password=self.password)

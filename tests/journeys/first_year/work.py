@@ -8,10 +8,13 @@ from datetime import date
 from tests.journeys.first_year.pages import Page
 from tests.journeys.first_year.users import User
 
-DUTY_BUTTON = ".//*[@class='tz-line']/a[contains(@href, 'duty=')]"
+# The last link of a line does its work: the button, or the title in an office's list, which has no buttons.
+ACTION = "(.//a[@class='tz-item-title'] | .//*[@class='tz-line']/a)[last()]"
+DUTY_BUTTON = f"{ACTION}[contains(@href, 'duty=')]"
 PARTICIPANT = ".//*[@class='tz-named']//li[contains(@class, 'tz-seat-free')]/input"
 TALKS = "L08"  # cannot be submitted without names
 IDENTIFIER = re.compile(r"[0-9a-f-]{36}")
+PLACE_IN_LIST = re.compile(r"(?<!^/inbox/)[?&]todo=[^&#]*")  # On the to-do page itself, it names the open matter.
 CONTENT = {
     "place": "党群服务中心",
     "topics": "学习党章，研究近期工作",
@@ -53,9 +56,11 @@ def send_back(record: Page) -> None:
 def review(user: User, decide: Callable[[Page], None] = send_back) -> int:
     """Approve all that waits without reading it, decide on each that is left, and return how many those are."""
     decided = 0
-    while links := user.open("/").select(".//*[@id='waiting']//a[@href='/inbox/records/']"):
-        queue = links[0].follow()  # It has several pages if many records wait.
+    while True:
+        queue = user.open("/inbox/").follow("筛选和批量审核")  # It has several pages if many records wait.
         waiting = queue.element.xpath(".//tbody//input[@name='id']/@value")
+        if not waiting:
+            return decided
         confirmation = queue.press("通过", id=waiting)
         if confirmation.select(".//tbody/tr"):  # There is no button if all records need checking.
             queue = confirmation.press("通过")
@@ -64,15 +69,14 @@ def review(user: User, decide: Callable[[Page], None] = send_back) -> int:
                 assert "存疑" in row.text, row
                 decide(row.follow())
                 decided += 1
-    return decided
 
 
 def try_tasks(user: User) -> None:
     """Open one task of each kind that a user is shown. A duty must have a button, which leads to a form."""
     tried = set()
     for task in user.list_tasks():
-        link = task.select(".//a[@class='tz-item-title'] | .//*[@class='tz-line']/a")[-1]
-        kind = IDENTIFIER.sub("", link.element.get("href"))
+        link = task.find(ACTION)
+        kind = IDENTIFIER.sub("", PLACE_IN_LIST.sub("", link.element.get("href")))
         is_demand = kind == "/duties//" and _can_be_settled(link.follow())
         assert is_demand or not kind.startswith("/duties//"), f"{user.username} cannot act on {task}"
         if kind not in tried:
