@@ -24,12 +24,15 @@ from tests.journeys.simulation.district import District
 from tests.journeys.simulation.users import User, rolled_back
 
 IDENTIFIER = re.compile(r"[0-9a-f-]{36}|\b[BS]\d+|\d[\d-]*|\?.*")
+TABS = ("/inbox/", "/inbox/?view=later")
+BUTTON_OF_OPEN_LINE = ".//*[@class='tz-queue']/article/*[@class='tz-decision-answers']/form"
 MOST_LINES = 4  # of one list, each of another kind
 # These forms do what a line asks for, so they must succeed wherever they are shown. Each has the fields to type in.
 DECISIONS = {
     "/dues/relief/*/decision/": {},
     "/dues/remittances/*/decision/": {},
     "/reviews/*/approval/": {"answer": "已查阅纸质会议记录。"},
+    "/reviews/approvals/": {},
     "/elections/*/confirmation/": {},
     "/me/courses/*/answer/": {},
     "/scores/deviations/*/confirmation/": {},
@@ -76,14 +79,22 @@ def check_to_do_list(district: District) -> Problems:
     role = district.random.choice([Role.SECRETARY, Role.SECRETARY, Role.OFFICE, Role.OFFICE, Role.DISTRICT_OFFICE])
     user = district.sign_in(Grant.objects.on(district.today).filter(role=role).values("person"))
     lines = defaultdict(list)
-    for line in user.open("/inbox/").find_class("tz-task"):
-        lines[IDENTIFIER.sub("*", line.xpath(".//a/@href")[0])].append(line)
+    for tab in TABS:
+        for line in user.open(tab).find_class("tz-task"):
+            lines[_find_kind(line)].append(line)
     for kind in sorted(lines, key=district.draw_lots())[:MOST_LINES]:
         line = district.random.choice(lines[kind])
         try:
             _follow(user, line)
         except Refused as refusal:
             yield kind, f"{user.account.username} has “{_read(line)}”, but {refusal}"
+
+
+def _find_kind(line: html.HtmlElement) -> str:
+    """Find a line's kind by its address. All decisions open on the to-do page, so their verbs tell them apart."""
+    link = line.xpath(".//a")[0]
+    kind = IDENTIFIER.sub("*", link.get("href"))
+    return kind + _read(link).partition("：")[0] if kind == "/inbox/*" else kind
 
 
 def _follow(user: User, line: html.HtmlElement) -> None:
@@ -93,7 +104,8 @@ def _follow(user: User, line: html.HtmlElement) -> None:
         address = line.xpath(".//a/@href")[-1]
         with rolled_back() if address.startswith("/notices/") else nullcontext():  # Opening a notice marks it as read.
             page = user.open(address)
-        forms = [form for form in page.iter("form") if IDENTIFIER.sub("*", form.action or "") in DECISIONS]
+        forms = page.xpath(BUTTON_OF_OPEN_LINE)
+        forms += [form for form in page.iter("form") if IDENTIFIER.sub("*", form.action or "") in DECISIONS]
     for form in forms[:1]:
         pressed = {button.get("name"): button.get("value") for button in form.xpath("(.//button)[1][@name]")}
         typed = DECISIONS.get(IDENTIFIER.sub("*", form.action), {})
