@@ -62,6 +62,6 @@ def test_an_election_fails_at_sixteen_of_twenty_one_and_passes_at_seventeen(dist
 
     enter(page, live, district.street_officer)
     page.reload()
-    press(page, "通过选举结果")
+    press(page, "通过")
     expect(page.locator("main")).to_contain_text("当选人自当日起任职")
     assert Post.objects.get(organization=district.first, kind="secretary", ends_on=None).person.name == "丁一"

@@ -95,10 +95,10 @@ class Hand:
         entries = self.page.locator(".tz-nav > li > a")
         tabs = self.page.locator(".tz-side-pages a, .tz-related a")
         expect(entries.first).to_be_visible(timeout=PATIENCE)
-        offered = entries.all_inner_texts()
+        offered = [text.splitlines()[0] for text in entries.all_inner_texts()]  # without the badge
         subject, tab = (name, "") if name in offered else find_way(name, offered)
         if not (tab and tabs.get_by_text(tab, exact=True).count()):
-            self.tap(entries.get_by_text(subject, exact=True))
+            self.tap(entries.nth(offered.index(subject)))
             self.page.wait_for_load_state()
         if tab:
             self.tap(tabs.get_by_text(tab, exact=True))

@@ -7,6 +7,7 @@ from tests.journeys.daily_work.hand import Hand
 
 pytestmark = pytest.mark.slow
 MEMBERS_AFFAIRS = ("/registers/joining-the-party/", "/registers/transfers/")  # where the first entry is added
+TO_DO_PAGE = "/inbox/"  # Everybody has it, in the menu or in the top bar, and it is meant to be emptied.
 ENTRIES = "//ul[@class='tz-nav']/li/a/@href | //nav[@class='tz-tabbar']/a[not(@class)]/@href"
 TABS = "//nav[contains(@class, 'tz-subject-tabs')]//a/@href"
 EMPTY_STATE = "//main//*[contains(concat(' ', @class, ' '), ' tz-empty ')]"
@@ -28,7 +29,8 @@ def test_the_menus_of_a_secretary_a_leader_and_a_member_are_short_and_lead_to_no
     for username, most_entries in (("liuzhen", 15), ("tandecheng", 5), ("tianyulin", 15)):
         hand.sign_in(username)
         pages = read_menu_pages(hand, hand.fetch("/"))
-        assert len(set(pages["/"].xpath(ENTRIES))) <= most_entries, username
+        subjects = set(pages["/"].xpath(ENTRIES)) - {TO_DO_PAGE}
+        assert len(subjects) <= most_entries, username
         assert username != "liuzhen" or 1 < len(pages) <= 18
         empty = {url for url, page in pages.items() if page.xpath(EMPTY_STATE) and not page.xpath(CONTENT)}
-        assert empty <= set(MEMBERS_AFFAIRS), username
+        assert empty <= {TO_DO_PAGE, *MEMBERS_AFFAIRS}, username

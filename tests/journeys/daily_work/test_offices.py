@@ -12,13 +12,13 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 def test_the_street_sends_one_record_back_and_approves_all_others(hand):
     hand.become("liangdong")
-    hand.open_from_menu("审核")
-    hand.tap(hand.page.locator("#list").get_by_role("link", name=re.compile("研究本月支部工作安排|立足")))
-    hand.tap(hand.page.get_by_text("退回……"))
-    hand.write("退回意见", "请补充议题和讨论的内容。")
-    hand.tap("退回")
-    hand.tap("全部通过……")
-    hand.tap(re.compile(r"^通过\d+条"))
+    hand.open_from_menu("待办")
+    hand.tap("审核：9条组织生活记录")
+    hand.tap(re.compile("立足岗位作表率"))
+    hand.tap(hand.page.get_by_text("退回", exact=True))
+    hand.write(hand.page.locator("#decision-reason"), "请补充议题和讨论的内容。")
+    hand.tap("确定退回")
+    hand.tap("8条全部通过")
     hand.expect_text("已通过")
     hand.took_at_most(clicks=6, characters=12)
     hand.tap("撤销")
@@ -45,7 +45,7 @@ def test_the_district_copies_who_is_missing_and_sees_whom_to_ring(hand):
     hand.tap(hand.page.locator(".tz-unit", has_text="侯寨"))
     expect(hand.find(re.compile("^拨打")).first).to_be_in_viewport()
     hand.tap("复制催办消息")
-    expect(hand.find("已复制")).to_be_visible()
+    expect(hand.find(re.compile("^已复制"))).to_be_visible()
     hand.took_at_most(clicks=2)
 
 
