@@ -44,6 +44,7 @@ def accept(screen: Page, live: str, photograph) -> None:
     screen.goto(f"{live}/inbox/")
     screen.get_by_role("link", name=f"验收：{WRONG}").click()
     photograph("finding-handed-in")
+    screen.locator("summary", has_text="验收意见").click()
     screen.get_by_label("验收意见").fill("看了会议记录，票数清楚")
     press(screen, "验收销号")
     expect(screen.get_by_text("已销号").first).to_be_visible()
