@@ -31,7 +31,7 @@ def describe_move(request: PageRequest, context: Mapping[str, Any]) -> Decision 
     move = _choose_move(request, context)
     if move is None:
         return None
-    hidden = {"version": context["version"]} | ({"outdated": "1"} if context.get("is_outdated") else {})
+    hidden = {"version": context["version"]}
     if move.route == "approval" and context["people"]:
         hidden["to"] = context["people"][0][0]
     parts = {**context, "route": move.route}

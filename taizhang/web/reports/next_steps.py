@@ -89,7 +89,13 @@ def works_in_office(request: PageRequest, report: Report) -> bool:
 
 
 def build_issuing(request: PageRequest, report: Any, audience: Audience) -> Issuing:
-    """Build the form that issues a placed report, with an audience ticked; one query."""
+    """Build the form that issues a placed report, with an audience ticked; one query.
+
+    The audience in the address comes first: the user chose it for a signature that was put off.
+    """
+    chosen = IssueForm(request.GET)
+    if chosen.is_valid():
+        audience = chosen.audience()
     reached = find_recipients(audience, path=report.org_path, on=request.today) if report.org_path else {}
     groups = (audience.categories, audience.kinds, audience.posts)
     words = " · ".join(gettext(", ").join(str(choice.label) for choice in group) for group in groups if group)

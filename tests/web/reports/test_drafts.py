@@ -3,19 +3,23 @@
 import re
 
 import pytest
+from django.utils.timezone import localtime
+from lxml import html
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.reports.actions.reports import approve_report, draft_report
 from taizhang.domain.reports.files import report_file
 from taizhang.domain.reports.models import Report
 from taizhang.kernel.periods import Period
+from taizhang.web.notices.forms import KINDS_BELOW
 from taizhang.web.reports.views import reports as views
-from tests.support.factories import orgs
+from tests.support.factories import access, orgs
 from tests.support.factories.reports import hand
 from tests.support.scenarios.district import actor, browser_of
 from tests.web.reports.helpers import move, read
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-CHANGED = "日，此后已有变化"
+CHANGED = "，此后已有变化"
 
 
 @pytest.fixture
@@ -45,7 +49,7 @@ def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, y
     assert CHANGED not in read(author, page)
     orgs.branch(town.street)
     text = read(author, page)
-    assert CHANGED in text and "草稿已生成" not in text
+    assert f"日 {localtime(yearly.as_of):%H:%M}{CHANGED}" in text and "草稿已生成" not in text
 
     approve_report(report=yearly, by=hand())
     assert CHANGED not in move(author, yearly, "renewal")
@@ -59,6 +63,32 @@ def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, y
     assert not yearly.signed
     move(town.leader, yearly, "signature", outdated=1)
     assert yearly.signed
+
+
+def test_the_to_do_page_compares_a_large_report_and_what_was_entered_outlasts_the_warning(town, draft, monkeypatch):
+    colleague = access.grant(access.account(orgs.person(town.first)), Role.OFFICE, town.street).person.account
+    move(town.street_officer, draft, "handover", to=colleague.person_id)
+    draft.citations.update(text="999")
+    monkeypatch.setattr(views, "MOST_COMPARED_ROWS", -1)
+    [address] = html.fromstring(read(colleague, "/inbox/")).xpath("//li//a[contains(., '基层党建工作')]/@href")
+    [loader] = html.fromstring(read(colleague, address)).xpath("//article//*[@hx-select-oob]")
+    compared = html.fromstring(read(colleague, loader.get("hx-get")))
+    assert CHANGED in compared.get_element_by_id(loader.get("hx-select")[1:]).text_content()
+    assert compared.get_element_by_id(loader.get("hx-select-oob")[1:]).name == "outdated"
+
+    entered = {"number": "第9期", "posts": "secretary", "kinds": KINDS_BELOW[0].value}
+    form = html.fromstring(move(colleague, draft, "release", **entered)).get_element_by_id("decision-form")
+    assert not draft.signed
+    assert entered.items() <= set(form.form_values())
+
+
+def test_a_report_names_an_earlier_one_until_that_is_issued(town, draft, without_files):
+    values = {"kind": draft.kind, "office": town.street, "period": Period.parse("2018-M03")}
+    march = draft_report(**values, by=actor(town.street_officer))
+    assert "此前2018年3月的一期尚未印发。" in read(town.district_officer, draft.get_absolute_url())
+    assert "的一期尚未印发" not in read(town.district_officer, march.get_absolute_url())
+    move(town.district_officer, march, "release", posts=["secretary"])
+    assert "的一期尚未印发" not in read(town.district_officer, draft.get_absolute_url())
 
 
 def test_passing_a_draft_on_saves_what_was_typed_even_if_it_is_refused(town, draft):

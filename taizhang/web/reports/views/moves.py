@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from urllib.parse import urlencode
 from uuid import UUID
 
 from django.contrib import messages
@@ -169,9 +170,12 @@ def _has_unseen_changes(request: PageRequest, report: Report) -> bool:
 
 
 def _show_changes(request: PageRequest, report: Report) -> HttpResponse:
+    """Lead to the report's page with the warning, and with what the user has entered."""
     message = gettext("The report has not been signed, because its numbers have changed. Look at the changes first.")
     messages.warning(request, message)
-    return see_other(f"{report.get_absolute_url()}?{COMPARE}=1")
+    names = [*SignatureForm.base_fields, *IssueForm.base_fields]
+    entered = {name: request.POST.getlist(name) for name in names}
+    return see_other(f"{report.get_absolute_url()}?{urlencode({COMPARE: 1} | entered, doseq=True)}")
 
 
 def _read_signature(request: PageRequest) -> actions.Signature:

@@ -191,6 +191,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
         context |= _build_warnings(request, report, kind, context["numbers"])
     if report.state in (ReportState.DRAFT, ReportState.CHECKED, ReportState.SIGNED):
         context["passed_day"] = _find_passed_day(report, request.today)
+        context["earlier"] = _find_unissued_earlier(request, report) if kind and not kind.titled else None
     if kind and not report.signed:
         context["addressing"] = build_addressing(context["document"], kind)
         if context["may_sign"] and not (context["own_hand"] and report.state == ReportState.DRAFT):
@@ -240,6 +241,14 @@ def _find_passed_day(report: Report, today: date) -> date | None:
     """Find the earliest deadline that a requirement in the text sets and that has passed."""
     days = (demand.due_on for point, demand, _key in list_demands(report) if LAST_DAY.search(point.text))
     return min((day for day in days if day < today), default=None)
+
+
+def _find_unissued_earlier(request: PageRequest, report: Report) -> Report | None:
+    """Find the office's last report of the same kind and an earlier period that has not been issued."""
+    reports = visible_reports(request).filter(organization=report.organization_id, kind=report.kind)
+    unissued = reports.exclude(state__in=(ReportState.ISSUED, ReportState.RECALLED))
+    earlier: Report | None = unissued.filter(period__lt=report.period).order_by("period").last()
+    return earlier
 
 
 def _compare_numbers(request: PageRequest, report: Report, numbers: list[Any]) -> dict[str, Any]:
