@@ -52,8 +52,8 @@ def remedy_finding(branch: Branch, finding: str, office: User) -> None:
 
 
 def overturn(office: User, record: str) -> None:
-    form = office.open("/samples/waiting/").find(f".//a[@href='{record}']").follow()
-    form.find(".//form[input[@value='overturned']]").press(because="记录没有内容，走访党员称未开展。")
+    form = office.open(record)
+    form.find(".//button[@value='overturned']").press(because="记录没有内容，走访党员称未开展。")
 
 
 def close_period(office: User, period: str) -> tuple[Page, Page]:
@@ -67,6 +67,6 @@ def open_publication(office: User, assessment: Page) -> Page:
 
 
 def _approve_with_answer(record: Page) -> None:
-    form = record.find(".//form[.//*[@name='answer']]")
-    kinds = {"kinds": "all"} if form.select(".//*[@name='kinds']") else {}
-    form.press(answer="已电话向支部书记核实。", **kinds)
+    """Approve a doubtful record, also for the kinds that need the reviewer's consent."""
+    form = record.find(".//form[@id='decision-form']")
+    form.press("通过，并认可" if form.offers("通过，并认可") else "通过", because="已电话向支部书记核实。")
