@@ -1,4 +1,4 @@
-"""Find the step that its receiver can send back, and the log rows that were sent back."""
+"""Find the step that its receiver can send back, and the steps and log rows that were sent back."""
 
 from itertools import takewhile
 
@@ -14,6 +14,9 @@ from taizhang.domain.registers.progress import find_undoable
 from taizhang.domain.registers.rights import Rights
 from taizhang.domain.registers.step_order import changes_hands, find_filler
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT
+
+# An approved proposal never counts as confirmed, but names who approved it.
+ANSWERED = Q(confirmed=True) | ~Q(confirmed_by_name="") | Q(returned_at__isnull=False)
 
 
 def list_returnable(state: EntryState, rights: Rights, owners: Owners | None = None) -> list[StepTaken]:
@@ -86,3 +89,19 @@ def find_returned_rows(entry: Entry) -> QuerySet[LogRow]:
     is_settled = Exists(later.filter(Q(on=OuterRef("on")) | Q(at__gt=OuterRef("returned_at") + TIME_TO_CORRECT)))
     rows: QuerySet[LogRow] = entry.log_rows.filter(~is_settled, returned_at__isnull=False)
     return rows
+
+
+def find_last_step_return(taken: StepTaken) -> StepTaken | None:
+    """Return the same step or proposal as it was last sent back, unless one has counted since."""
+    same = StepTaken.objects.filter(entry=taken.entry_id, step=taken.step, proposes=taken.proposes)
+    last = same.filter(ANSWERED, in_finished_round=False).exclude(pk=taken.pk).order_by("at", "pk").last()
+    return last if last and last.returned_at else None
+
+
+def find_last_row_return(row: LogRow) -> LogRow | None:
+    """Return the returned row that a waiting one follows: that of its day, or else one that is not settled yet."""
+    same = Q(log=row.log, replaces=row.replaces_id, removes=row.removes, at__lte=row.at)
+    answered = LogRow.objects.filter(same, ANSWERED, entry=row.entry_id).order_by("at", "pk")
+    if last := (answered if row.replaces_id else answered.filter(on=row.on)).last():
+        return last if last.returned_at and last.returned_at <= row.at else None
+    return find_returned_rows(row.entry).filter(same, returned_at__lte=row.at).order_by("returned_at", "pk").last()

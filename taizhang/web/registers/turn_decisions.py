@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.models import StepTaken, TurnKind
+from taizhang.domain.registers.returns import find_last_row_return, find_last_step_return
 from taizhang.domain.registers.turn_filters import REVIEWS
 from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, Part
@@ -81,7 +82,9 @@ def _describe_row(card: StepCard, show: Show, row_id: UUID | None) -> Decision |
     for log in list_logs(card.request, card.state, {}, card.rights):
         for waiting in log.waiting:
             if waiting.row.pk == row_id and log.may_write and waiting.may_confirm:
-                content = Part("registers/answers/row.html", {"one": log, "waiting": waiting, "shown": show})
+                returned = find_last_row_return(waiting.row)
+                context = {"one": log, "waiting": waiting, "shown": show, "returned": returned}
+                content = Part("registers/answers/row.html", context)
                 return replace(offer_row_review(card.state, waiting), facts=_list_facts(card, show), content=content)
     return None
 
@@ -119,10 +122,12 @@ def _describe_step(card: StepCard, show: Show, code: str) -> Decision | None:
 
 def _show_step(card: StepCard, show: Show, taken: StepTaken) -> Part:
     state = card.state
+    returned = find_last_step_return(taken)
     context: dict[str, Any] = {
         "steps": card,
         "definition": state.definition,
         "taken": taken,
+        "returned": returned if returned and card.may_read(returned) else None,
         "lines": [line for stage in list_stages(state) for line in stage.lines],
         "meetings": list_meeting_lines(card.request, state),
         "proposed": list_proposed(state, show),
