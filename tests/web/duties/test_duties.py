@@ -123,6 +123,7 @@ def test_a_secretary_closes_a_decision_on_its_page_and_opens_it_again(signed_in,
     client.post(f"{address}closing/", {"done_on": "2018-05-16", "words": "物业已清理", "upload": file})
     page = client.get(address).content.decode()
     assert "物业已清理" in page
+    assert "已完成：清理楼道杂物" in page
     assert "清理后.txt" in page
     assert b"".join(client.get(f"{address}closing/file/")).decode() == "楼道已清空"
     other = decision_duty(place, decided_on=date(2018, 5, 2))

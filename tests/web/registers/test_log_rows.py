@@ -61,6 +61,8 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
     assert "由以下岗位填写：区委" in refusal
     assert not LogRow.objects.exists()
     first.post(at("logs", project.pk, "payments"), sent)
+    second.post(at("row_return", LogRow.objects.waiting().get().pk), {"because": "缺少凭证"})
+    assert "夜校：已保存1行" in said(first.post(at("logs", project.pk, "payments"), sent, follow=True))
     row = LogRow.objects.waiting().get()
     offered = [
         [at(name, row.pk) in said(reader.get(page)) for name in ("row_confirmation", "row_withdrawal")]
@@ -73,10 +75,12 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
         reader.post(at("row_confirmation", row.pk))
     assert not LogRow.objects.standing().exists()
     queue = User(colleague).open_task(page, "审核")
-    assert "600" in queue.page.xpath("string(//article)")
+    pane = queue.page.xpath("string(//article)")
+    assert "600" in pane and "缺少凭证" in pane
     assert queue.send(at("row_confirmation", row.pk), {}).startswith("/inbox/")
     second.post(at("row_removal", row.pk), {"because": "重复拨付"})
     assert "重复拨付" in said(first.get(page))
+    assert "缺少凭证" not in said(first.get("/inbox/"))
     first.post(at("row_return", LogRow.objects.waiting().get().pk), {"because": "并未重复"})
     assert (LogRow.objects.standing().get(), LogRow.objects.waiting().count()) == (row, 0)
 

@@ -1,6 +1,7 @@
 """Steps on their pages: who confirms them, and how they meet the duty of a deadline."""
 
 import pytest
+from django.contrib.messages import get_messages
 from django.urls import reverse
 
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -10,7 +11,7 @@ from taizhang.web.ui.desk import desks
 from taizhang.web.years.waiting import list_waiting
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.helpers import at, said
+from tests.web.registers.helpers import at, read_inputs, said
 from tests.web.registers.lookup_helpers import request_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -44,7 +45,11 @@ def test_a_step_is_confirmed_by_the_office_above_and_by_nobody_else(town, street
     assert made.name in listed and "停车楼" not in listed
     street.post(at("confirmation", waiting.pk))
     assert made.steps_taken.waiting().get() == waiting
-    assert at("confirmation", waiting.pk) in said(officer.get("/inbox/"))
+    officer.post(at("return", waiting.pk), {"because": "缺施工许可证"})
+    street.post(at("steps", made.pk), {"step": "started", "on": "2018-05-31"})
+    waiting = made.steps_taken.waiting().get()
+    page = said(officer.get("/inbox/"))
+    assert at("confirmation", waiting.pk) in page and "缺施工许可证" in page
     assert officer.post(at("confirmation", waiting.pk)).status_code == 303
     assert at("confirmation", waiting.pk) not in said(officer.get("/inbox/"))
     assert Entry.objects.get(pk=made.pk).step == "started"
@@ -80,3 +85,18 @@ def test_the_duty_of_a_deadline_leads_to_its_entry_and_is_met_there(town, street
     assert not Fulfilment.objects.exists()
     street.post(at("steps", made.pk), {"step": "planned", "on": "2018-05-31"})
     assert Fulfilment.objects.get().duty == duty
+
+
+def test_saved_values_name_their_entry_and_warn_when_they_turn_its_light_red(town, officer):
+    flat = entry(register("talent-apartments"), town.district, name="101", unit="区医院", let_until="2019-06-09")
+    step_taken(flat, "built")
+    step_taken(flat, "allotted")
+    address = at("changing", flat.pk)
+
+    def save(**values: str) -> list[tuple[str, str]]:
+        answer = officer.post(address, read_inputs(said(officer.get(address))) | values)
+        return [(message.level_tag, message.message) for message in get_messages(answer.wsgi_request)]
+
+    warning = "101：已保存。现已亮红灯：租期截止日早于入住日期，请核对并更正。"
+    assert save(let_until="2018-01-01") == [("warning", warning)]
+    assert save(unit="区中学") == [("success", "101：已保存。")]

@@ -99,7 +99,7 @@ def close_duty(request: PageRequest, duty: Duty, *, undo: str) -> None:
         answer_assignment(duty=duty, **form.cleaned_data, by=request.by)
     else:
         close_decision(duty=duty, **form.cleaned_data, by=request.by)
-    show_message(request, gettext("It is marked as done."), undo=undo)
+    show_message(request, gettext("Done: %(name)s") % {"name": duty.title}, undo=undo)
 
 
 def reopen_duty(request: PageRequest, duty: Duty) -> None:

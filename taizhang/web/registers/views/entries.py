@@ -49,6 +49,7 @@ from taizhang.web.registers.meetings import MeetingCorrectionForm
 from taizhang.web.registers.papers import build_paper_context
 from taizhang.web.registers.probationers import PROBATIONER, continue_from_page
 from taizhang.web.registers.revealing import may_reveal
+from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.showing import (
     find_entry_names,
     list_proposed,
@@ -175,6 +176,7 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     definition = entry.register.definition
     form = build_change_form(request, entry)
     if request.method == "POST" and form.is_valid():
+        saving = Saving(request, entry)
         try:
             change_entry(entry=entry, values=form.changes, by=request.by)
         except ValuesRefused as refused:
@@ -182,7 +184,7 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
         except Refused as refused:
             add_refusal(form, refused)
         else:
-            show_message(request, describe_proposal() if _is_proposed(entry, form.changes) else gettext("Saved."))
+            saving.announce(describe_proposal() if _is_proposed(entry, form.changes) else gettext("Saved."))
             return see_other(reverse("registers:entry", args=[key]))
     return render_form(request, "registers/form.html", form, {"definition": definition, "entry": entry})
 

@@ -21,6 +21,7 @@ from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.following import INSIDE, DepartureForm, PeopleCard, build_replacement_form
 from taizhang.web.registers.lookups import WRITE, get_entry
+from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
@@ -33,14 +34,15 @@ CLICKS = {"reopen": reopen_entry, "catch-up": catch_up_entry}
 def entry_people(request: PageRequest, key: UUID) -> HttpResponse:
     """Pass on, close or reopen an applicant's entry, let it catch up with the roster, or replace named people."""
     entry = get_entry(request, key, WRITE)
+    saving = Saving(request, entry)
     if click := CLICKS.get(request.POST.get("do", "")):
         click(entry=entry, by=request.by)
-        return _show_saved(request, key)
+        return _show_saved(saving, key)
     state = load_states([entry], request.today)[0]
     form = _bind_form(request, state)
     if form.is_valid():
         try:
-            return _save(request, state, form)
+            return _save(request, state, form, saving)
         except Refused as refused:
             add_refusal(form, refused)
     return render_entry(request, entry, people_form=form)
@@ -57,7 +59,7 @@ def _bind_form(request: PageRequest, state: EntryState) -> forms.Form:
     return DepartureForm(state, request.POST)
 
 
-def _save(request: PageRequest, state: EntryState, form: forms.Form) -> HttpResponse:
+def _save(request: PageRequest, state: EntryState, form: forms.Form, saving: Saving) -> HttpResponse:
     entry = state.entry
     sent = form.cleaned_data
     if code := request.POST.get("field"):
@@ -68,9 +70,9 @@ def _save(request: PageRequest, state: EntryState, form: forms.Form) -> HttpResp
         pass_entry(entry=entry, to=read_destination(state, sent["to"]), on=sent["on"], by=request.by)
         show_message(request, gettext("The entry has been passed to the new branch, which can also pass it back."))
         return see_other(reverse("registers:entries", args=[entry.register_code]))
-    return _show_saved(request, entry.pk)
+    return _show_saved(saving, entry.pk)
 
 
-def _show_saved(request: PageRequest, key: UUID) -> HttpResponse:
-    show_message(request, gettext("Saved."))
+def _show_saved(saving: Saving, key: UUID) -> HttpResponse:
+    saving.announce(gettext("Saved."))
     return see_other(reverse("registers:entry", args=[key]))

@@ -30,6 +30,7 @@ from taizhang.web.registers.log_lookups import find_latest_row, find_rights, get
 from taizhang.web.registers.lookups import WRITE, get_entry, note_look
 from taizhang.web.registers.numbers import write_value
 from taizhang.web.registers.row_steps import read_ticked_steps
+from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.registers.views.steps import describe_outcome
 from taizhang.web.ui.editing import BASELINE, edits, merge_form
@@ -50,6 +51,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
     locks = _find_locks(request, entry, definition)
     form = LogForm(definition, request.POST, prefix=log, locked=locks, organization=entry.organization_id)
     if form.is_valid():
+        saving = Saving(request, entry)
         try:
             rows = _read_rows(form, definition, request.today)
             steps = read_ticked_steps(request)
@@ -61,7 +63,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
         else:
             saved = [describe_saved(made)] if made or not taken else []
             saved += map(describe_outcome, taken)
-            show_message(request, join_sentences(*saved, _describe_row(entry, definition, made)))
+            saving.announce(join_sentences(*saved, _describe_row(entry, definition, made)))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, log_forms={log: form})
 
@@ -86,7 +88,8 @@ def _describe_row(entry: Entry, log: LogDefinition, rows: Sequence[LogRow]) -> s
     fields = (field for code, field in log.typed_fields.items() if field.type is FieldType.MONEY and code in row.values)
     parts = [in_words(period) if period else format_day(row.on)]
     parts += [f"{in_words(field.label)} {write_value(field, row.values[field.code])}" for field in fields]
-    return " · ".join([*parts, *([gettext("replaces the earlier row")] if row.replaces else [])])
+    parts += [gettext("replaces the earlier row")] if row.replaces else []
+    return gettext("Entered: {row}.").format(row=" · ".join(parts))
 
 
 def describe_saved(rows: Sequence[LogRow]) -> str:
@@ -113,10 +116,11 @@ def log_row_correction(request: PageRequest, key: UUID) -> HttpResponse:
     form = CorrectionForm(log, row.on, request.today, data)
     merge_form(request, values, row.entry, sealed=find_sealed(log.typed_fields, row.values))
     merge_form(request, form, row.entry, skip=["because"])
-    if all([form.is_valid(), values.is_valid()]) and (corrected := _correct(request, row, form, values)):
-        return _return_to_entry(
-            request, row, gettext("The row has been corrected.") if corrected.confirmed else gettext(WAITS)
-        )
+    if all([form.is_valid(), values.is_valid()]):
+        saving = Saving(request, row.entry)
+        if corrected := _correct(request, row, form, values):
+            saving.announce(gettext("The row has been corrected.") if corrected.confirmed else gettext(WAITS))
+            return see_other(reverse("registers:entry", args=[row.entry_id]))
     note_look(request, [row.entry])
     show_returned_correction(request, row, form, values)
     context = {"row": row, "log": log, "form": form, "values": values}

@@ -24,6 +24,7 @@ from taizhang.web.registers.lookups import (
     get_step,
     get_waiting_step,
 )
+from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.step_card import StepCard, build_step_form
 from taizhang.web.registers.step_forms import DayForm
 from taizhang.web.registers.step_lookups import get_step_to_return
@@ -44,12 +45,13 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     state = conceal_decisions(request, load_states([entry], request.today))[0]
     form = build_step_form(StepCard(request, state), step, is_sent=True)
     if form.is_valid():
+        saving = Saving(request, entry)
         try:
             taken = record_steps(entry=entry, steps=form.read_steps(), values=form.changes, by=request.by)
         except Refused as refused:
             form.show_refusal(refused)
         else:
-            show_message(request, join_sentences(*map(describe_outcome, taken)))
+            saving.announce(join_sentences(*map(describe_outcome, taken)))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, step_form=form)
 
@@ -62,9 +64,10 @@ def step_day(request: PageRequest, key: UUID) -> HttpResponse:
         raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
     form = DayForm(step, request.POST)
     if form.is_valid():
+        saving = Saving(request, step.entry)
         with catch_refusal(form, "on"):
             proposal = correct_step_day(step=step, on=form.cleaned_data["on"], by=request.by)
-            show_message(request, describe_proposal() if proposal else gettext("Saved."))
+            saving.announce(describe_proposal() if proposal else gettext("Saved."))
             return see_other(reverse("registers:entry", args=[step.entry_id]))
     return render_entry(request, get_entry(request, step.entry_id), step_form=form)
 
