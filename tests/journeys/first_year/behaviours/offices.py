@@ -53,7 +53,7 @@ def remedy_finding(branch: Branch, finding: str, office: User) -> None:
 
 def overturn(office: User, record: str) -> None:
     form = office.open(record)
-    form.find(".//button[@value='overturned']").press(because="记录没有内容，走访党员称未开展。")
+    form.find(".//form[input[@value='overturned']]").press(because="记录没有内容，走访党员称未开展。")
 
 
 def close_period(office: User, period: str) -> tuple[Page, Page]:
