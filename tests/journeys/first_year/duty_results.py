@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from django.test import Client
 from django.utils import timezone
 
-from tests.journeys.first_year.pages import open_page
+from tests.journeys.first_year.pages import Page, open_page
 from tests.journeys.first_year.users import User
 
 UNANIMOUS = ("good", "good", "good")
@@ -15,8 +15,13 @@ def announce_grades(secretary: User) -> None:
     """Grade all members as qualified, if the to-do list asks for the sheet of an appraisal."""
     for task in secretary.list_tasks():
         if task.offers("填写评议表"):
-            sheet = task.follow("填写评议表").press("打开评议表").follow("填写评议表")
-            sheet.press("其余记为合格").press("公布等次")
+            fill_in_sheet(task)
+
+
+def fill_in_sheet(offer: Page) -> None:
+    """Follow the link to the sheet of an appraisal, and announce that all members are qualified."""
+    sheet = offer.follow("填写评议表").press("打开评议表").follow("填写评议表")
+    sheet.press("其余记为合格").press("公布等次")
 
 
 def hold_review_meeting(
