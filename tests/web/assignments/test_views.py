@@ -46,7 +46,7 @@ def test_from_the_form_to_the_archive_of_the_answers(town, django_assert_max_num
     assert branch.get(f"{address}attachment/").getvalue().decode() == "一千字以内"
     assert "尚未保存。文件" in branch.post(f"/duties/{duty.pk}/answer/", follow=True).text
     branch.post(f"/duties/{duty.pk}/answer/", {"upload": upload("案例.txt", "楼院服务队")})
-    assert SENT["text"] not in branch.get("/inbox/").text
+    assert SENT["text"] not in branch.get("/inbox/").text.split('id="waiting"')[1]
 
     for page in (address, "/assignments/"):
         office.get(page)

@@ -118,8 +118,9 @@ def _select_dealt_with(decider: Decider) -> FindingQuerySet:
 
 
 def _select_to_recheck(decider: Decider) -> QuerySet[Any, Any]:
-    findings: QuerySet[Any, Any] = _select_dealt_with(decider).to_recheck(decider.on)
-    return findings.annotate(since=Cast("rectification__recheck_on", DateTimeField()))
+    findings = _select_dealt_with(decider).to_recheck(decider.on)
+    dated: QuerySet[Any, Any] = findings.annotate(since=Cast("rectification__recheck_on", DateTimeField()))
+    return dated
 
 
 def _describe_acceptances(request: PageRequest, findings: Sequence[Any]) -> Iterator[Decision]:
