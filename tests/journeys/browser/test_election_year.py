@@ -77,5 +77,5 @@ def test_one_list_changes_every_secretary(district, live, screen, photograph):
     assert set(Account.objects.filter(is_active=False)) == {district.secretary, district.other_secretary}
 
     sign_in_by_slip(screen, live, *slips["熊长伟"])
-    expect(screen.locator(".tz-head")).to_contain_text("大学路商圈联合支部")
+    expect(screen.locator(".tz-verdict")).to_contain_text("大学路联合支部")
     assert screen.request.get(f"{live}/records/new/").ok
