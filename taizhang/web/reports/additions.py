@@ -81,11 +81,12 @@ def _describe(office_id: UUID, may_write: bool, reports: list[WaitingReport]) ->
         note, action = _describe_step(report, may_write=may_write, is_own_office=report.organization_id == office_id)
         if report.state is not ReportState.SIGNED:  # only its own page can afford to compare them with today's
             note += " · " + gettext("numbers as of %(day)s") % {"day": format_day(localdate(report.as_of), "short")}
-        section = Section.ALERT if report in requests[:MOST_ALERTS] else Section.WAITING
+        is_own_draft = report.state is ReportState.DRAFT and not report.passed_to_id
+        is_returned = is_own_draft and bool(report.because)
+        section = Section.ALERT if is_returned or report in requests[:MOST_ALERTS] else Section.WAITING
         # An office below can issue its signed report itself, so it does not wait for the reader who checked it.
         is_below = report.state is ReportState.SIGNED and report.organization_id != office_id
         is_urgent = report.passed_to_id is not None and not is_below
-        is_own_draft = report.state is ReportState.DRAFT and not report.passed_to_id
         what = begin_with_verb(action, report.title)
         decide = None if is_own_draft else partial(_decide, report.id, what)
         yield ToDo(what, note, report.url, "report", action, urgent=is_urgent, section=section, decide=decide)
