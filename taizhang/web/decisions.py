@@ -76,6 +76,7 @@ class AnswerForm:
     reason_help: str = ""
     reason: str = ""  # as it was typed, if the form is shown again
     fields: Part | None = None  # further inputs, which are always shown and are required only for the first answer
+    are_fields_optional: bool = False  # then the browser can insist on the reason of another answer
     reason_fields: Part | None = None  # further inputs that stand with the reason
     has_files: bool = False
     further: Part | None = None  # a rare outcome with a form of its own, below the answers; it gets `came_from`

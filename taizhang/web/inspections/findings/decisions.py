@@ -64,6 +64,7 @@ def describe_acceptance(finding: Any, organization_name: str, today: date) -> De
         answers,
         max_length=GENERAL_REASON.max_length,
         fields=Part("inspections/findings/acceptance_fields.html", {"recheck_day": suggest_recheck_date(today)}),
+        are_fields_optional=True,
         reason_fields=Part("inspections/findings/return_fields.html", {}),
     )
     return Decision(

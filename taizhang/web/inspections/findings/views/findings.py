@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+from django.contrib import messages
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext, override
@@ -197,6 +198,9 @@ def rejection(request: PageRequest, key: UUID) -> HttpResponse:
     due_on = return_rectification(finding=finding, **form_data, by=request.by).rectification.due_on
     show_message(request, gettext("Sent back with your reason. The deadline is %(day)s.") % {"day": format_day(due_on)},
         undo=_find_undo_address("findings:reconsideration", finding))  # fmt: skip
+    if form_data["due_on"] and form_data["due_on"] < due_on:
+        warning = gettext("The day that you entered, {day}, was not used: a return cannot shorten the time.")
+        messages.warning(request, warning.format(day=format_day(form_data["due_on"])))
     return _see(finding)
 
 
