@@ -17,8 +17,8 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.person import Standing
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.packs import REGISTERS
 

@@ -26,10 +26,10 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Organization, Person
-from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.actions.upkeep import follow_all_turns
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.reader.files import load_definition
 from taizhang.kernel.ids import uuid7
 from taizhang.packs import REGISTERS
 

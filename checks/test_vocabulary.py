@@ -33,7 +33,7 @@ EXPORTED = (
     "domain/cases/models.py",
     "domain/inspections/findings/watch.py",
     "domain/records/merging.py",
-    "domain/registers/word_forms/*.py",
+    "domain/registers/papers/*.py",
     "web/access/*verbs.py",
     "web/access/labels.py",
 )

@@ -47,11 +47,11 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     from taizhang.core.digests import track_migration
     from taizhang.domain.assessments.actions.assessments import add_missing_seals
     from taizhang.domain.assignments.actions.demands import merge_demands
+    from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
     from taizhang.domain.records.actions.doubts import mark_unshown_records
     from taizhang.domain.records.actions.points import reverse_doubted_points
     from taizhang.domain.records.evidence.originals import erase_originals
-    from taizhang.domain.registers.actions.linking import link_stored_applicants
-    from taizhang.domain.registers.actions.naming import rename_entries
+    from taizhang.domain.registers.actions.effects.names import rename_entries
     from taizhang.domain.registers.actions.upkeep import follow_all_turns
     from taizhang.web.ui.clock import now
 

@@ -8,7 +8,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.decisions import close_decision
-from taizhang.domain.registers.queries import find_register
+from taizhang.domain.registers.values.queries import find_register
 from taizhang.kernel.errors import N_
 from taizhang.modules.committees.actions import add_resolution, plan_meeting, save_sheet
 from taizhang.modules.committees.entries import MeetingEntry, ResolutionEntry, SheetEntry

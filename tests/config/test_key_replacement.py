@@ -49,7 +49,7 @@ from taizhang.domain.orgs.disclosure import reveal_field
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.secrets import blind_index, seal
-from taizhang.domain.registers.actions.entries import change_entry
+from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.kernel.ballots import Choice
 from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.slips import find_slip

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.registers.imports import periods as lists
 from taizhang.domain.registers.imports.months import FileMonth
-from taizhang.domain.registers.pasted_rows import read_log_day
+from taizhang.domain.registers.imports.pasted_rows import read_log_day
 from taizhang.kernel.asking.reader import read_question
 from taizhang.kernel.asking.vocabulary import Vocabulary
 from taizhang.kernel.dues.sheet_periods import read_titles, split_months, strip_numbers

@@ -18,10 +18,10 @@ from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.actions import steps
-from taizhang.domain.registers.actions.log_reviews import return_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.logs.reviews import return_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps import steps
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.reports.actions.handovers import pass_report
 from taizhang.domain.reports.actions.reports import draft_report, return_report
@@ -30,7 +30,7 @@ from taizhang.modules.dues.actions.remittances import decide_remittance
 from taizhang.modules.dues.models import Remittance
 from taizhang.modules.elections.actions.confirmation import return_election
 from taizhang.web.duties.labels import describe_state
-from taizhang.web.registers.filters import keep_light
+from taizhang.web.registers.lists.filters import keep_light
 from tests.support.factories import assignments, burden, cases, dues, duties, elections, inspections, registers
 from tests.support.scenarios.district import actor, gathering
 

@@ -16,7 +16,7 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.actions.steps import return_step
+from taizhang.domain.registers.actions.steps.steps import return_step
 from taizhang.web.ui import clock
 from tests.domain.registers.helpers import send
 from tests.domain.registers.offices import acting, standing

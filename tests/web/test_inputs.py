@@ -36,9 +36,9 @@ from taizhang.domain.orgs.models import Group, Office, Organization, Person, Pla
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, GatheringPlan
 from taizhang.domain.records.planning import PlanEntry
-from taizhang.domain.registers.actions.steps import NOTE
-from taizhang.domain.registers.meetings.facts import MeetingCount
+from taizhang.domain.registers.actions.steps.steps import NOTE
 from taizhang.domain.registers.models import LogRow, StepMeeting, StepTaken
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.kernel.errors import Refused
 from taizhang.web.api.openapi import describe_api
 from taizhang.web.orgs.forms import DescriptionForm, FoundingForm, GroupForm, OfficeForm

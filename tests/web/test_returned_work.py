@@ -13,8 +13,8 @@ from taizhang.domain.inspections.models import Finding
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row
-from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row
 from taizhang.domain.registers.models import LogRow
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import actor, browser_of, read_to_do

@@ -17,7 +17,7 @@ def run(options: Namespace) -> int:
     """Says what is wrong with the file; nothing is published."""
     from django.utils.translation import gettext
 
-    from taizhang.domain.registers.reader.files import check_definition
+    from taizhang.domain.registers.definitions.reader.files import check_definition
 
     problems = check_definition(options.file)
     if options.json:

@@ -16,11 +16,11 @@ def run(options: Namespace) -> None:
     from django.utils.translation import gettext
 
     from taizhang.core.actor import system_actor
-    from taizhang.domain.registers.actions.adoption import publish_register_file
-    from taizhang.domain.registers.adoption_words import describe_lost, list_remarks
-    from taizhang.domain.registers.reader.files import load_definition
-    from taizhang.domain.registers.repetition import find_hints
-    from taizhang.domain.registers.supplied import date_supplied
+    from taizhang.domain.registers.actions.versions.adoption import publish_register_file
+    from taizhang.domain.registers.definitions.reader.files import load_definition
+    from taizhang.domain.registers.versions.adoption_words import describe_lost, list_remarks
+    from taizhang.domain.registers.versions.repetition import find_hints
+    from taizhang.domain.registers.versions.supplied import date_supplied
     from taizhang.web.ui.clock import now
 
     by = system_actor(now())

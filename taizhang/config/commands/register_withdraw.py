@@ -12,7 +12,7 @@ def arguments(parser: ArgumentParser) -> None:
 def run(options: Namespace) -> None:
     """Withdraws the latest version; says what remains."""
     from taizhang.core.actor import system_actor
-    from taizhang.domain.registers.actions.withdrawal import describe_withdrawal, withdraw_register
+    from taizhang.domain.registers.actions.versions.withdrawal import describe_withdrawal, withdraw_register
     from taizhang.web.ui.clock import now
 
     remaining = withdraw_register(code=options.register, because=options.because, by=system_actor(now()))

@@ -18,6 +18,7 @@ from taizhang.domain.orgs.merges.references import (
 )
 from taizhang.domain.orgs.merges.rules import declare, leave_unchanged, merge_rule, name_no_person
 from taizhang.domain.orgs.merges.topics import Fact, Reader, Topic
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import (
     Certificate,
     Correction,
@@ -30,7 +31,6 @@ from taizhang.domain.registers.models import (
     Turn,
     UncertainMatch,
 )
-from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.kernel.errors import N_
 
 NUMBER = ("register__title_zh", "year", "serial")

@@ -11,13 +11,13 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.signals import duty_closing
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
-from taizhang.domain.registers.actions.following import follow_everybody, follow_organizations, follow_roster
-from taizhang.domain.registers.actions.roster_transfers import follow_transfers
-from taizhang.domain.registers.actions.turns import follow_changes
+from taizhang.domain.procedures.roster.actions.entries import follow_everybody, follow_organizations, follow_roster
+from taizhang.domain.procedures.transfers.actions.roster_transfers import follow_transfers
+from taizhang.domain.registers.actions.effects.turns import follow_changes
 from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
-from taizhang.domain.registers.duty_facts import follow_all_register_facts
 from taizhang.domain.registers.imports.writing import get_register_import
 from taizhang.domain.registers.models import Deadline
+from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
 from taizhang.kernel.errors import N_, Refused
 
 

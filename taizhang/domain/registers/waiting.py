@@ -18,15 +18,15 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
 from taizhang.domain.orgs.waiting import People, find_ended, follows_members, readdress
-from taizhang.domain.registers.actions.deadlines import SUBJECT
-from taizhang.domain.registers.actions.reviewing import submit_step
-from taizhang.domain.registers.actions.steps import lapse_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.closures import Reviewers, find_receiver
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
+from taizhang.domain.registers.actions.effects.submissions import submit_step
+from taizhang.domain.registers.actions.steps.steps import lapse_step
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.people import follows_person
 from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken, Turn
-from taizhang.domain.registers.turn_filters import RETURNS
+from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
+from taizhang.domain.registers.turns.filters import RETURNS
 from taizhang.domain.reviews.actions.transitions import apply_moves
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees

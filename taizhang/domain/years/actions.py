@@ -18,8 +18,8 @@ from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.rollovers import continue_register
-from taizhang.domain.registers.year_end import find_closing_year, select_unsettled_registers
+from taizhang.domain.registers.actions.versions.rollovers import continue_register
+from taizhang.domain.registers.catalogue.year_end import find_closing_year, select_unsettled_registers
 from taizhang.domain.years.facts import was_in_use
 from taizhang.domain.years.models import Step, Subject, YearEndDecision
 from taizhang.domain.years.steps import build_lock_id

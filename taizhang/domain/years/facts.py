@@ -19,8 +19,8 @@ from taizhang.domain.assessments.models import Assessment, SchemeVersion, Stage
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.catalogue.year_end import select_unsettled_registers
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.year_end import select_unsettled_registers
 from taizhang.domain.reports.models import AnnualReturn, Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.domain.years.models import Subject, YearEndDecision

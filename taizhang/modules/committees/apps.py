@@ -11,7 +11,7 @@ class CommitteesConfig(AppConfig):
 
     def ready(self) -> None:
         """Connect the receivers, and schedule the step of the register."""
-        from taizhang.domain.registers.turns import register_scheduled_step
+        from taizhang.domain.registers.turns.turns import register_scheduled_step
         from taizhang.modules.committees import receivers  # noqa: F401  # the receivers connect themselves
 
         register_scheduled_step("held", "meeting_sheet")

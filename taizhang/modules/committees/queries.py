@@ -11,7 +11,7 @@ from django.db.models.functions import Coalesce
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.queries import find_version
+from taizhang.domain.registers.values.queries import find_version
 from taizhang.modules.committees.models import Resolution
 
 # The register, and the fields and the step by which it is read.

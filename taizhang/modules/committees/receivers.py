@@ -7,7 +7,7 @@ from typing import Any
 from django.dispatch import receiver
 
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.dependants import Dependant
+from taizhang.domain.registers.entries.dependants import Dependant
 from taizhang.domain.registers.models import Correction, Entry
 from taizhang.domain.registers.signals import dependants_wanted, entries_changed, entries_corrected, entry_restored
 from taizhang.modules.committees.actions import number_meetings, withdraw_resolution

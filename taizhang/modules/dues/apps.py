@@ -18,8 +18,8 @@ class DuesConfig(AppConfig):
         from taizhang.domain.archives.books.chapters import register_chapter
         from taizhang.domain.archives.parts import Part, register_part
         from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS
+        from taizhang.domain.procedures.transfers.papers import register_paid_months
         from taizhang.domain.records.facts import register_facts
-        from taizhang.domain.registers.word_forms.letters import register_paid_months
         from taizhang.modules.dues import book_chapter, editions, facts, import_kind, ledger_table, members
         from taizhang.modules.dues.actions import arrivals  # noqa: F401
 

@@ -14,7 +14,7 @@ class LearningConfig(AppConfig):
         """Add hours to gatherings and reports, and let courses meet duties."""
         from taizhang.domain.records.facts import register_facts
         from taizhang.domain.records.study import register_hours
-        from taizhang.domain.registers.turns import register_scheduled_step
+        from taizhang.domain.registers.turns.turns import register_scheduled_step
         from taizhang.domain.reports.fields.catalogue import register_fields
         from taizhang.modules.learning import (
             duty_facts,

@@ -4,10 +4,10 @@ from collections.abc import Callable, Mapping
 from pathlib import Path
 from random import Random
 
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.takeover import insert_histories, take_over_entries
+from taizhang.domain.registers.actions.steps.takeover import insert_histories, take_over_entries
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.reader.files import load_definition
 from taizhang.kernel.errors import N_
 from taizhang.packs import REGISTERS
 from taizhang.seeds.registers import (

@@ -9,16 +9,16 @@ from typing import cast
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.procedures.admission.actions.plans import set_admission_plan
 from taizhang.domain.records.models import Ballot
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.meetings import correct_meeting
-from taizhang.domain.registers.actions.plans import set_admission_plan
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.actions.takeover import EntryHistory
-from taizhang.domain.registers.meetings.choices import Occasion, RecordChoice
-from taizhang.domain.registers.meetings.facts import MeetingCount
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.meetings import correct_meeting
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.steps.meetings.choices import Occasion, RecordChoice
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.kernel.identity import IdNumber, Sex
 from taizhang.packs import REGISTERS
 from taizhang.seeds.people import LATER_SERIALS, NameGenerator

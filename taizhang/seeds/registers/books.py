@@ -9,8 +9,8 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.workdays import list_workdays
 

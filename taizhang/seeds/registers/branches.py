@@ -7,8 +7,8 @@ from typing import cast
 
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.seeds.registers.books import TAKEN_OVER, Histories, entry_of, list_places, name_places, steps_on
 from taizhang.seeds.workdays import find_workday, list_workdays
 

@@ -8,8 +8,8 @@ from random import Random
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Membership, Post
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, draw_days, entry_of, list_places
 
 RESPONSIBILITIES = (  # each with its kind, the post of its holder, and what was done in the first quarter

@@ -10,8 +10,8 @@ from uuid import UUID
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.seeds.organizations import BUSINESS_FIRST
 from taizhang.seeds.people import NameGenerator
 from taizhang.seeds.registers import targets

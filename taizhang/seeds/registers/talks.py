@@ -5,8 +5,8 @@ from random import Random
 
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Post
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.seeds.registers.books import Histories, entry_of, list_places
 
 FIRST_TALK = date(2018, 3, 12)

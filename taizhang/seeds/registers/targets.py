@@ -6,8 +6,8 @@ from random import Random
 
 from taizhang.domain.duties.actions.programmes import assign_to_projects
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.periods import Period
 from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, entry_of, list_places, name_places

@@ -12,9 +12,9 @@ from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Ending, Standing
-from taizhang.domain.registers.actions.takeover import EntryHistory
-from taizhang.domain.registers.reader.files import load_definition
-from taizhang.domain.registers.values import Place, read_values
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
+from taizhang.domain.registers.definitions.reader.files import load_definition
+from taizhang.domain.registers.values.validation import Place, read_values
 from taizhang.packs import REGISTERS
 from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, entry_of, list_places
 from taizhang.seeds.workdays import find_workday

@@ -7,10 +7,10 @@ from random import Random
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.models.person import Standing
-from taizhang.domain.registers.actions.recording import StepInput, record_steps
-from taizhang.domain.registers.actions.takeover import EntryHistory
-from taizhang.domain.registers.meetings.facts import MeetingCount
+from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.seeds.registers.books import TAKEN_OVER, Histories, entry_of, name_places
 
 CODE = "village-matters"

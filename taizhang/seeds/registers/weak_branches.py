@@ -5,8 +5,8 @@ from datetime import date
 from random import Random
 
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.registers.actions.steps import return_step, take_step
-from taizhang.domain.registers.actions.takeover import EntryHistory
+from taizhang.domain.registers.actions.steps.steps import return_step, take_step
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.domain.registers.models import Entry
 from taizhang.seeds.registers.books import (
     YEAR,

@@ -8,8 +8,8 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.parts import Folder, Item, Omission, Part, register_part
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.reports.typesetting.document import format_day
 
 NAME = _("Registers")
@@ -22,7 +22,7 @@ def register_parts() -> None:
 
 def read_registers(folder: Folder) -> Iterator[Item | Omission]:
     """Write each register of the year once, with the entries of all organisations in the archive."""
-    from taizhang.web.registers.workbooks import RegisterWorkbook, build_default_layout
+    from taizhang.web.registers.workbooks.sheets import RegisterWorkbook, build_default_layout
 
     if not folder.is_top:
         return

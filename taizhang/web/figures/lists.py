@@ -13,8 +13,8 @@ from taizhang.domain.duties.models import ProgrammeItem, Standard
 from taizhang.domain.inspections.models import Charge
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Mention
+from taizhang.domain.registers.catalogue.sealing import name_openly
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.sealing import name_openly
 from taizhang.web.history.subjects import SUBJECT_KINDS
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing

@@ -11,14 +11,14 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.core.models import AuditEntry
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.queries import find_names
-from taizhang.domain.registers.sealing import is_sealed, name_openly
-from taizhang.domain.registers.written import find_misfit
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.web.access.verbs import saying
 from taizhang.web.history.entries import Change, ChangeFormatter, RawChange
-from taizhang.web.registers.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.showing import show_masked, show_value
 from taizhang.web.ui.formats import NOTHING
 from taizhang.web.ui.pages import PageRequest

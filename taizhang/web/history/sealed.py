@@ -13,10 +13,16 @@ from django.utils.translation import gettext
 
 from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.registers.actions.deadlines import SUBJECT
-from taizhang.domain.registers.actions.expiry import CLEAR
+from taizhang.domain.procedures.admission.actions.expiry import CLEAR
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
+from taizhang.domain.registers.catalogue.sealing import (
+    BEFORE_STEP,
+    NUMBERED_LABEL,
+    find_sealed_versions,
+    is_sealed,
+    name_openly,
+)
 from taizhang.domain.registers.models import Deadline, Entry, StepTaken
-from taizhang.domain.registers.sealing import BEFORE_STEP, NUMBERED_LABEL, find_sealed_versions, is_sealed, name_openly
 from taizhang.domain.reviews.models import Submission
 from taizhang.web.history.cleared import withhold_cleared_names
 from taizhang.web.registers.lookups import find_readable_entries, note_look

@@ -9,9 +9,9 @@ from django.http import HttpResponse
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.registers.actions.looks import LOOK
+from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.sealing import is_sealed
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.history.entries import build_history_page
 from taizhang.web.history.registers import EntryFormatter

@@ -11,10 +11,10 @@ from django.urls import reverse
 from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers.calculation.past_values import recall_entries
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.fields import REFERENCES
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.past import recall_entries
-from taizhang.domain.registers.sealing import is_sealed
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.registers.showing import show_value
 from taizhang.web.ui.pages import PageRequest

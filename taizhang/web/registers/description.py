@@ -15,8 +15,8 @@ from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change
-from taizhang.domain.registers.parties import list_party_fields
-from taizhang.domain.registers.responsibilities import (
+from taizhang.domain.registers.entries.parties import list_party_fields
+from taizhang.domain.registers.entries.responsibilities import (
     Act,
     Line,
     PartType,
@@ -25,7 +25,7 @@ from taizhang.domain.registers.responsibilities import (
     list_party_responsibilities,
     list_responsibilities,
 )
-from taizhang.domain.registers.supplied import find_example
+from taizhang.domain.registers.versions.supplied import find_example
 
 READERS = tuple(role for role, form in ROLES.items() if Permission.REGISTERS_VIEW in form.permissions)
 ACT_LABELS = {

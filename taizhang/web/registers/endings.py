@@ -10,8 +10,8 @@ from django.http import HttpResponse
 from taizhang.core.cache import cached_as, watch_tables
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.catalogue.year_end import EndingRegister, count_entries, find_endings
 from taizhang.domain.registers.models import Entry, Register, Rollover, RolloverOutcome, StepTaken
-from taizhang.domain.registers.year_end import EndingRegister, count_entries, find_endings
 from taizhang.web.registers.lookups import PUBLISH
 from taizhang.web.ui.http import UNPROCESSABLE
 from taizhang.web.ui.pages import READING_METHODS, PageRequest, render_page

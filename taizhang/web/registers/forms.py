@@ -18,13 +18,13 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.limits import write_limit
-from taizhang.domain.registers.mentions import AmbiguousRefused
-from taizhang.domain.registers.paired_texts import list_paired_fields
-from taizhang.domain.registers.quantities import Quantity, find_quantity
-from taizhang.domain.registers.queries import flatten
-from taizhang.domain.registers.units import find_own_size, find_typed_unit
-from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
+from taizhang.domain.registers.values.limits import write_limit
+from taizhang.domain.registers.values.mentions import AmbiguousRefused
+from taizhang.domain.registers.values.paired_texts import list_paired_fields
+from taizhang.domain.registers.values.quantities import Quantity, find_quantity
+from taizhang.domain.registers.values.queries import flatten
+from taizhang.domain.registers.values.units import find_own_size, find_typed_unit
+from taizhang.domain.registers.values.validation import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.kernel.tables.values import read_amount
 from taizhang.web.orgs.people.forms import DisclosureForm
 from taizhang.web.registers.pickers import build_picker

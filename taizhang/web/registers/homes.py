@@ -16,9 +16,9 @@ from django_stubs_ext import StrOrPromise
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.catalogue.versions import find_live_versions
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.supplied import REPLACED
-from taizhang.domain.registers.versions import find_live_versions
+from taizhang.domain.registers.versions.supplied import REPLACED
 from taizhang.web.additions import Addition, Counted, Lookup, ToDo
 from taizhang.web.registers.lookups import PUBLISH, WRITE, find_visible_entries
 from taizhang.web.ui.discovery import load_extensions

@@ -32,6 +32,8 @@ from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, is_sealed
+from taizhang.domain.registers.catalogue.versions import find_live_versions
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import (
     Deadline,
@@ -40,10 +42,8 @@ from taizhang.domain.registers.models import (
     Turn,
     TurnKind,
 )
-from taizhang.domain.registers.owners import DISTINCT_NAME
-from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
-from taizhang.domain.registers.turn_filters import RETURNS, find_turns, is_due
-from taizhang.domain.registers.versions import find_live_versions
+from taizhang.domain.registers.steps.owners import DISTINCT_NAME
+from taizhang.domain.registers.turns.filters import RETURNS, find_turns, is_due
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.decisions import Act
 from taizhang.web.registers.lookups import REVEAL, VIEW, WRITE

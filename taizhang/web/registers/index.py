@@ -10,13 +10,13 @@ from django.db.models import Count
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.catalogue.year_end import EndingRegister
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
-from taizhang.domain.registers.sealing import find_sealed_versions
-from taizhang.domain.registers.supplied import REPLACED, find_newer_supplied
-from taizhang.domain.registers.year_end import EndingRegister
+from taizhang.domain.registers.turns.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.versions.supplied import REPLACED, find_newer_supplied
 from taizhang.web.registers.endings import load_year_ends
 from taizhang.web.registers.homes import find_home, find_home_url
 from taizhang.web.registers.lookups import PUBLISH, REVEAL, WRITE, find_readable_entries

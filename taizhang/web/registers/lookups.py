@@ -12,21 +12,21 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import ended_before
-from taizhang.domain.registers.actions.deadlines import SUBJECT
-from taizhang.domain.registers.actions.entries import refuse_withdrawn
-from taizhang.domain.registers.actions.looks import log_access
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
+from taizhang.domain.registers.actions.entries.entries import refuse_withdrawn
+from taizhang.domain.registers.actions.entries.looks import log_access
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.parties import build_party_condition, list_parties, locate_parties
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, StepTaken, is_left_behind
 from taizhang.domain.registers.models.moves import has_later_moves, select_keeper
-from taizhang.domain.registers.parties import build_party_condition, list_parties, locate_parties
-from taizhang.domain.registers.queries import find_register
-from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
-from taizhang.domain.registers.supplied import REPLACED, find_supplied
-from taizhang.domain.registers.word_forms.catalogue import OfferedForm, list_forms
+from taizhang.domain.registers.papers.catalogue import OfferedForm, list_forms
+from taizhang.domain.registers.values.queries import find_register
+from taizhang.domain.registers.versions.supplied import REPLACED, find_supplied
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.registers.filters import YEAR_PREFIX
+from taizhang.web.registers.lists.filters import YEAR_PREFIX
 from taizhang.web.ui.pages import READING_METHODS, PageRequest, cached_for_user, place_rows, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 

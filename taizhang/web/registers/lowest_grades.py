@@ -10,9 +10,9 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.queries import name_organizations
-from taizhang.domain.registers.rights import Rights, list_reserved_fields
+from taizhang.domain.registers.values.queries import name_organizations
 from taizhang.web.additions import Act
 from taizhang.web.registers.endings import find_ended
 from taizhang.web.registers.lookups import PUBLISH, WRITE, find_keepers, find_visible_entries, list_unadopted

@@ -8,11 +8,11 @@ from typing import Any
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition, mask_protected
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.sealing import is_sealed
-from taizhang.domain.registers.written import find_misfit, find_protected
+from taizhang.domain.registers.values.written_texts import find_misfit, find_protected
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

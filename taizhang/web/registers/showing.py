@@ -12,19 +12,19 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language, in_words, join_unit
 from taizhang.domain.orgs.kinds import district_codes
-from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.procedures.admission.person_fields import find_birth_month
+from taizhang.domain.registers.calculation.explanations import find_missing
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
-from taizhang.domain.registers.explanations import find_missing
-from taizhang.domain.registers.paired_texts import list_paired_fields
-from taizhang.domain.registers.person_fields import find_birth_month
-from taizhang.domain.registers.progress import find_unreached_fields
-from taizhang.domain.registers.quantities import Quantity, as_share, find_quantity, label_without_unit
-from taizhang.domain.registers.queries import find_all_names
-from taizhang.domain.registers.units import find_own_size
-from taizhang.domain.registers.written import find_misfit, find_written
+from taizhang.domain.registers.steps.progress import find_unreached_fields
+from taizhang.domain.registers.values.paired_texts import list_paired_fields
+from taizhang.domain.registers.values.quantities import Quantity, as_share, find_quantity, label_without_unit
+from taizhang.domain.registers.values.queries import find_all_names
+from taizhang.domain.registers.values.units import find_own_size
+from taizhang.domain.registers.values.written_texts import find_misfit, find_written
 from taizhang.kernel.identity import mask_numbers
-from taizhang.web.registers.filters import YEAR_PREFIX
+from taizhang.web.registers.lists.filters import YEAR_PREFIX
 from taizhang.web.registers.numbers import write_value
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import choose_scale, format_amount, format_day, format_number, format_percent

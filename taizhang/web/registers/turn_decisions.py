@@ -8,17 +8,20 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import StepTaken, TurnKind
-from taizhang.domain.registers.returns import find_last_row_return, find_last_step_return
-from taizhang.domain.registers.turn_filters import REVIEWS
+from taizhang.domain.registers.steps.returns import find_last_row_return, find_last_step_return
+from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, Part
-from taizhang.web.registers.answers import offer_reception, offer_review, offer_row_review, offer_step
-from taizhang.web.registers.decisions import conceal_decisions
-from taizhang.web.registers.log_cards import list_logs
+from taizhang.web.procedures.transfers.cards import TransferCard, build_card
+from taizhang.web.registers.entries.answers import offer_reception, offer_review, offer_row_review, offer_step
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.meetings import list_meeting_lines
+from taizhang.web.registers.entries.step_card import StepCard
+from taizhang.web.registers.entries.step_lines import list_stages
+from taizhang.web.registers.logs.cards import list_logs
 from taizhang.web.registers.lookups import get_entry
-from taizhang.web.registers.meetings import list_meeting_lines
 from taizhang.web.registers.showing import (
     Show,
     find_entry_names,
@@ -27,9 +30,6 @@ from taizhang.web.registers.showing import (
     show_masked,
     show_value,
 )
-from taizhang.web.registers.step_card import StepCard
-from taizhang.web.registers.step_lines import list_stages
-from taizhang.web.registers.transfers.cards import TransferCard, build_card
 from taizhang.web.ui.http import CAME_FROM
 from taizhang.web.ui.onward import MARK
 from taizhang.web.ui.pages import PageRequest

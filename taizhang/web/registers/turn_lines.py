@@ -13,8 +13,8 @@ from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
-from taizhang.domain.registers.turn_filters import LATER, NOW, RETURNS, REVIEWS
-from taizhang.domain.registers.turns import CLOSING_DAYS, PROPOSALS
+from taizhang.domain.registers.turns.filters import LATER, NOW, RETURNS, REVIEWS
+from taizhang.domain.registers.turns.turns import CLOSING_DAYS, PROPOSALS
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period

@@ -2,6 +2,10 @@
 
 from django.urls import path
 
+from taizhang.web.procedures.admission import match_views as matches
+from taizhang.web.procedures.admission import plan_views as plans
+from taizhang.web.procedures.roster import views as following
+from taizhang.web.procedures.transfers import letter_views as letters
 from taizhang.web.registers.views import (
     adoption,
     certificates,
@@ -10,14 +14,10 @@ from taizhang.web.registers.views import (
     destinations,
     drafts,
     entries,
-    following,
     grid,
-    letters,
     logs,
-    matches,
     meetings,
     periods,
-    plans,
     registers,
     revealing,
     revisions,

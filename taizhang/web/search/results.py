@@ -30,8 +30,8 @@ from taizhang.domain.orgs.search import search_organizations, search_people
 from taizhang.domain.orgs.spelling import plain_words, search_text
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.web.assessments.review_meetings.lookups import find_visible_meetings
 from taizhang.web.cases.views.office import find_visible_cases
 from taizhang.web.cases.views.office import search_cases as saying_cases

@@ -21,7 +21,7 @@ from taizhang.domain.orgs.models import CalendarDay
 from taizhang.domain.policies.descriptions import SWITCHES
 from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.switches import Switch
-from taizhang.domain.registers.year_end import find_closing_year
+from taizhang.domain.registers.catalogue.year_end import find_closing_year
 from taizhang.domain.years.facts import YearFacts, select_year_facts
 from taizhang.domain.years.steps import is_closed
 from taizhang.web.additions import FACTS, Addition, Lookup, OfficeYear, Section, ToDo, home_page, year_end_page

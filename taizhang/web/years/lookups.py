@@ -4,7 +4,7 @@ from datetime import date
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.months import find_first_month
-from taizhang.domain.registers.year_end import find_closing_year
+from taizhang.domain.registers.catalogue.year_end import find_closing_year
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.additions import OfficeYear
 from taizhang.web.ui import desk

@@ -9,7 +9,7 @@ from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.assessments.succession import may_withdraw
 from taizhang.domain.duties.models import Pack
-from taizhang.domain.registers.year_end import find_closing_year
+from taizhang.domain.registers.catalogue.year_end import find_closing_year
 from taizhang.domain.years.facts import YearFacts
 from taizhang.domain.years.successions import Succession, Version, list_successions
 from taizhang.web.additions import OfficeYear

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.assessments.models import Stage
 from taizhang.domain.assessments.schemes import find_main_version
-from taizhang.domain.registers.year_end import DECEMBER
+from taizhang.domain.registers.catalogue.year_end import DECEMBER
 from taizhang.domain.reports.states import ReportState
 from taizhang.domain.years.facts import AssessmentRow, YearFacts
 from taizhang.domain.years.models import Step, Subject

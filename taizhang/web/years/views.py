@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.months import find_first_month
-from taizhang.domain.registers.year_end import find_closing_year, find_ending_registers
+from taizhang.domain.registers.catalogue.year_end import find_closing_year, find_ending_registers
 from taizhang.domain.years import actions
 from taizhang.domain.years.facts import load_year_facts
 from taizhang.domain.years.models import Step, Subject, YearEndDecision

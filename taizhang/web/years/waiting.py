@@ -13,17 +13,17 @@ from taizhang.core.language import in_words
 from taizhang.core.statements import Statement, prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.catalogue.versions import find_live_versions
+from taizhang.domain.registers.catalogue.year_end import find_closing_year
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.turn_filters import is_in_review
-from taizhang.domain.registers.versions import find_live_versions
-from taizhang.domain.registers.year_end import find_closing_year
+from taizhang.domain.registers.turns.filters import is_in_review
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, OfficeYear, ToDo
 from taizhang.web.assessments.scores.lookups import placed_objections
 from taizhang.web.duties.lists import DutyFilter, find_within_reach
 from taizhang.web.records.lists import find_records
-from taizhang.web.registers.filters import IN_REVIEW
+from taizhang.web.registers.lists.filters import IN_REVIEW
 from taizhang.web.registers.lookups import hide_sealed
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within

@@ -25,7 +25,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.entry import Absence, Headcount, Origin
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import FalseRecord
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
 from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period

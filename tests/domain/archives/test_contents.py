@@ -21,7 +21,7 @@ from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.evidence import keep
 from taizhang.domain.records.entry import Absence
 from taizhang.domain.records.evidence import store
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.reports.actions.reports import approve_report, draft_report, sign_report
 from taizhang.domain.reports.files import report_file
 from taizhang.kernel.ids import uuid7

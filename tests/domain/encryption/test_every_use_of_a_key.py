@@ -43,8 +43,8 @@ USES = {
         "domain/orgs/imports/namesakes.py": "blind_index",
         "domain/orgs/models/person.py": "blind_index",
         "domain/orgs/search.py": "blind_index",
-        "domain/registers/actions/linking.py": "blind_index",
-        "domain/registers/applicants.py": "blind_index",
+        "domain/procedures/admission/actions/links.py": "blind_index",
+        "domain/procedures/admission/applicants.py": "blind_index",
         "web/access/lookups.py": "blind_index",
     },
     "all rows are hashed and signed again": {

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 
 from taizhang.domain.orgs.models import Membership, Person
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.supplied import find_supplied
+from taizhang.domain.registers.versions.supplied import find_supplied
 from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form
 from tests.support.factories.orgs import DAY, SEED, id_number, person

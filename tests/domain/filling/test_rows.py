@@ -9,7 +9,7 @@ from taizhang.domain.filling.summary import list_proposed_samples
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
+from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, register_arrival
 from tests.domain.filling.clerks import Desk
 from tests.support.factories import orgs
 from tests.support.factories.filling import blank_form

@@ -22,8 +22,8 @@ from taizhang.domain.indicators.shapes import fetch_by_shape
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person, Placement
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
 from taizhang.packs import REGISTERS

@@ -11,8 +11,8 @@ from taizhang.domain.notices.deliveries import Run, deliver
 from taizhang.domain.notices.models import Delivery
 from taizhang.domain.notices.models.delivery import Door
 from taizhang.domain.orgs.secrets import reveal
-from taizhang.domain.registers.actions.events import topic_of
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
+from taizhang.domain.registers.actions.effects.events import topic_of
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
 from taizhang.kernel.errors import Refused
 from tests.support.factories import notices
 from tests.support.factories.orgs import DAY, SEED

@@ -6,7 +6,7 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.written import print_cell
+from taizhang.domain.registers.values.written_texts import print_cell
 from tests.support.factories.orgs import SEED
 
 DISTRICT = "410103"

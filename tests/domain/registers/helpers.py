@@ -12,16 +12,16 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import write_sentence
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import confirm_step, take_step
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.models import Entry, LogRow, Register
-from taizhang.domain.registers.protected import open_protected
-from taizhang.domain.registers.supplied import find_supplied
-from taizhang.domain.registers.written import give_out, list_misfits
+from taizhang.domain.registers.values.protected_numbers import open_protected
+from taizhang.domain.registers.values.written_texts import give_out, list_misfits
+from taizhang.domain.registers.versions.supplied import find_supplied
 from taizhang.kernel.tables.vocabulary import plain_heading
 from tests.domain.registers.converting import convert
 from tests.domain.registers.offices import acting

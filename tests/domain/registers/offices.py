@@ -10,10 +10,10 @@ from taizhang.domain.access.actions.grants import GrantEntry, give_grants
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import confirm_step, take_step
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step
 from taizhang.domain.registers.models import Entry, StepTaken
 from tests.support.factories.orgs import DAY, FOUNDED, SEED, person
 from tests.support.factories.registers import register

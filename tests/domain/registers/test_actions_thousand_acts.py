@@ -8,13 +8,13 @@ from random import Random
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry, restore_entry
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
-from taizhang.domain.registers.actions.steps import confirm_step, return_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.entry_filters import find_entries
-from taizhang.domain.registers.measures import find_figure_sources, measure_register
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry, restore_entry
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row, return_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.indicators.measures import find_figure_sources, measure_register
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.trees import ROOT

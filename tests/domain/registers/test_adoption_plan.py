@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.adoption_plan import Obstacle, plan_adoption
+from taizhang.domain.registers.versions.adoption import Obstacle, plan_adoption
 from tests.domain.registers.stored_rows import store_entry, store_register
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.actions.memberships import transfer_member
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.reader.files import RegisterFileRefused
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import offer, workbook
 from tests.support.factories.definitions import define

@@ -5,12 +5,12 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.calculation import EntryState, calculate_row
+from taizhang.domain.registers.calculation.settlement import find_payment_logs
+from taizhang.domain.registers.calculation.states import EntryState, calculate_row
 from taizhang.domain.registers.definitions.register import Rates
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.settlement import find_payment_logs
-from taizhang.domain.registers.units import counts_percent, find_factor, holds_percent, list_units
-from taizhang.domain.registers.values import Place, ValuesRefused, read_values
+from taizhang.domain.registers.values.units import counts_percent, find_factor, holds_percent, list_units
+from taizhang.domain.registers.values.validation import Place, ValuesRefused, read_values
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY
 

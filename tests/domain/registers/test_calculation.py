@@ -4,11 +4,11 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.explanations import find_missing
-from taizhang.domain.registers.formula_words import FormulaWords
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.calculation.explanations import find_missing
+from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import YARDS, state
 from tests.everywhere.indicators.naive.registers import calculate_measure

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from taizhang.domain.registers.calculation import calculate_row, load_states
-from taizhang.domain.registers.expressions import EntryExpressions
-from taizhang.domain.registers.formula_checks import require_row_checks
-from taizhang.domain.registers.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.checks import require_row_checks
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.states import calculate_row, load_states
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import DAY
 from tests.support.factories.registers import entry, register, step_taken

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.registers.drafting.codes import LONGEST, find_free_code
+from taizhang.domain.registers.versions.codes import LONGEST, find_free_code
 from tests.domain.registers.helpers import UMBRELLAS
 from tests.support.factories.registers import register
 

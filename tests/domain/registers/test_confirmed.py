@@ -10,16 +10,22 @@ from django.db import connection
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.registers.actions.confirmed import find_locked_fields
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, remove_entry, restore_entry
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.reviewing import remove_step, submit_step
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
-from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.effects.closures import find_locked_fields
+from taizhang.domain.registers.actions.effects.submissions import remove_step, submit_step
+from taizhang.domain.registers.actions.entries.entries import (
+    EntryInput,
+    add_entry,
+    change_entry,
+    remove_entry,
+    restore_entry,
+)
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row, return_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step, undo_step
+from taizhang.domain.registers.actions.steps.takeover import EntryProgress, take_over_progress
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.returns import find_returned_rows
+from taizhang.domain.registers.steps.returns import find_returned_rows
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import state

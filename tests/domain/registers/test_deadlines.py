@@ -6,10 +6,10 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.calendar import seed_calendar
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.actions.upkeep import follow_registers
-from taizhang.domain.registers.remarks import list_remarks
+from taizhang.domain.registers.steps.remarks import list_remarks
 from taizhang.domain.reviews.models import Submission
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state

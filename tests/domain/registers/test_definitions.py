@@ -5,8 +5,8 @@ from datetime import date
 
 import pytest
 
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, check_definition, parse_definition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.reader.files import RegisterFileRefused, check_definition, parse_definition
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.helpers import UMBRELLAS

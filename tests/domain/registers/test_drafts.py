@@ -7,12 +7,12 @@ import pytest
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.preview import summarize_tables
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import Basis
 from taizhang.domain.registers.drafting.definition import write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.titles import clean_title
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets

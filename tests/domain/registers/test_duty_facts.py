@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
-from taizhang.domain.registers.duty_facts import RULES, find_met_duties, load_table
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.definitions.reader.files import load_definition
+from taizhang.domain.registers.steps.duty_facts import RULES, find_met_duties, load_table
 from taizhang.packs import REGISTERS
 from tests.domain.registers.stored_rows import store_entry, store_move, store_register, store_row, store_step
 from tests.support.factories import duties, records

@@ -6,9 +6,9 @@ from functools import partial
 import pytest
 
 from taizhang.domain.duties.models import Duty, Fulfilment
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
-from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 
 from taizhang.core.days import end_of_day
-from taizhang.domain.registers.calculation import iterate_states
+from taizhang.domain.registers.calculation.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.calculation.filters import find_entries, keep
+from taizhang.domain.registers.calculation.states import iterate_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, FieldDefinition
-from taizhang.domain.registers.entry_filters import find_entries, keep
-from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
-from taizhang.domain.registers.log_summaries import LogSummary, SummaryKind
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.indicators.measures import measure_register
+from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
 from tests.domain.registers.helpers import UMBRELLAS, at
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step

@@ -9,9 +9,9 @@ import pytest
 from taizhang.core.actions import attempt
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.access.roles import Role
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entry, remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import return_step, take_step, undo_step
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries, change_entry, remove_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import return_step, take_step, undo_step
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import read_notices, state
 from tests.domain.registers.offices import acting, standing

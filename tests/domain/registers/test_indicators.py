@@ -10,9 +10,9 @@ from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.indicators.rows import find_titles
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.indicators.subjects import build_flow
-from taizhang.domain.registers.measures import measure_register
 from taizhang.kernel.periods import Period
 from tests.domain.registers.stored_rows import store_entry, store_register, store_row, store_step
 from tests.everywhere.indicators.agreement import compare_with_naive

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.calculation.past_values import recall_entries
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import ListKind
-from taizhang.domain.registers.keys import name_entry
-from taizhang.domain.registers.past import recall_entries
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.values.keys import name_entry
 from tests.domain.refusals import refused
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, street

@@ -4,12 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.calculation import EntryState, load_states
-from taizhang.domain.registers.lights import list_alerts
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.turns.lights import list_alerts
 from tests.support.factories import registers
 from tests.support.factories.orgs import SEED
 

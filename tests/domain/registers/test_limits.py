@@ -2,8 +2,8 @@
 
 import pytest
 
-from taizhang.domain.registers.reader.files import RegisterFileRefused
-from taizhang.domain.registers.values import Place, ValuesRefused, describe_values, read_values
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
+from taizhang.domain.registers.values.validation import Place, ValuesRefused, describe_values, read_values
 from taizhang.web.registers.forms import GridForm
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, branch, person

@@ -12,10 +12,10 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
-from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row, return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.steps.takeover import EntryProgress, take_over_progress
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused

@@ -7,21 +7,21 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.among import find_step_days
-from taizhang.domain.registers.closures import Reviewers
-from taizhang.domain.registers.directory import load_directory
-from taizhang.domain.registers.explanations import explain_unfit
-from taizhang.domain.registers.itineraries import Whereabouts
-from taizhang.domain.registers.links import find_links, name_links
-from taizhang.domain.registers.members import require_own_member
+from taizhang.domain.procedures.roster.itineraries import Whereabouts
+from taizhang.domain.procedures.roster.members import require_own_member
+from taizhang.domain.procedures.transfers.agreement import Places
+from taizhang.domain.registers.calculation.explanations import explain_unfit
+from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.models import Deadline, Entry
-from taizhang.domain.registers.parties import locate_parties
-from taizhang.domain.registers.queries import load_known
+from taizhang.domain.registers.papers.details import Details
+from taizhang.domain.registers.papers.plan import choose_entries
 from taizhang.domain.registers.receivers import refuse_closing_deadline
-from taizhang.domain.registers.searching import match_text
-from taizhang.domain.registers.transfers.agreement import Places
-from taizhang.domain.registers.word_forms.details import Details
-from taizhang.domain.registers.word_forms.plan import choose_entries
+from taizhang.domain.registers.steps.closures import Reviewers
+from taizhang.domain.registers.values.directory import load_directory
+from taizhang.domain.registers.values.links import find_links, name_links
+from taizhang.domain.registers.values.memberships import find_step_days
+from taizhang.domain.registers.values.queries import load_known
+from taizhang.domain.registers.values.search import match_text
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state

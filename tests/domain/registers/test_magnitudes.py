@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.registers.magnitudes import find_entry_doubts, find_row_doubts
+from taizhang.domain.registers.entries.magnitudes import find_entry_doubts, find_row_doubts
 from taizhang.domain.registers.models import Register
 from tests.domain.registers.stored_rows import store_entry, store_register, store_row
 from tests.support.factories.definitions import define

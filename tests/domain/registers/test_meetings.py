@@ -10,9 +10,9 @@ from taizhang.domain.orgs.models import Membership, Organization, Post
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.meetings.choices import find_records, is_named, list_candidates, read_choice
-from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.steps.meetings.choices import find_records, is_named, list_candidates, read_choice
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State

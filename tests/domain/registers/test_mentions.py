@@ -5,12 +5,12 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.orgs.actions.memberships import transfer_member
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.log_changes import RowChange, build_log_rows
-from taizhang.domain.registers.queries import find_names
-from taizhang.domain.registers.reader.files import RegisterFileRefused
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
+from taizhang.domain.registers.logs.changes import RowChange, build_log_rows
+from taizhang.domain.registers.values.queries import find_names
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import misfits, take_in, workbook
 from tests.support.factories.definitions import define

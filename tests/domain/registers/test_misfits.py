@@ -5,15 +5,15 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.expressions import EntryExpressions
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.searching import match_text
-from taizhang.domain.registers.written import list_misfits
+from taizhang.domain.registers.values.search import match_text
+from taizhang.domain.registers.values.written_texts import list_misfits
 from tests.domain.refusals import refused
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, street

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.entry_filters import find_entries
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.past_values import annotate_past, recall_entries
+from taizhang.domain.registers.catalogue.versions import find_live_versions
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
 from taizhang.domain.registers.models.moves import select_row_keeper
-from taizhang.domain.registers.past import annotate_past, recall_entries
-from taizhang.domain.registers.versions import find_live_versions
 from tests.domain.registers.helpers import at
 from tests.domain.registers.stored_rows import (
     names_of,

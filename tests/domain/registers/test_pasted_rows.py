@@ -5,9 +5,9 @@ from decimal import Decimal
 
 import pytest
 
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.definitions.register import LogDefinition
-from taizhang.domain.registers.pasted_rows import read_log_day, read_pasted_rows
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.imports.pasted_rows import read_log_day, read_pasted_rows
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.packs import REGISTERS

@@ -6,9 +6,9 @@ from functools import partial
 
 import pytest
 
-from taizhang.domain.registers.actions.certificates import count_hours, find_certificate, issue_certificate
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
+from taizhang.domain.registers.actions.entries.certificates import count_hours, find_certificate, issue_certificate
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import activity, station
 from tests.support.factories.orgs import DAY, SEED, branch, person

@@ -6,9 +6,9 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction, preview
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry
-from taizhang.domain.registers.actions.steps import confirm_step
-from taizhang.domain.registers.protected import open_protected
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step
+from taizhang.domain.registers.values.protected_numbers import open_protected
 from taizhang.domain.reviews.models import Submission
 from tests.domain.registers.helpers import state
 from tests.domain.registers.imports.offering import WELLS, workbook

@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import find_open_entries, publish_register
-from taizhang.domain.registers.actions.succession import StoredValuesRefused
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.versions.publication import find_open_entries, publish_register
+from taizhang.domain.registers.actions.versions.succession import StoredValuesRefused
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import COUNTED, GOODS, listing, second, values_of
 from tests.support.factories.orgs import DAY, SEED

@@ -2,9 +2,9 @@
 
 import pytest
 
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.queries import find_known_names, name_organizations, write_names
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.values.queries import find_known_names, name_organizations, write_names
 from taizhang.packs import REGISTERS
 from tests.domain.registers.stored_rows import store_entry
 from tests.support.factories.orgs import DAY, branch, id_number, person

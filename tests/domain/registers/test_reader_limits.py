@@ -4,13 +4,13 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.calculation import calculate_row, load_states
-from taizhang.domain.registers.explanations import find_missing
-from taizhang.domain.registers.expressions import EntryExpressions
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.calculation.explanations import find_missing
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.states import calculate_row, load_states
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import HEAD, HUGE, PRODUCTS, tower
 from tests.support.factories.orgs import DAY, SEED

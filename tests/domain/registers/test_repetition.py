@@ -2,8 +2,8 @@
 
 import pytest
 
-from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.repetition import find_hints, find_live_registers, find_repeated_fields
+from taizhang.domain.registers.definitions.reader.files import parse_definition
+from taizhang.domain.registers.versions.repetition import find_hints, find_live_registers, find_repeated_fields
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import UMBRELLAS, listing
 from tests.domain.registers.stored_rows import store_register

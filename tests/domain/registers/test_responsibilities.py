@@ -11,17 +11,17 @@ from django.test import RequestFactory
 from taizhang.core.actions import attempt
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
-from taizhang.domain.registers.actions.log_reviews import return_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
-from taizhang.domain.registers.actions.reviewing import hand_in
-from taizhang.domain.registers.actions.steps import return_step, take_step, undo_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.closures import Reviewers
+from taizhang.domain.registers.actions.effects.submissions import hand_in
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry
+from taizhang.domain.registers.actions.logs.reviews import return_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.actions.steps.steps import return_step, take_step, undo_step
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.responsibilities import Act, Part, PartType, Post, list_responsibilities
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
-from taizhang.domain.registers.reader.files import load_definition
-from taizhang.domain.registers.responsibilities import Act, Part, PartType, Post, list_responsibilities
+from taizhang.domain.registers.steps.closures import Reviewers
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.lookups import get_entry

@@ -12,16 +12,16 @@ from taizhang.domain.encryption.ciphertexts import encrypt_again
 from taizhang.domain.encryption.key_sets import KeySet
 from taizhang.domain.encryption.steps import Rekeying
 from taizhang.domain.orgs import secrets
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.revising import preview_revision, revise_register, undo_revision
-from taizhang.domain.registers.actions.withdrawal import withdraw_register
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.actions.versions.revisions import preview_revision, revise_register, undo_revision
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.drafting.step_revisions import StepInput
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Correction, Entry, Layout, Register
-from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.written import find_misfit, find_sealed, print_cell
+from taizhang.domain.registers.values.written_texts import find_misfit, find_sealed, print_cell
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.revisions.steps import StepInput
 from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import DAY, SEED, street
 from tests.support.factories.register_lists import column, own_list, rows, write_list

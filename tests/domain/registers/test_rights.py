@@ -12,12 +12,12 @@ from taizhang.domain.access.actions.accounts import close_account
 from taizhang.domain.access.policy import Held
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.duties.packfile.definitions import Wording
-from taizhang.domain.registers import log_rights
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.fillers import Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
-from taizhang.domain.registers.rights import Rights
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.logs import rights as log_rights
 from taizhang.kernel.errors import Refused
 from tests.support.factories import access
 from tests.support.factories.orgs import DAY, NOW, SEED

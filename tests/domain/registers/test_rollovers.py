@@ -10,27 +10,27 @@ from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization, Placement
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, remove_entry
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.revising import revise_register
-from taizhang.domain.registers.actions.rollovers import (
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry, remove_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.actions.versions.revisions import revise_register
+from taizhang.domain.registers.actions.versions.rollovers import (
     continue_register,
     let_register_end,
     restart_register,
     undo_rollover,
 )
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.year_end import find_ending_registers, select_unsettled_registers
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.drafting.revisions import Revision
+from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.imports.earlier_lists import LIST_YEAR, PAST
-from taizhang.domain.registers.links import find_links
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.queries import find_register
-from taizhang.domain.registers.reader.files import load_definition, parse_definition
-from taizhang.domain.registers.supplied import date_supplied, find_example, find_supplied
-from taizhang.domain.registers.year_end import find_ending_registers, select_unsettled_registers
+from taizhang.domain.registers.values.links import find_links
+from taizhang.domain.registers.values.queries import find_register
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.supplied import date_supplied, find_example, find_supplied
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.imports.offering import workbook

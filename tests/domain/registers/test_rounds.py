@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.registers.actions.recording import StepInput, record_steps
-from taizhang.domain.registers.actions.steps import undo_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.actions.steps.steps import undo_step
+from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.kernel.errors import Refused
 from tests.support.factories import registers
 from tests.support.factories.orgs import SEED

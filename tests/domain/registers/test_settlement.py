@@ -5,11 +5,11 @@ from functools import partial
 
 import pytest
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import parse_definition
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import parse_definition
 from tests.support.factories.orgs import SEED, street
 from tests.support.factories.registers import entry, register, step_taken
 

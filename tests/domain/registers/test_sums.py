@@ -4,12 +4,12 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.entries.entries import EntryInput, remove_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.packs import REGISTERS
 from tests.support.factories.orgs import SEED, district, street
 from tests.support.factories.registers import entry, register

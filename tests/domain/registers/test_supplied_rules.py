@@ -7,14 +7,14 @@ from uuid import UUID
 
 import pytest
 
-from taizhang.domain.registers.calculation import EntryState
-from taizhang.domain.registers.closures import find_basis
+from taizhang.domain.registers.calculation.checks import require_row_checks
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.fields import NUMBERS
 from taizhang.domain.registers.definitions.fillers import Filler
-from taizhang.domain.registers.formula_checks import require_row_checks
-from taizhang.domain.registers.lights import list_alerts
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.steps.closures import find_basis
+from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.helpers import UMBRELLAS, state

@@ -4,16 +4,16 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entries
-from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.actions.takeover import (
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries, change_entries
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.actions.steps.takeover import (
     EntryHistory,
     EntryProgress,
     insert_histories,
     take_over_progress,
 )
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.refusals import EntriesRefused
+from taizhang.domain.registers.values.refusals import EntriesRefused
 from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import SEED, branch, street
 from tests.support.factories.registers import entry, log_row, register

@@ -9,12 +9,12 @@ from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.fillers import POSTS
-from taizhang.domain.registers.log_rights import find_confirmers
+from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, Register, Turn, TurnKind
-from taizhang.domain.registers.office_steps import is_recorded_for_owner
-from taizhang.domain.registers.returns import find_returned_rows
-from taizhang.domain.registers.turn_filters import find_turns, is_returned, is_turn_of
-from taizhang.domain.registers.turns import calculate_turns
+from taizhang.domain.registers.steps.office_steps import is_recorded_for_owner
+from taizhang.domain.registers.steps.returns import find_returned_rows
+from taizhang.domain.registers.turns.filters import find_turns, is_returned, is_turn_of
+from taizhang.domain.registers.turns.turns import calculate_turns
 from tests.domain.registers.helpers import at, state
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_row, store_step
 from tests.support.factories.definitions import define

@@ -8,14 +8,14 @@ from taizhang.core.models import AuditEntry
 from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
-from taizhang.domain.registers.actions.entries import change_entry, restore_entry
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.succession import StoredValuesRefused
-from taizhang.domain.registers.actions.withdrawal import withdraw_register
-from taizhang.domain.registers.drafting.codes import find_free_code
+from taizhang.domain.registers.actions.entries.entries import change_entry, restore_entry
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.actions.versions.succession import StoredValuesRefused
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.queries import find_register
-from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.registers.values.queries import find_register
+from taizhang.domain.registers.versions.codes import find_free_code
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State

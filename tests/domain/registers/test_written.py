@@ -9,9 +9,9 @@ import pytest
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, REFERENCES, FieldDefinition
-from taizhang.domain.registers.typed_cells import column_gives_back, gives_back
-from taizhang.domain.registers.values import Place, describe_values, read_values
-from taizhang.domain.registers.written import (
+from taizhang.domain.registers.values.cells import column_gives_back, gives_back
+from taizhang.domain.registers.values.validation import Place, describe_values, read_values
+from taizhang.domain.registers.values.written_texts import (
     apply_changes,
     build_cell_reader,
     find_misfit,

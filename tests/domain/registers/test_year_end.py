@@ -4,9 +4,8 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.entry_filters import find_entries
-from taizhang.domain.registers.models import Register, Rollover, RolloverOutcome, find_steps_until
-from taizhang.domain.registers.year_end import (
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.catalogue.year_end import (
     EndingRegister,
     count_entries,
     find_ending_registers,
@@ -14,6 +13,7 @@ from taizhang.domain.registers.year_end import (
     list_restarted_years,
     select_unsettled_registers,
 )
+from taizhang.domain.registers.models import Register, Rollover, RolloverOutcome, find_steps_until
 from tests.domain.registers.helpers import at
 from tests.domain.registers.stored_rows import names_of, store_entry, store_register, store_rollover, store_step
 from tests.support.factories.definitions import define

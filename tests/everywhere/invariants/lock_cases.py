@@ -39,7 +39,7 @@ from taizhang.domain.points.actions import entries as points
 from taizhang.domain.records.actions import correcting, decisions, issuing, records, reviews
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
 from taizhang.kernel.dues.payers import Payer
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period

@@ -42,7 +42,7 @@ from taizhang.domain.records.actions.corrections import request_correction, retu
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import PaperUpload
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
 from taizhang.modules.appraisal.models import TalkNote

@@ -32,7 +32,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import send_back_record, undo_approvals
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.scope import Scope

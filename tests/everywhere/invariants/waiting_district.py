@@ -30,8 +30,8 @@ from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.planning import PlanEntry, plan_gathering
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.imports.queries import find_imported
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry
-from taizhang.domain.registers.actions.steps import return_step, take_step
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry
+from taizhang.domain.registers.actions.steps.steps import return_step, take_step
 from taizhang.domain.reports.actions.handovers import pass_report
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.years.actions import continue_remaining

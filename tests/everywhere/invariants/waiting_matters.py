@@ -35,6 +35,7 @@ from taizhang.domain.notices.queries import mark_all_read
 from taizhang.domain.orgs.actions.endings import undo_ending
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.people import tell_people_apart
+from taizhang.domain.procedures.transfers.actions.letters import accept_member
 from taizhang.domain.records.actions.corrections import return_correction, withdraw_correction
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.drafts import discard_draft
@@ -43,9 +44,8 @@ from taizhang.domain.records.actions.imports import decide_entry_days
 from taizhang.domain.records.actions.planning import cancel_plan
 from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import recall_record, undo_approvals
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.letters import accept_member
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.reports.actions.handovers import withdraw_handover
 from taizhang.domain.reports.actions.reports import approve_report
 from taizhang.kernel.periods import Period

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.models import Entry
 from tests.journeys.browser.helpers import press
 from tests.support.factories.definitions import define

@@ -14,12 +14,12 @@ from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.staffing import Task, find_waiting
 from taizhang.domain.duties.waiting import find_places_without_recorder
 from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.procedures.roster.disagreements import list_disagreements
 from taizhang.domain.records.models import Activity, Attendance
-from taizhang.domain.registers.calculation import iterate_states
-from taizhang.domain.registers.disagreements import list_disagreements
+from taizhang.domain.registers.calculation.states import iterate_states
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.supplied import find_supplied
-from taizhang.domain.registers.turn_filters import find_turns
+from taizhang.domain.registers.turns.filters import find_turns
+from taizhang.domain.registers.versions.supplied import find_supplied
 from taizhang.domain.reports.figures import figures
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reviews.models import Step

@@ -8,8 +8,8 @@ from lxml import html
 
 from taizhang.domain.duties.models import Waiver
 from taizhang.domain.records.actions.decisions import close_decision
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.steps import undo_step
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.steps.steps import undo_step
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution

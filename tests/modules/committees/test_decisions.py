@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
-from taizhang.domain.registers.actions.entries import remove_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.models import Entry
 from taizhang.modules.committees import lookups
 from taizhang.modules.committees.actions import save_sheet, withdraw_resolution

@@ -7,8 +7,8 @@ from importlib import import_module
 import pytest
 from django.apps import apps
 
-from taizhang.domain.registers.actions.entries import EntryInput, change_entry, remove_entry, restore_entry
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry, remove_entry, restore_entry
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.modules.committees.actions import save_sheet
 from taizhang.modules.committees.entries import SheetEntry

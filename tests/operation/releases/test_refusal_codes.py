@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 import taizhang
-from taizhang.domain.registers.reader.files import load_definition
-from taizhang.domain.registers.values import describe_values
+from taizhang.domain.registers.definitions.reader.files import load_definition
+from taizhang.domain.registers.values.validation import describe_values
 from taizhang.packs import REGISTERS
 from tests.operation.releases.refusal_codes import STORED, extract_codes
 

@@ -1,6 +1,6 @@
 """Small registers for tests of one kind of field."""
 
-from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 
 HEAD = """
 register: {code}

@@ -6,12 +6,12 @@ from decimal import Decimal
 from typing import Any
 
 from taizhang.domain.orgs.models import Membership, Organization, Placement
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.transfers.shapes import find_shape
 from tests.support.factories.orgs import DAY, id_number
 
 TRICKY: Mapping[FieldType, tuple[Any, ...]] = {

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries import EntryInput, insert_entries
-from taizhang.domain.registers.drafting.writing import dump_definition
+from taizhang.domain.registers.actions.entries.entries import EntryInput, insert_entries
+from taizhang.domain.registers.columns.fields import dump_definition
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.values import Place
-from taizhang.domain.registers.written import store_cell
+from taizhang.domain.registers.values.validation import Place
+from taizhang.domain.registers.values.written_texts import store_cell
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import register
 

@@ -7,16 +7,17 @@ from typing import Any
 
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
-from taizhang.domain.registers.actions.certificates import issue_certificate
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.passing import pass_entry
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.rollovers import restart_register
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.procedures.roster.actions.handovers import pass_entry
+from taizhang.domain.registers.actions.entries.certificates import issue_certificate
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.actions.versions.rollovers import restart_register
 from taizhang.domain.registers.actions.word_forms import publish_word_form
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import (
     AdmissionPlan,
@@ -35,11 +36,10 @@ from taizhang.domain.registers.models import (
     Turn,
     UncertainMatch,
 )
-from taizhang.domain.registers.reader.files import load_definition, parse_definition
-from taizhang.domain.registers.values import Place, Stored
-from taizhang.domain.registers.word_forms.catalogue import WordForm
-from taizhang.domain.registers.word_forms.placeholders import ENTRY
-from taizhang.domain.registers.written import store_cell
+from taizhang.domain.registers.papers.catalogue import WordForm
+from taizhang.domain.registers.papers.placeholders import ENTRY
+from taizhang.domain.registers.values.validation import Place, Stored
+from taizhang.domain.registers.values.written_texts import store_cell
 from taizhang.domain.reports.models import Template
 from taizhang.domain.reports.templates import write_form_file
 from taizhang.packs import REGISTERS

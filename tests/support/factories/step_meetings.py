@@ -3,10 +3,10 @@
 from datetime import date
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.meetings.choices import Occasion
-from taizhang.domain.registers.meetings.facts import MeetingCount
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.meetings.choices import Occasion
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register
 

@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from tests.domain.registers.logs_helpers import TEXT
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register, step_taken

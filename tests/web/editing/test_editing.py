@@ -11,7 +11,7 @@ from django.urls import reverse
 from taizhang.domain.assessments.models import SchemeDraft
 from taizhang.domain.inspections.models import Observation
 from taizhang.domain.orgs.secrets import reveal
-from taizhang.domain.registers.actions.entries import remove_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.web.assessments.schemes.content import value_at
 from tests.support.factories import inspections, registers

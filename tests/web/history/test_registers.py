@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries, change_entry
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries, change_entry
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, log_row, register, step_taken
 from tests.support.scenarios.district import browser_of

@@ -14,10 +14,10 @@ from openpyxl import Workbook
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Entry, LogRow, Register
-from taizhang.domain.registers.reader.files import parse_definition
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import register

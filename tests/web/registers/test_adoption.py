@@ -9,13 +9,13 @@ import pytest
 from taizhang.config.commands import register_publish
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.rollovers import continue_register
-from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.drafting.step_revisions import StepInput
-from taizhang.domain.registers.drafting.upgrades import write_upgrade
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.versions.rollovers import continue_register
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.supplied import load_versions
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.revisions.steps import StepInput
+from taizhang.domain.registers.versions.revisions.upgrades import write_upgrade
+from taizhang.domain.registers.versions.supplied import load_versions
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.index import list_new_versions
 from tests.support.factories.orgs import DAY, SEED

@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.quantities import PLANNED
-from taizhang.web.registers import board
+from taizhang.domain.registers.values.quantities import PLANNED
+from taizhang.web.registers.lists import board
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of

@@ -6,8 +6,8 @@ from decimal import Decimal
 import pytest
 from lxml import html
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.kernel.periods import Period
 from tests.everywhere.indicators.agreement import compare_with_naive
 from tests.support.factories.definitions import define

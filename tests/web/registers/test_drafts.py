@@ -9,7 +9,7 @@ from openpyxl import Workbook
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.written import find_misfit
+from taizhang.domain.registers.values.written_texts import find_misfit
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.district import browser_of
 from tests.web.registers.helpers import at, said

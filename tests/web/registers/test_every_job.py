@@ -11,9 +11,9 @@ from django.conf import settings as django_settings
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.step_order import find_end
 from taizhang.packs import REGISTERS
 from tests.support.factories import access, orgs
 from tests.support.factories.registers import register

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from taizhang.domain.registers.models import Turn, TurnKind
-from taizhang.web.registers import selection
-from taizhang.web.registers.row_notes import describe_rows
+from taizhang.web.registers.lists import selection
+from taizhang.web.registers.lists.row_notes import describe_rows
 from tests.support.factories.orgs import DAY, NOW
 from tests.support.factories.registers import as_imported, entry
 from tests.web.registers.helpers import APRIL, MAY, publish

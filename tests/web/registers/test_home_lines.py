@@ -4,7 +4,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.models import Deadline
 from taizhang.web.additions import ToDo, read_lines
 from taizhang.web.registers.inbox import list_shortcuts, list_work

@@ -5,9 +5,9 @@ from argparse import Namespace
 import pytest
 
 from taizhang.config.commands import figures as command
-from taizhang.domain.registers.measures import find_counted_entries, measure_register
+from taizhang.domain.registers.indicators.measures import find_counted_entries, measure_register
+from taizhang.domain.registers.indicators.report_fields import list_measures
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.report_fields import list_measures
 from taizhang.domain.reports.figures import figures
 from tests.domain.registers.helpers import GOODS
 from tests.support.factories.orgs import DAY

@@ -7,7 +7,7 @@ from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.web.registers.views.workbook_download import find_layout
-from taizhang.web.registers.workbooks import name_offices
+from taizhang.web.registers.workbooks.sheets import name_offices
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of

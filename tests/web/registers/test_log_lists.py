@@ -8,10 +8,10 @@ import pytest
 from openpyxl import load_workbook
 
 from taizhang.core.doubts import collect_doubts
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, remove_log_row
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.web.registers import sorting
+from taizhang.web.registers.lists import sorting
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import actor, browser_of

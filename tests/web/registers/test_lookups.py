@@ -7,13 +7,13 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.placements import close_organization, move_organization
-from taizhang.domain.registers.actions.looks import LOOK
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, EntryMove, Register
 from taizhang.web.registers import lookups
+from taizhang.web.registers.entries.step_lines import find_undone
 from taizhang.web.registers.lookups import WRITE, find_visible_entries
-from taizhang.web.registers.step_lines import find_undone
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, NOW, SEED, branch
 from tests.support.factories.registers import entry, step_taken

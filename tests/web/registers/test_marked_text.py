@@ -6,10 +6,10 @@ import pytest
 from lxml import html
 from openpyxl import load_workbook
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.values import Place, Stored
-from taizhang.domain.registers.written import store_cell
+from taizhang.domain.registers.values.validation import Place, Stored
+from taizhang.domain.registers.values.written_texts import store_cell
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.register_lists import column, own_list, rows
 from tests.support.scenarios.district import browser_of

@@ -13,13 +13,13 @@ from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, send_back_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
-from taizhang.domain.registers.actions.meetings import correct_meeting
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.meetings.changes import load_meetings
-from taizhang.domain.registers.meetings.choices import Occasion, RecordChoice
-from taizhang.domain.registers.meetings.facts import MeetingCount, find_failure, read_count
-from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.registers.actions.steps.meetings import correct_meeting
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import parse_definition
+from taizhang.domain.registers.steps.meetings.changes import load_meetings
+from taizhang.domain.registers.steps.meetings.choices import Occasion, RecordChoice
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount, find_failure, read_count
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused as refused_with
 from tests.domain.registers.offices import acting, standing

@@ -5,12 +5,12 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import confirm_step, take_step
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from tests.domain.registers.offices import acting, standing
 from tests.kernel.word.helpers import unpack
 from tests.support.factories.orgs import DAY

@@ -6,9 +6,9 @@ import pytest
 from lxml import html
 
 from taizhang.domain.orgs.actions.placements import merge_organizations
-from taizhang.domain.registers.actions.entries import change_entries, change_entry, remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries.entries import change_entries, change_entry, remove_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import take_step
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, NOW, SEED
 from tests.support.factories.registers import entry, register, step_taken

@@ -8,10 +8,10 @@ import pytest
 from django.utils import timezone
 from openpyxl import load_workbook
 
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from tests.domain.registers.helpers import HUGE, PRODUCTS
 from tests.support.factories.orgs import DAY, SEED

@@ -8,7 +8,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.web.registers import period_table
+from taizhang.web.registers.logs import period_table
 from tests.domain.registers.logs_helpers import TEXT
 from tests.support.factories.registers import entry, log_row, register
 from tests.support.scenarios.district import browser_of

@@ -4,7 +4,7 @@ import pytest
 from lxml import html
 
 from taizhang.domain.orgs.actions.memberships import end_membership
-from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry

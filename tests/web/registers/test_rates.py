@@ -5,11 +5,11 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.drafting.revisions import Revision
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.packs import REGISTERS
-from taizhang.web.registers.revision_forms import RevisionForm
+from taizhang.web.registers.settings.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
 from tests.support.factories.registers import register
 from tests.support.scenarios.district import browser_of

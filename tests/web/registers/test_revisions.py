@@ -6,11 +6,11 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.drafting.revisions import Revision
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import load_definition
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.packs import REGISTERS
-from taizhang.web.registers.revision_forms import RevisionForm
+from taizhang.web.registers.settings.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
 from tests.support.factories.registers import entry, register, step_taken
 from tests.web.registers.helpers import SITES, STEPS, latest, open_settings

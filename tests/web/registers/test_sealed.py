@@ -22,14 +22,14 @@ from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.looks import LOOK
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.revealing import reveal_numbers
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reviews.models import Submission

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, remove_entry
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, remove_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.indicators.measures import measure_register
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED
 from tests.support.factories.registers import register

@@ -6,8 +6,8 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.recording import Start, StepInput, begin_entry
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.submissions import Start, StepInput, begin_entry
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused

@@ -4,18 +4,18 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.revising import preview_consequences, revise_register
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.consequences import Effect
+from taizhang.domain.registers.actions.versions.revisions import preview_consequences, revise_register
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.definitions.references import Party
-from taizhang.domain.registers.drafting.new_deadlines import date_new_deadlines
-from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.drafting.step_revisions import Duration, StepInput
+from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.rights import Rights
+from taizhang.domain.registers.versions.consequences import Effect
+from taizhang.domain.registers.versions.revisions.new_deadlines import date_new_deadlines
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.revisions.steps import Duration, StepInput
 from taizhang.kernel.errors import Refused
-from taizhang.web.registers.revision_forms import RevisionForm
+from taizhang.web.registers.settings.revision_forms import RevisionForm
 from taizhang.web.ui.merging import build_data
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken

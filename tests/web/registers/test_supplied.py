@@ -11,9 +11,9 @@ from openpyxl import load_workbook
 from taizhang import packs
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import load_definition
-from taizhang.domain.registers.supplied import find_demo_document
+from taizhang.domain.registers.versions.supplied import find_demo_document
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.groups import SUBJECTS
 from tests.support.factories.orgs import SEED, id_number, person

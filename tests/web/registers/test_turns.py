@@ -13,11 +13,11 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.domain.orgs.actions.waiting import follow_waiting_work
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.log_reviews import return_log_row
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.looks import LOOK
-from taizhang.domain.registers.actions.steps import return_step, take_step
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.logs.reviews import return_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import return_step, take_step
 from taizhang.domain.registers.actions.upkeep import follow_all_turns
 from taizhang.domain.registers.models import Entry, Turn
 from tests.domain.registers.offices import acting

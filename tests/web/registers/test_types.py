@@ -6,12 +6,12 @@ import pytest
 from openpyxl import load_workbook
 
 from taizhang.domain.orgs.imports import storage
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.protected import open_protected
-from taizhang.domain.registers.quantities import list_added
-from taizhang.domain.registers.written import find_misfit
+from taizhang.domain.registers.values.protected_numbers import open_protected
+from taizhang.domain.registers.values.quantities import list_added
+from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.domain.registers.imports.offering import offer, take_in, workbook

@@ -7,10 +7,15 @@ from django.urls import reverse
 
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.recording import StepInput, record_steps
-from taizhang.domain.registers.meetings.choices import RecordChoice, find_records, list_candidates, propose_candidate
-from taizhang.domain.registers.meetings.facts import MeetingCount
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
+from taizhang.domain.registers.steps.meetings.choices import (
+    RecordChoice,
+    find_records,
+    list_candidates,
+    propose_candidate,
+)
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import state
 from tests.domain.registers.offices import acting

@@ -6,11 +6,11 @@ from lxml import html
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.steps import take_step
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.measures import measure_register
-from taizhang.domain.registers.owners import describe_turns
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.indicators.measures import measure_register
+from taizhang.domain.registers.steps.owners import describe_turns
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import read_notices

@@ -6,7 +6,7 @@ from openpyxl import load_workbook
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.registers.actions.entries import EntryInput, add_entries
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.tables.limits import MOST_ROWS
 from tests.domain.registers.offices import acting

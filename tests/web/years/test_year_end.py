@@ -21,7 +21,7 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.registers.actions.rollovers import let_register_end
+from taizhang.domain.registers.actions.versions.rollovers import let_register_end
 from taizhang.domain.registers.models import Rollover
 from taizhang.domain.years import actions
 from taizhang.domain.years.facts import load_year_facts

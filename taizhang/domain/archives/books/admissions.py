@@ -8,11 +8,11 @@ from taizhang.core.days import LockedDay, keep_cutoff
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.books.records import format_month_day
 from taizhang.domain.archives.books.scope import BookScope
-from taizhang.domain.registers.admissions import list_applicant_versions
+from taizhang.domain.procedures.admission.outcomes import list_applicant_versions
+from taizhang.domain.registers.calculation.past_values import recall_entries
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.moves import select_keeper
-from taizhang.domain.registers.past import recall_entries
-from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.reports.typesetting.book import Block, Grid, Text
 from taizhang.domain.reports.typesetting.document import format_day
 

@@ -15,8 +15,8 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.models import Finding
 from taizhang.domain.records.evidence import served
 from taizhang.domain.records.models import Closing, Evidence, StoredFile
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.kernel.errors import Refused

@@ -17,7 +17,7 @@ from taizhang.domain.burden.models import Answer, Question, Sending, Total
 from taizhang.domain.burden.values import find_total, total_answers
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, group_by_place, keep_highest
-from taizhang.domain.registers.units import find_factor, find_size
+from taizhang.domain.registers.values.units import find_factor, find_size
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind

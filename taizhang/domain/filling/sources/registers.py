@@ -27,25 +27,25 @@ from taizhang.domain.filling.sources.source import (
 )
 from taizhang.domain.filling.words import get_sign, list_words, load_section
 from taizhang.domain.indicators.extents import Days
-from taizhang.domain.registers.calculation import EntryState, iterate_states
+from taizhang.domain.procedures.transfers.letters import is_arrival
+from taizhang.domain.procedures.transfers.shapes import ARRIVED, find_shape
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.past_values import annotate_past
+from taizhang.domain.registers.calculation.scales import find_field_scale
+from taizhang.domain.registers.calculation.states import EntryState, iterate_states
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.entry_filters import find_entries
 from taizhang.domain.registers.imports.columns import STEP, list_columns
 from taizhang.domain.registers.indicators.subjects import NOUN
-from taizhang.domain.registers.past import annotate_past
-from taizhang.domain.registers.quantities import (
+from taizhang.domain.registers.values.quantities import (
     find_quantity,
     is_added,
     label_without_unit,
 )
-from taizhang.domain.registers.queries import ZH, find_names
-from taizhang.domain.registers.scales import find_field_scale
-from taizhang.domain.registers.sealing import find_sealed_versions
-from taizhang.domain.registers.transfers.letters import is_arrival
-from taizhang.domain.registers.transfers.shapes import ARRIVED, find_shape
-from taizhang.domain.registers.written import find_misfit
+from taizhang.domain.registers.values.queries import ZH, find_names
+from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.identity import mask_numbers

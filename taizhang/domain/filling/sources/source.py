@@ -13,7 +13,7 @@ from taizhang.domain.indicators import units
 from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.indicators.unit import Unit
-from taizhang.domain.registers.units import find_size
+from taizhang.domain.registers.values.units import find_size
 from taizhang.kernel import trees
 from taizhang.kernel.filling.fitting import Kind
 

@@ -9,14 +9,14 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.waiting import find_ended
-from taizhang.domain.registers.actions.deadlines import follow_deadlines
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.floating import find_step
-from taizhang.domain.registers.actions.naming import rename_entries
-from taizhang.domain.registers.actions.sealing import replace_sealed_names
-from taizhang.domain.registers.actions.takeover import EntryHistory, insert_histories
-from taizhang.domain.registers.actions.turns import follow_turns
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.procedures.roster.actions.floating_members import find_step
+from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
+from taizhang.domain.registers.actions.effects.names import rename_entries
+from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
+from taizhang.domain.registers.actions.effects.turns import follow_turns
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, insert_histories
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, Turn
 

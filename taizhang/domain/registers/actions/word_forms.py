@@ -7,10 +7,10 @@ from taizhang.core.actor import Actor
 from taizhang.domain.orgs.actions.people import reveal_protected_field
 from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.revealing import reveal_numbers
-from taizhang.domain.registers.word_forms.catalogue import WordForm, pack_form
-from taizhang.domain.registers.word_forms.plan import FormPlan
-from taizhang.domain.registers.word_forms.values import EntryNumber, PersonNumber
+from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
+from taizhang.domain.registers.papers.catalogue import WordForm, pack_form
+from taizhang.domain.registers.papers.plan import FormPlan
+from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber
 from taizhang.domain.reports.actions.templates import add_template_version, publish_template
 from taizhang.domain.reports.models import Template, name_form_kind
 from taizhang.kernel.errors import N_, Refused

@@ -5,9 +5,9 @@ from datetime import date
 
 from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.spelling import syllables
-from taizhang.domain.registers.drafting.codes import find_free_code
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.values import TEN_YEARS
+from taizhang.domain.registers.values.validation import TEN_YEARS
+from taizhang.domain.registers.versions.codes import find_free_code
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.values import read_exact_day
 

@@ -5,8 +5,8 @@ from dataclasses import replace
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.orgs.imports.table_views import Choice, ColumnView, TableView
-from taizhang.domain.registers.drafting.column_kind import ColumnKind
-from taizhang.domain.registers.drafting.columns import DraftColumn
+from taizhang.domain.registers.columns.columns import DraftColumn
+from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.drafting.drafts import Draft
 from taizhang.domain.registers.drafting.keys import can_be_key
 from taizhang.domain.registers.drafting.measuring import PERCENT, PLAIN, list_kinds, list_unit_options

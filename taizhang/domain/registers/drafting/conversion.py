@@ -18,13 +18,14 @@ from taizhang.domain.orgs.imports.changes import ImportSummary, Step
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.table_views import TableView
 from taizhang.domain.orgs.imports.writing import ImportKind
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.evidence import is_numbering
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, Basis, read_basis
-from taizhang.domain.registers.drafting.column_kind import ColumnKind
 from taizhang.domain.registers.drafting.column_views import offer_choices
-from taizhang.domain.registers.drafting.columns import Column, DraftColumn
 from taizhang.domain.registers.drafting.definition import LOG, name_columns, write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
-from taizhang.domain.registers.drafting.evidence import is_numbering
 from taizhang.domain.registers.drafting.measuring import PERCENT, ask_units
 from taizhang.domain.registers.imports.amounts import UNIT
 from taizhang.domain.registers.imports.columns import NUMBER, STEP
@@ -36,7 +37,6 @@ from taizhang.domain.registers.imports.reading import read_tables, rekey_table
 from taizhang.domain.registers.imports.rows import NEW, EntryReading
 from taizhang.domain.registers.imports.showing import show_entries
 from taizhang.domain.registers.imports.writing import get_register_import, write_entries
-from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.table import Table
 

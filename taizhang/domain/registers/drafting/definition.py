@@ -4,13 +4,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.fields import dump_definition, make_codes, make_labels, write_type
+from taizhang.domain.registers.columns.headings import added_word, pattern
+from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.drafting.basis import Basis
-from taizhang.domain.registers.drafting.column_kind import ColumnKind
-from taizhang.domain.registers.drafting.columns import Column, DraftColumn
 from taizhang.domain.registers.drafting.drafts import Draft
 from taizhang.domain.registers.drafting.steps import find_deadline, name_step
-from taizhang.domain.registers.drafting.words import added_word, pattern
-from taizhang.domain.registers.drafting.writing import dump_definition, make_codes, make_labels, write_type
 from taizhang.kernel.tables.vocabulary import plain_heading
 
 # Codes of what has no column of its own.

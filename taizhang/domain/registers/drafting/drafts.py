@@ -8,15 +8,15 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from taizhang.core.import_questions import Answers
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.headings import added_word, pattern, speaks_of
+from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.definitions.register import ListKind
-from taizhang.domain.registers.drafting.column_kind import ColumnKind
-from taizhang.domain.registers.drafting.columns import Column, DraftColumn
 from taizhang.domain.registers.drafting.keys import add_periods, correct_key, propose_key
 from taizhang.domain.registers.drafting.lists import choose_tables, gather_columns, gather_sections
 from taizhang.domain.registers.drafting.measuring import require_among, settle_column
 from taizhang.domain.registers.drafting.steps import mark_step
 from taizhang.domain.registers.drafting.titles import find_title, name_list
-from taizhang.domain.registers.drafting.words import added_word, pattern, speaks_of
 from taizhang.domain.registers.imports.periods import Period, read_period
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import outline_tables

@@ -6,8 +6,8 @@ from datetime import date
 
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.directory import Directory
-from taizhang.domain.registers.drafting.columns import Column, Source
-from taizhang.domain.registers.drafting.words import added_word, is_called, pattern
+from taizhang.domain.registers.columns.columns import Column, Source
+from taizhang.domain.registers.columns.headings import added_word, is_called, pattern
 from taizhang.kernel.tables.corrections import SKIP, name_column
 from taizhang.kernel.tables.table import Table
 from taizhang.kernel.tables.vocabulary import plain_heading, write_month_in_digits

@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import date
 from difflib import SequenceMatcher
 
-from taizhang.domain.registers.drafting.column_kind import ColumnKind
-from taizhang.domain.registers.drafting.columns import Column, DraftColumn
-from taizhang.domain.registers.drafting.words import ends_with, pattern
-from taizhang.domain.registers.values import TEN_YEARS
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.headings import ends_with, pattern
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.values import read_exact_day
 from taizhang.kernel.tables.vocabulary import plain_heading

@@ -2,7 +2,7 @@
 
 from pathlib import PurePath
 
-from taizhang.domain.registers.drafting.words import added_word, pattern
+from taizhang.domain.registers.columns.headings import added_word, pattern
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import filled, shown_text
 from taizhang.kernel.tables.corrections import Role

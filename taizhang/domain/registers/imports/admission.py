@@ -5,14 +5,14 @@ from decimal import Decimal
 from typing import Any
 
 from taizhang.core.import_questions import Fault
+from taizhang.domain.procedures.admission.imports.cells import relax_field
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.applicants.cells import relax_field
 from taizhang.domain.registers.imports.matching import normalize_key
 from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
-from taizhang.domain.registers.protected import is_masked, refuse_masked
-from taizhang.domain.registers.values import Place, read_value, split_names
-from taizhang.domain.registers.written import (
+from taizhang.domain.registers.values.protected_numbers import is_masked, refuse_masked
+from taizhang.domain.registers.values.validation import Place, read_value, split_names
+from taizhang.domain.registers.values.written_texts import (
     drop_cells,
     field_code,
     find_content,

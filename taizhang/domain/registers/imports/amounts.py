@@ -21,7 +21,7 @@ from taizhang.domain.registers.imports.rows import (
     Verdict,
     refuse_answer,
 )
-from taizhang.domain.registers.units import find_factor, find_size, holds_percent
+from taizhang.domain.registers.values.units import find_factor, find_size, holds_percent
 from taizhang.kernel.tables import units
 from taizhang.kernel.tables.cells import identify_cell, readable_text, shown_text
 from taizhang.kernel.tables.sheets import Table

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 from django.utils.translation import gettext
 
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.cells import relax_field, settle_case_days
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.amounts import settle_numbers
-from taizhang.domain.registers.imports.applicants.cells import relax_field, settle_case_days
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.days import settle_days
 from taizhang.domain.registers.imports.month_years import settle_months
@@ -18,7 +18,7 @@ from taizhang.domain.registers.imports.months import MONTH, FileMonth, split_key
 from taizhang.domain.registers.imports.reading import list_titles
 from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading, EntryRow, Finding, Verdict, group_rows
 from taizhang.domain.registers.imports.words import settle_words
-from taizhang.domain.registers.protected import is_masked
+from taizhang.domain.registers.values.protected_numbers import is_masked
 from taizhang.kernel.tables.cells import identify_cell
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.vocabulary import says_nothing

@@ -6,12 +6,12 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.vocabulary import extend_field, extend_organization, extend_step
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.applicants.vocabulary import extend_field, extend_organization, extend_step
-from taizhang.domain.registers.units import list_units
+from taizhang.domain.registers.values.units import list_units
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.heads import find_head_by_shape
 from taizhang.kernel.tables.vocabulary import Headings, Item, choices, items, plain_heading

@@ -10,9 +10,11 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.imports.columns import SECTION
 from taizhang.domain.registers.imports.keepers import Keepers
 from taizhang.domain.registers.imports.matching import (
@@ -26,9 +28,7 @@ from taizhang.domain.registers.imports.matching import (
 from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding
 from taizhang.domain.registers.imports.typed_rows import TypedRow
 from taizhang.domain.registers.models import Entry, Layout
-from taizhang.domain.registers.rights import Rights
-from taizhang.domain.registers.written import is_given, print_cell
-from taizhang.domain.registers.year_end import is_past_matter
+from taizhang.domain.registers.values.written_texts import is_given, print_cell
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import shown_text

@@ -8,7 +8,7 @@ from taizhang.core.import_questions import Fault
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
-from taizhang.domain.registers.actions.takeover import not_importable
+from taizhang.domain.registers.actions.steps.takeover import not_importable
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
 from taizhang.domain.registers.imports.columns import STEP

@@ -18,7 +18,7 @@ from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.periods import find_period
 from taizhang.domain.registers.imports.rows import NAMED, ColumnRule, EntryReading, EntryRow, Finding, Verdict
-from taizhang.domain.registers.values import TEN_YEARS
+from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import ShownMonth, identify_cell, shown_text
 from taizhang.kernel.tables.values import KnownDay, no_day, read_day

@@ -7,7 +7,7 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.log_summaries import list_summaries
+from taizhang.domain.registers.logs.summaries import list_summaries
 from taizhang.kernel.errors import N_
 from taizhang.kernel.tables.cells import Sheet
 

@@ -9,9 +9,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.orgs.imports.loading import load_sheets
+from taizhang.domain.procedures.admission.imports.tables import lists_stage, note_barred_columns
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.imports.applicants.tables import lists_stage, note_barred_columns
 from taizhang.domain.registers.imports.columns import number_headings
 from taizhang.domain.registers.imports.exported import drop_log_sheets
 from taizhang.domain.registers.imports.headless import add_known_headings
@@ -21,7 +20,8 @@ from taizhang.domain.registers.imports.reading import find_entry_tables, read_ta
 from taizhang.domain.registers.imports.revising import is_revising, revise_by_answers
 from taizhang.domain.registers.imports.rows import EntryReading
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.queries import find_register
+from taizhang.domain.registers.values.queries import find_register
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.origins import read_origin
 from taizhang.kernel.tables.heads import find_head_by_shape
 from taizhang.kernel.tables.table import Table

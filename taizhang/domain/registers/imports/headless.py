@@ -5,8 +5,8 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from taizhang.domain.registers.columns.headings import added_word, pattern
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.drafting.words import added_word, pattern
 from taizhang.kernel.tables.cells import Sheet, filled, readable_text
 from taizhang.kernel.tables.corrections import name_column
 from taizhang.kernel.tables.heads import Head, find_head_by_shape

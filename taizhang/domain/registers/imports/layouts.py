@@ -18,8 +18,8 @@ from taizhang.domain.registers.imports.month_years import name_years
 from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.rows import ColumnRule
 from taizhang.domain.registers.models import Entry, Layout
-from taizhang.domain.registers.units import find_own_size, find_size
-from taizhang.domain.registers.written import field_code
+from taizhang.domain.registers.values.units import find_own_size, find_size
+from taizhang.domain.registers.values.written_texts import field_code
 from taizhang.kernel import trees
 
 

@@ -6,10 +6,9 @@ from itertools import islice
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
+from taizhang.domain.registers.columns.headings import names_period
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
-from taizhang.domain.registers.drafting.revisions import Revision
-from taizhang.domain.registers.drafting.words import names_period
 from taizhang.domain.registers.imports.columns import is_running_number
 from taizhang.domain.registers.imports.last_file import find_last_period
 from taizhang.domain.registers.imports.matching import Matches, name_row
@@ -25,7 +24,8 @@ from taizhang.domain.registers.imports.periods import (
 from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, refuse_answer
 from taizhang.domain.registers.imports.typed_rows import TypedRow
 from taizhang.domain.registers.models import Entry, Layout
-from taizhang.domain.registers.written import field_code, is_given, is_same
+from taizhang.domain.registers.values.written_texts import field_code, is_given, is_same
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 
 LIST = "list"  # the question which kind of list it is
 EARLIER = "earlier"  # the question which period the stored entries belong to

@@ -7,16 +7,16 @@ from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID
 
+from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import STEP, is_running_number
 from taizhang.domain.registers.imports.rows import EntryRow
 from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
-from taizhang.domain.registers.keys import JOINT, is_named_by_text, name_entry
 from taizhang.domain.registers.models import Entry, StepTaken, is_left_behind
-from taizhang.domain.registers.protected import mask_written
-from taizhang.domain.registers.written import field_code, find_content
-from taizhang.domain.registers.year_end import is_past_matter
+from taizhang.domain.registers.values.keys import JOINT, is_named_by_text, name_entry
+from taizhang.domain.registers.values.protected_numbers import mask_written
+from taizhang.domain.registers.values.written_texts import field_code, find_content
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import shown_text
 from taizhang.kernel.tables.vocabulary import plain_word

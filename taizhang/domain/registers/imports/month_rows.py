@@ -5,14 +5,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from taizhang.domain.registers.actions.takeover import Rows
+from taizhang.domain.registers.actions.steps.takeover import Rows
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.matching import Matches
 from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
-from taizhang.domain.registers.log_changes import LogInput
+from taizhang.domain.registers.logs.changes import LogInput
 from taizhang.domain.registers.models import LogRow
-from taizhang.domain.registers.values import Stored
-from taizhang.domain.registers.written import apply_changes, field_code, list_written, select_cell
+from taizhang.domain.registers.values.validation import Stored
+from taizhang.domain.registers.values.written_texts import apply_changes, field_code, list_written, select_cell
 from taizhang.kernel.tables.vocabulary import says_nothing
 
 

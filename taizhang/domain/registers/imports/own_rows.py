@@ -17,8 +17,8 @@ from taizhang.domain.registers.imports.months import (
     list_monthly_logs,
 )
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.queries import ZH
-from taizhang.domain.registers.written import list_misfits, print_cell
+from taizhang.domain.registers.values.queries import ZH
+from taizhang.domain.registers.values.written_texts import list_misfits, print_cell
 from taizhang.kernel.tables.cells import Sheet, readable_text
 from taizhang.kernel.tables.heads import find_known_head
 from taizhang.kernel.tables.rows import LONGEST_WORD

@@ -15,8 +15,8 @@ from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.imports.cells import name_some
 from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.places import column_texts, unread_columns
-from taizhang.domain.registers.applicants import is_about_applicants
-from taizhang.domain.registers.imports.applicants.vocabulary import has_word
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.registers.imports.columns import ORGANIZATION
 from taizhang.domain.registers.imports.keepers import Keepers
 from taizhang.domain.registers.imports.rows import EntryReading, EntryRow, Finding, group_rows

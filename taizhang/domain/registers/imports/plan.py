@@ -8,13 +8,14 @@ from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.orgs.imports.cells import ImportScope, describe_reading
 from taizhang.domain.orgs.imports.directory import Directory
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.plan import CasePlan, CasePlanner
+from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
+from taizhang.domain.procedures.transfers.destinations import Destinations
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports import continuation
 from taizhang.domain.registers.imports.admission import find_changes, list_checked_fields
 from taizhang.domain.registers.imports.amounts import find_unit_column
-from taizhang.domain.registers.imports.applicants.plan import CasePlan, CasePlanner
-from taizhang.domain.registers.imports.applicants.vocabulary import STAGE
 from taizhang.domain.registers.imports.column_rules import Rules, settle_columns
 from taizhang.domain.registers.imports.columns import COLUMN, NUMBER, ORGANIZATION
 from taizhang.domain.registers.imports.dated_steps import Reach, find_new_steps
@@ -31,9 +32,8 @@ from taizhang.domain.registers.imports.revising import may_publish, publish_revi
 from taizhang.domain.registers.imports.rows import EntryReading
 from taizhang.domain.registers.imports.typed_rows import TypedRow, Values, read_typed_rows
 from taizhang.domain.registers.models import Entry, Layout
-from taizhang.domain.registers.transfers.destinations import Destinations
-from taizhang.domain.registers.values import missing
-from taizhang.domain.registers.written import is_given, restore_cells
+from taizhang.domain.registers.values.validation import missing
+from taizhang.domain.registers.values.written_texts import is_given, restore_cells
 from taizhang.kernel.tables.sheets import Table
 
 

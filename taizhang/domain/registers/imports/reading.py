@@ -10,11 +10,11 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.orgs.imports.date_orders import complete_octobers
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.tables import prepare_rows
+from taizhang.domain.procedures.admission.imports.vocabulary import list_stage_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.applicants.tables import prepare_rows
-from taizhang.domain.registers.imports.applicants.vocabulary import list_stage_columns
 from taizhang.domain.registers.imports.columns import ORGANIZATION, SECTION, STEP, list_columns, list_needed
 from taizhang.domain.registers.imports.months import MONTH, FileMonth, list_current_columns, list_month_columns
 from taizhang.domain.registers.imports.periods import settle_periods

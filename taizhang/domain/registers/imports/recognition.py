@@ -10,6 +10,7 @@ from pathlib import Path
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.burden.fields import normalize_label
 from taizhang.domain.orgs.imports.loading import load_sheets
+from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import (
     NUMBER,
@@ -22,9 +23,8 @@ from taizhang.domain.registers.imports.columns import (
 from taizhang.domain.registers.imports.exported import drop_log_sheets, list_derived_headings
 from taizhang.domain.registers.imports.headless import add_known_headings
 from taizhang.domain.registers.imports.months import list_month_columns
-from taizhang.domain.registers.milestones import list_milestones
 from taizhang.domain.registers.models import Layout, Register
-from taizhang.domain.registers.repetition import GENERAL
+from taizhang.domain.registers.versions.repetition import GENERAL
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.heads import Head, find_known_head
 from taizhang.kernel.tables.vocabulary import Headings, plain_heading

@@ -12,8 +12,8 @@ from typing import Any
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.imports.columns import ORGANIZATION
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import Table

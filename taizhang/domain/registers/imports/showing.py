@@ -10,20 +10,20 @@ from django.utils.translation import gettext
 from taizhang.domain.orgs.imports.cells import describe_table
 from taizhang.domain.orgs.imports.table_views import ADDED, CHANGED, UNCHANGED, CellNote, TableView
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.procedures.admission.imports.tables import list_barred_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.applicants.tables import list_barred_columns
 from taizhang.domain.registers.imports.column_views import list_meanings, show_column
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan
 from taizhang.domain.registers.imports.rows import NEW, ColumnRule
 from taizhang.domain.registers.imports.typed_rows import Values
-from taizhang.domain.registers.printing import write_number
-from taizhang.domain.registers.queries import Names, name_organizations, write_names
-from taizhang.domain.registers.units import find_own_size, find_size
-from taizhang.domain.registers.written import find_misfit, is_given, is_same, print_cell
+from taizhang.domain.registers.values.printing import write_number
+from taizhang.domain.registers.values.queries import Names, name_organizations, write_names
+from taizhang.domain.registers.values.units import find_own_size, find_size
+from taizhang.domain.registers.values.written_texts import find_misfit, is_given, is_same, print_cell
 from taizhang.kernel.tables.cells import identify_cell, shown_text
 
 MOST_MISSING = 50

@@ -10,7 +10,6 @@ from uuid import UUID
 
 from taizhang.core.import_questions import Fault
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.among import assign_step_days
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -20,11 +19,12 @@ from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.owners import Owners
 from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading, EntryRow, Verdict
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.names import Names
-from taizhang.domain.registers.protected import is_masked, refuse_masked
-from taizhang.domain.registers.queries import find_known_names
-from taizhang.domain.registers.values import Place, missing, split_names
-from taizhang.domain.registers.written import build_cell_reader, give_out, is_given, keep_text, store_cell
+from taizhang.domain.registers.values.memberships import assign_step_days
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.protected_numbers import is_masked, refuse_masked
+from taizhang.domain.registers.values.queries import find_known_names
+from taizhang.domain.registers.values.validation import Place, missing, split_names
+from taizhang.domain.registers.values.written_texts import build_cell_reader, give_out, is_given, keep_text, store_cell
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import identify_cell, readable_text, shown_text
 from taizhang.kernel.tables.vocabulary import plain_word

@@ -12,9 +12,9 @@ from taizhang.domain.orgs.imports.cells import name_some, shorten_cell, word_key
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.imports.rows import ColumnRule, EntryRow, Finding, Verdict, refuse_answer
-from taizhang.domain.registers.protected import is_masked
-from taizhang.domain.registers.typed_cells import gives_back
-from taizhang.domain.registers.values import split_names
+from taizhang.domain.registers.values.cells import gives_back
+from taizhang.domain.registers.values.protected_numbers import is_masked
+from taizhang.domain.registers.values.validation import split_names
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import identify_cell, readable_text
 from taizhang.kernel.tables.vocabulary import says_nothing

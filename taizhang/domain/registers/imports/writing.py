@@ -12,13 +12,17 @@ from taizhang.core.row_log import watch
 from taizhang.domain.orgs.imports.changes import ImportSummary, Step
 from taizhang.domain.orgs.imports.writing import ImportKind
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.registers.actions.enrolment import enrol_people
-from taizhang.domain.registers.actions.entries import EntryInput, change_entries, remove_entries
-from taizhang.domain.registers.actions.following import follow_people
-from taizhang.domain.registers.actions.passing import pass_entry
-from taizhang.domain.registers.actions.publishing import publish_register
-from taizhang.domain.registers.actions.takeover import EntryHistory, EntryProgress, insert_histories, take_over_progress
-from taizhang.domain.registers.beginnings import list_implied_steps
+from taizhang.domain.procedures.admission.actions.enrolment import enrol_people
+from taizhang.domain.procedures.roster.actions.entries import follow_people
+from taizhang.domain.procedures.roster.actions.handovers import pass_entry
+from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entries, remove_entries
+from taizhang.domain.registers.actions.steps.takeover import (
+    EntryHistory,
+    EntryProgress,
+    insert_histories,
+    take_over_progress,
+)
+from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.column_views import list_meanings
 from taizhang.domain.registers.imports.columns import STEP
@@ -31,7 +35,8 @@ from taizhang.domain.registers.imports.revising import refuse_revision
 from taizhang.domain.registers.imports.rows import NEW, EntryRow
 from taizhang.domain.registers.imports.showing import show_entries
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.refusals import EntriesRefused
+from taizhang.domain.registers.steps.beginnings import list_implied_steps
+from taizhang.domain.registers.values.refusals import EntriesRefused
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 

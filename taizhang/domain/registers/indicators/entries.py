@@ -12,19 +12,19 @@ from django.db.models.functions import Cast
 from django.db.models.lookups import Exact, IsNull
 
 from taizhang.domain.indicators.extents import Days, Extent
-from taizhang.domain.registers.calculation import EntryState, iterate_states
+from taizhang.domain.registers.calculation.endings import DUPLICATE
+from taizhang.domain.registers.calculation.explanations import list_converted_fields
+from taizhang.domain.registers.calculation.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.operators import Built, build_literal, build_sql, is_true
+from taizhang.domain.registers.calculation.past_values import annotate_past
+from taizhang.domain.registers.calculation.states import EntryState, iterate_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.people import awaits_step, can_end
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.endings import DUPLICATE
-from taizhang.domain.registers.entry_filters import find_entries
-from taizhang.domain.registers.explanations import list_converted_fields
-from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended
-from taizhang.domain.registers.operations import Built, build_literal, build_sql, is_true
-from taizhang.domain.registers.past import annotate_past
-from taizhang.domain.registers.stored_forms import any_of, is_unreadable
+from taizhang.domain.registers.values.stored_forms import any_of, is_unreadable
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.formulas import FLAG, NUMBER, TEXT, Formula
 from taizhang.kernel.period_words import read_period

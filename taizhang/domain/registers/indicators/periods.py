@@ -7,12 +7,12 @@ from typing import Any
 from django.db.models import Count, Exists, Q, Subquery, Sum
 
 from taizhang.domain.indicators.extents import Extent
-from taizhang.domain.registers.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.operators import COLUMNS, Built
+from taizhang.domain.registers.calculation.past_values import annotate_past
 from taizhang.domain.registers.indicators.entries import Entries, multiply
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended, is_left_behind
-from taizhang.domain.registers.operations import COLUMNS, Built
-from taizhang.domain.registers.past import annotate_past
-from taizhang.domain.registers.written import is_misfit
+from taizhang.domain.registers.values.written_texts import is_misfit
 from taizhang.kernel.formulas import NUMBER
 
 

@@ -26,6 +26,10 @@ from taizhang.domain.indicators.terms import AND, Term
 from taizhang.domain.indicators.unit import Unit
 from taizhang.domain.orgs.models import CalendarDay
 from taizhang.domain.records.attendance import ROSTER_TABLES
+from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL
+from taizhang.domain.registers.calculation.operators import build_sql
+from taizhang.domain.registers.calculation.scales import find_field_scale, find_measure_scale
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.people import can_end
@@ -35,15 +39,11 @@ from taizhang.domain.registers.definitions.register import (
     MeasureDefinition,
     RegisterDefinition,
 )
-from taizhang.domain.registers.endings import ENDED, ENDED_LABEL
 from taizhang.domain.registers.indicators.entries import Entries
 from taizhang.domain.registers.indicators.periods import PeriodEntries
 from taizhang.domain.registers.models import Correction, Entry, EntryMove, LogRow, Register, Rollover, StepTaken
-from taizhang.domain.registers.operations import build_sql
-from taizhang.domain.registers.quantities import is_added, is_averaged
-from taizhang.domain.registers.scales import find_field_scale, find_measure_scale
-from taizhang.domain.registers.sealing import find_sealed_versions
-from taizhang.domain.registers.units import strip_unit
+from taizhang.domain.registers.values.quantities import is_added, is_averaged
+from taizhang.domain.registers.values.units import strip_unit
 from taizhang.kernel.formulas import TEXT
 
 AnyEntries = TypeVar("AnyEntries", bound=Entries)

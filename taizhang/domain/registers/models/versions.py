@@ -11,8 +11,8 @@ from django.db.models import F, Q
 from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 
 
 @lru_cache(maxsize=100)

@@ -9,9 +9,9 @@ from django.dispatch import receiver
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.procedures.transfers.dues import DuesStatement, read_statement
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.signals import entries_changed
-from taizhang.domain.registers.transfers.dues import DuesStatement, read_statement
 from taizhang.kernel.dues.months import month_of
 from taizhang.kernel.periods import add_months
 from taizhang.modules.dues.actions.checks import after_balance_change

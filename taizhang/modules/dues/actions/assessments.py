@@ -7,7 +7,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, lock_series
 from taizhang.core.doubts import Doubt, report_doubts
-from taizhang.domain.registers.transfers.dues import find_statements
+from taizhang.domain.procedures.transfers.dues import find_statements
 from taizhang.kernel.dues.bands import Band, Calculation, Table, find_table
 from taizhang.kernel.dues.ledger import Assessed
 from taizhang.kernel.dues.months import as_period, month_of

@@ -15,10 +15,16 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import Membership, Organization, Placement
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, lock_entry, remove_entry
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries.entries import (
+    EntryInput,
+    add_entry,
+    change_entry,
+    lock_entry,
+    remove_entry,
+)
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.catalogue.year_end import refuse_ended
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.year_end import refuse_ended
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.learning.doubts import find_session_doubts

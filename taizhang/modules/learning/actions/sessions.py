@@ -19,8 +19,8 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.facts import follow_facts
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.models import LogRow
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.learning.actions.courses import HELD, LOG, lock_course, notify_expected

@@ -13,7 +13,7 @@ from django.utils.translation import gettext
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.queries import distinct_names
-from taizhang.domain.registers.queries import find_version
+from taizhang.domain.registers.values.queries import find_version
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.learning.actions.courses import (
     REGISTER,
@@ -42,8 +42,8 @@ from taizhang.modules.learning.lookups import (
 from taizhang.modules.learning.models import Course, PlacedCourse, Session
 from taizhang.modules.learning.seating import Pool, Seating, has_lapsed
 from taizhang.web.orgs.lookups import find_organization_in_reach
-from taizhang.web.registers.figures import list_figures
 from taizhang.web.registers.homes import find_adoption_url
+from taizhang.web.registers.lists.figures import list_figures
 from taizhang.web.registers.lookups import find_visible_entries, note_look
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import see_other, show_message

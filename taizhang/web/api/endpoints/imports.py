@@ -25,7 +25,7 @@ from taizhang.web.api.schemas import Sent
 from taizhang.web.orgs.imports.lookups import get_import, get_own_import, get_undoable_import, import_rights
 from taizhang.web.orgs.imports.meetings import get_meeting_import
 from taizhang.web.orgs.imports.shown import count_outcome, read_stored
-from taizhang.web.registers.previews import note_preview, require_open_register
+from taizhang.web.registers.workbooks.previews import note_preview, require_open_register
 from taizhang.web.ui.pages import PageRequest
 
 RUN = Permission.IMPORTS_RUN

@@ -12,22 +12,22 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.core.reasons import REGISTER_REASON
-from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
-from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row, return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row, remove_log_row
+from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.models import LogRow, LogRowQuerySet
-from taizhang.domain.registers.past import recall_entries
-from taizhang.domain.registers.printing import write_number
-from taizhang.domain.registers.written import give_out, list_written
+from taizhang.domain.registers.values.printing import write_number
+from taizhang.domain.registers.values.written_texts import give_out, list_written
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, read_filter
 from taizhang.web.api.endpoints.registers import WRITTEN, Values
 from taizhang.web.api.idempotency import act_once
 from taizhang.web.api.responses import Items, Page, api_address, paginate
 from taizhang.web.api.schemas import Because, Day, Limit, OrganizationRef, Reason, Sent, organization_ref
-from taizhang.web.registers.filters import PREFIX
-from taizhang.web.registers.log_lookups import find_waiting_rows, get_log_row
-from taizhang.web.registers.log_selection import (
+from taizhang.web.registers.lists.filters import PREFIX
+from taizhang.web.registers.logs.lookups import find_waiting_rows, get_log_row
+from taizhang.web.registers.logs.selection import (
     LATEST_FIRST,
     LogFilter,
     add_up_rows,

@@ -9,19 +9,24 @@ from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.actions.meetings import correct_meeting
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.actions.steps.meetings import correct_meeting
+from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.meetings.changes import RecordChange
-from taizhang.domain.registers.meetings.choices import MeetingChoice, RecordChoice, explain_unfit, propose_candidate
-from taizhang.domain.registers.meetings.facts import MeetingCount
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.meetings.changes import RecordChange
+from taizhang.domain.registers.steps.meetings.choices import (
+    MeetingChoice,
+    RecordChoice,
+    explain_unfit,
+    propose_candidate,
+)
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import act_once
 from taizhang.web.api.schemas import Body, Day, Limit, Sent, Word, build_body, read_body
+from taizhang.web.registers.entries.meetings import MeetingLine, list_meeting_lines, list_readable_candidates
 from taizhang.web.registers.lookups import VIEW, WRITE, get_entry, note_look
-from taizhang.web.registers.meetings import MeetingLine, list_meeting_lines, list_readable_candidates
 from taizhang.web.ui.pages import PageRequest, within_or_past
 from taizhang.web.ui.shortcuts import first_or_refuse
 

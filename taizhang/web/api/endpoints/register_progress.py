@@ -9,16 +9,16 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.calculation import EntryState
-from taizhang.domain.registers.endings import ENDED
-from taizhang.domain.registers.lights import list_alerts
+from taizhang.domain.registers.calculation.endings import ENDED
+from taizhang.domain.registers.calculation.stages import map_stages
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.owners import Owners
-from taizhang.domain.registers.progress import find_last_step, list_returns
-from taizhang.domain.registers.stages import map_stages
-from taizhang.domain.registers.written import give_out
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.domain.registers.steps.progress import find_last_step, list_returns
+from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.domain.registers.values.written_texts import give_out
 from taizhang.web.api.schemas import OrganizationRef, Wording, organization_ref
-from taizhang.web.registers.decisions import find_concealed_steps
+from taizhang.web.registers.entries.decisions import find_concealed_steps
 from taizhang.web.ui.pages import PageRequest
 
 

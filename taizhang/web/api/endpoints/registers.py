@@ -10,22 +10,22 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.registers.actions.entries import EntryInput, change_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
-from taizhang.domain.registers.actions.probationers import continue_probationer
-from taizhang.domain.registers.actions.recording import Start, StepInput, begin_entry
-from taizhang.domain.registers.actions.step_days import correct_step_day
-from taizhang.domain.registers.actions.steps import NOTE, confirm_step, return_step, undo_step
-from taizhang.domain.registers.calculation import EntryState, load_states
-from taizhang.domain.registers.measures import find_counted_entries
+from taizhang.domain.procedures.admission.actions.probationers import continue_probationer
+from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.days import correct_step_day
+from taizhang.domain.registers.actions.steps.steps import NOTE, confirm_step, return_step, undo_step
+from taizhang.domain.registers.actions.steps.submissions import Start, StepInput, begin_entry
+from taizhang.domain.registers.calculation.past_values import annotate_past
+from taizhang.domain.registers.calculation.stages import keep_stage
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.reader.steps import MOST_STEPS
+from taizhang.domain.registers.indicators.measures import find_counted_entries
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
-from taizhang.domain.registers.office_steps import is_recorded_by_owner
-from taizhang.domain.registers.past import annotate_past
-from taizhang.domain.registers.reader.steps import MOST_STEPS
-from taizhang.domain.registers.sealing import is_sealed
-from taizhang.domain.registers.stages import keep_stage
-from taizhang.domain.registers.values import describe_values
-from taizhang.domain.registers.written import give_out, list_written
+from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.domain.registers.values.validation import describe_values
+from taizhang.domain.registers.values.written_texts import give_out, list_written
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, put, read_filter
 from taizhang.web.api.endpoints.register_meetings import MeetingSent, read_meeting
@@ -34,8 +34,10 @@ from taizhang.web.api.endpoints.transfers import record_or_answer
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
 from taizhang.web.api.schemas import Because, Day, OrganizationRef, Sent, Wording, organization_ref
-from taizhang.web.registers.decisions import conceal_decisions
-from taizhang.web.registers.filters import TURNS, keep_turn
+from taizhang.web.procedures.admission.probationers import get_membership
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.step_lookups import get_step_to_return
+from taizhang.web.registers.lists.filters import TURNS, keep_turn
 from taizhang.web.registers.lookups import (
     REVIEW,
     find_visible_entries,
@@ -46,8 +48,6 @@ from taizhang.web.registers.lookups import (
     note_look,
     require_reveal,
 )
-from taizhang.web.registers.probationers import get_membership
-from taizhang.web.registers.step_lookups import get_step_to_return
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.pages import PageRequest, find_organization
 

@@ -8,16 +8,16 @@ from pydantic import Field
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.actions.people import PersonEntry
-from taizhang.domain.registers.actions.arrivals import IncomingLetter, refuse_arrivals, register_arrival
-from taizhang.domain.registers.actions.letters import accept_member, refuse_member
-from taizhang.domain.registers.actions.recording import StepInput, record_steps
+from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, refuse_arrivals, register_arrival
+from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.transfers.shapes import find_shape
-from taizhang.domain.registers.values import LONGEST_TEXT, MONTH
+from taizhang.domain.registers.values.validation import LONGEST_TEXT, MONTH
 from taizhang.web.api.idempotency import refuse_used_identifier
 from taizhang.web.api.schemas import Day, Sent
+from taizhang.web.procedures.transfers.lookups import find_transfer_register, is_receiver
 from taizhang.web.registers.lookups import WRITE, require_keepers, require_reveal
-from taizhang.web.registers.transfers.lookups import find_transfer_register, is_receiver
 from taizhang.web.ui.pages import PageRequest
 
 Words = Annotated[str, Field(min_length=1, max_length=LONGEST_TEXT)]

@@ -9,25 +9,25 @@ from pydantic import Field
 
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.names import placement
+from taizhang.domain.registers.actions.documents import write_documents
 from taizhang.domain.registers.actions.word_forms import publish_word_form
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.word_forms.catalogue import (
+from taizhang.domain.registers.papers.catalogue import (
     LARGEST_FORM,
     OfferedForm,
     choose_form,
     load_any_form,
     read_form,
 )
-from taizhang.domain.registers.word_forms.documents import write_documents
-from taizhang.domain.registers.word_forms.placeholders import STEP, add_braces, list_sources
-from taizhang.domain.registers.word_forms.plan import MOST_ENTRIES, choose_entries
-from taizhang.domain.registers.word_forms.values import Reason
+from taizhang.domain.registers.papers.placeholders import STEP, add_braces, list_sources
+from taizhang.domain.registers.papers.plan import MOST_ENTRIES, choose_entries
+from taizhang.domain.registers.papers.values import Reason
 from taizhang.domain.reports.fields.entries import OFFICES_ABOVE, PROCEDURE_PARTS
 from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.responses import Created, api_address
 from taizhang.web.api.schemas import Day, Limit, Sent, Word
+from taizhang.web.registers.entries.papers import list_register_papers, plan_for_user
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, list_own_forms, note_look
-from taizhang.web.registers.papers import list_register_papers, plan_for_user
 from taizhang.web.reports.lookups import WRITE, find_office
 from taizhang.web.ui.pages import PageRequest, read_day
 

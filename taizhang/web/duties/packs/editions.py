@@ -18,7 +18,7 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packs import find_validities, load_rules
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.supplied import find_newer_supplied, load_supplied
+from taizhang.domain.registers.versions.supplied import find_newer_supplied, load_supplied
 from taizhang.packs import SCHEMES, SHIPPED
 
 EXAMPLE = ".example"  # beside each scheme

@@ -16,11 +16,11 @@ from taizhang.web.home.sources import (
 from taizhang.web.inspections.additions import list_inspection_shortcuts, list_overdue_findings
 from taizhang.web.inspections.findings import decisions as finding_decisions
 from taizhang.web.oddities.additions import list_open_anomalies
+from taizhang.web.procedures.admission.matches import list_match_work
 from taizhang.web.records import exemptions
 from taizhang.web.records.additions import list_unconfirmed_records
 from taizhang.web.records.calendar.lines import list_plans
 from taizhang.web.registers import inbox as registers
-from taizhang.web.registers.matches import list_match_work
 from taizhang.web.reports.additions import list_reports
 from taizhang.web.reviews import kinds as review_kinds
 from taizhang.web.reviews.records import count_waiting_records

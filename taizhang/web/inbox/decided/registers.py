@@ -9,11 +9,11 @@ from django.utils.translation import pgettext_lazy
 from taizhang.core.language import in_words
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import REGISTER_REASON
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, label_openly
+from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.progress import find_undoable
-from taizhang.domain.registers.rights import Rights
-from taizhang.domain.registers.sealing import find_sealed_versions, label_openly
+from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.web.past_decisions import APPROVED, SENT_BACK, Matter, Outcome, PastKind, Undoing, is_about, load_subjects
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.pages import PageRequest

@@ -14,7 +14,7 @@ from taizhang.domain.notices.actions.contacts import add_connector, disable_conn
 from taizhang.domain.notices.actions.subscriptions import subscribe
 from taizhang.domain.notices.models import Attempt, Connector
 from taizhang.domain.notices.models.delivery import Door
-from taizhang.domain.registers.actions.events import topic_of
+from taizhang.domain.registers.actions.effects.events import topic_of
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.notices.forms import ConnectorForm

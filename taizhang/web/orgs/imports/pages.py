@@ -21,7 +21,7 @@ from taizhang.kernel.files import file_name
 from taizhang.web.orgs.imports.forms import read_answers
 from taizhang.web.orgs.imports.lookups import get_import, get_own_import, get_undoable_import, import_rights
 from taizhang.web.orgs.imports.shown import refuse_stale, show_import
-from taizhang.web.registers.previews import require_open_register
+from taizhang.web.registers.workbooks.previews import require_open_register
 from taizhang.web.ui.http import refusal_sentence, return_refusal, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, page, render_page

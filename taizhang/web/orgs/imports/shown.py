@@ -34,8 +34,8 @@ from taizhang.web.orgs.imports.labels import kind_label, state_badge
 from taizhang.web.orgs.imports.lists import FAULTS
 from taizhang.web.orgs.imports.lookups import may_undo
 from taizhang.web.orgs.imports.meetings import describe_meetings
-from taizhang.web.registers.destinations import describe_destination
-from taizhang.web.registers.previews import note_preview
+from taizhang.web.registers.workbooks.destinations import describe_destination
+from taizhang.web.registers.workbooks.previews import note_preview
 from taizhang.web.ui.pages import PageRequest
 
 FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent, or by its destination

@@ -14,14 +14,14 @@ from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Membership, Person
-from taizhang.domain.registers.applicants import is_about_applicants
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.transfers.registers import find_transfer_register, find_transfer_versions
+from taizhang.domain.procedures.transfers.shapes import Direction, find_shape, is_about_transfers
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.catalogue.versions import find_live_versions
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.progress import find_last_step
-from taizhang.domain.registers.sealing import is_sealed
-from taizhang.domain.registers.transfers.registers import find_transfer_register, find_transfer_versions
-from taizhang.domain.registers.transfers.shapes import Direction, find_shape, is_about_transfers
-from taizhang.domain.registers.versions import find_live_versions
+from taizhang.domain.registers.steps.progress import find_last_step
 from taizhang.web.orgs.context import url_on_day
 from taizhang.web.registers.lookups import REVEAL, WRITE, find_readable_entries
 from taizhang.web.ui.pages import PageRequest

@@ -9,16 +9,16 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.domain.registers.actions.adoption import adopt_supplied_register
-from taizhang.domain.registers.adoption_plan import find_adoption, plan_adoption
-from taizhang.domain.registers.adoption_words import describe_lost, list_remarks, name_changes
-from taizhang.domain.registers.consequences import count_consequences
+from taizhang.domain.registers.actions.versions.adoption import adopt_supplied_register
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.sealing import is_sealed
-from taizhang.domain.registers.supplied import is_newer_edition, was_supplied
+from taizhang.domain.registers.versions.adoption import find_adoption, plan_adoption
+from taizhang.domain.registers.versions.adoption_words import describe_lost, list_remarks, name_changes
+from taizhang.domain.registers.versions.consequences import count_consequences
+from taizhang.domain.registers.versions.supplied import is_newer_edition, was_supplied
 from taizhang.web.registers.lookups import PUBLISH
-from taizhang.web.registers.procedures import describe_consequences, name_taker, summarize_steps
+from taizhang.web.registers.settings.step_words import describe_consequences, name_taker, summarize_steps
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page

@@ -9,15 +9,15 @@ from django.urls import reverse
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.domain.registers.actions.certificates import (
+from taizhang.domain.registers.actions.entries.certificates import (
     count_hours,
     find_certificate,
     find_corrected_hours,
     issue_certificate,
 )
+from taizhang.domain.registers.catalogue.sealing import name_openly
 from taizhang.domain.registers.models import Certificate, Participation, Register
-from taizhang.domain.registers.queries import find_register
-from taizhang.domain.registers.sealing import name_openly
+from taizhang.domain.registers.values.queries import find_register
 from taizhang.kernel import trees
 from taizhang.web.orgs.people.lookups import find_person, permissions_over
 from taizhang.web.ui.formats import mask

@@ -13,11 +13,12 @@ from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.search import matches_words
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.references import REACHES, Among
-from taizhang.domain.registers.links import NUMBER, name_links
-from taizhang.domain.registers.mentions import (
+from taizhang.domain.registers.values.links import NUMBER, name_links
+from taizhang.domain.registers.values.mentions import (
     EntryMention,
     Mention,
     OrganizationMention,
@@ -25,8 +26,7 @@ from taizhang.domain.registers.mentions import (
     find_top,
     get_mention_class,
 )
-from taizhang.domain.registers.names import MARK, Names
-from taizhang.domain.registers.sealing import find_sealed_versions
+from taizhang.domain.registers.values.names import MARK, Names
 from taizhang.web.orgs.lookups import OFFERED
 from taizhang.web.registers.lookups import WRITE, find_visible_entries
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page

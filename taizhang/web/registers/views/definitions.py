@@ -14,18 +14,17 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.registers.actions.adoption import enable_supplied_register
-from taizhang.domain.registers.actions.publishing import OpenEntries, find_open_entries, publish_register
-from taizhang.domain.registers.adoption_plan import find_adoption
+from taizhang.domain.registers.actions.versions.adoption import enable_supplied_register
+from taizhang.domain.registers.actions.versions.publication import OpenEntries, find_open_entries, publish_register
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
-from taizhang.domain.registers.repetition import find_hints, find_repeated_fields
-from taizhang.domain.registers.supplied import date_supplied, find_demo_document, find_supplied
+from taizhang.domain.registers.versions.adoption import find_adoption
+from taizhang.domain.registers.versions.repetition import find_hints, find_repeated_fields
+from taizhang.domain.registers.versions.supplied import date_supplied, find_demo_document, find_supplied
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
 from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
-from taizhang.web.registers.destinations import find_ended_destination, recognize_registers
 from taizhang.web.registers.lookups import (
     PUBLISH,
     VIEW,
@@ -35,8 +34,9 @@ from taizhang.web.registers.lookups import (
     list_unadopted,
     note_look,
 )
-from taizhang.web.registers.procedures import name_keepers, name_taker, summarize_steps
+from taizhang.web.registers.settings.step_words import name_keepers, name_taker, summarize_steps
 from taizhang.web.registers.views.drafts import reread_workbook
+from taizhang.web.registers.workbooks.destinations import find_ended_destination, recognize_registers
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal, render_form

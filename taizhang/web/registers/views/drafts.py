@@ -16,19 +16,19 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.converting import convert_workbook
+from taizhang.domain.registers.actions.versions.drafts import convert_workbook
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, ENDS_ON, TITLE, propose_code
 from taizhang.domain.registers.drafting.definition import KEEPERS
 from taizhang.domain.registers.drafting.titles import name_list
 from taizhang.domain.registers.imports.rows import NEW
-from taizhang.domain.registers.reader.files import parse_definition
-from taizhang.domain.registers.repetition import find_hints
+from taizhang.domain.registers.versions.repetition import find_hints
 from taizhang.kernel.tables.corrections import YES
 from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
 from taizhang.web.orgs.imports.pages import ImportPages
 from taizhang.web.orgs.imports.shown import refuse_stale
-from taizhang.web.registers.draft_forms import BasisForm
 from taizhang.web.registers.lookups import PUBLISH, WRITE
+from taizhang.web.registers.settings.draft_forms import BasisForm
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, within
 from taizhang.web.ui.shortcuts import catch_refusal, render_form

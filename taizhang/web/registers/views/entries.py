@@ -11,31 +11,40 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.entries import (
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.transfers.shapes import Direction, find_shape
+from taizhang.domain.registers.actions.entries.entries import (
     change_entry,
     remove_entry,
     restore_entry,
 )
-from taizhang.domain.registers.actions.recording import begin_entry
-from taizhang.domain.registers.applicants import is_about_applicants
-from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.lights import list_alerts
+from taizhang.domain.registers.actions.steps.submissions import begin_entry
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.owners import describe_turns
-from taizhang.domain.registers.progress import list_returns
-from taizhang.domain.registers.transfers.shapes import Direction, find_shape
-from taizhang.domain.registers.values import ValuesRefused
+from taizhang.domain.registers.steps.owners import describe_turns
+from taizhang.domain.registers.steps.progress import list_returns
+from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web import additions
-from taizhang.web.registers.answers import name_step_button, offer_reception, offer_review, offer_row_review
-from taizhang.web.registers.applicant_forms import ApplicantForm
-from taizhang.web.registers.decisions import conceal_decisions
-from taizhang.web.registers.editing import hold_entries
+from taizhang.web.procedures.admission.forms import ApplicantForm
+from taizhang.web.procedures.admission.probationers import PROBATIONER, continue_from_page
+from taizhang.web.procedures.roster.cards import PeopleCard
+from taizhang.web.procedures.transfers.arrival_views import handle_arrival
+from taizhang.web.procedures.transfers.cards import build_card
+from taizhang.web.procedures.transfers.forms import DIRECTION, LetterForm
 from taizhang.web.registers.endings import find_ended, render_choice
-from taizhang.web.registers.entry_forms import NewEntryForm, build_change_form
-from taizhang.web.registers.following import PeopleCard
+from taizhang.web.registers.entries.answers import name_step_button, offer_reception, offer_review, offer_row_review
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.editing import hold_entries
+from taizhang.web.registers.entries.forms import NewEntryForm, build_change_form
+from taizhang.web.registers.entries.meetings import MeetingCorrectionForm
+from taizhang.web.registers.entries.papers import build_paper_context
+from taizhang.web.registers.entries.saving import Saving
+from taizhang.web.registers.entries.step_forms import DayForm, StepForm
+from taizhang.web.registers.entries.step_lines import choose_open_stages, find_undone, list_stages
 from taizhang.web.registers.forms import LogForm
-from taizhang.web.registers.log_cards import list_logs
+from taizhang.web.registers.logs.cards import list_logs
 from taizhang.web.registers.lookups import (
     VIEW,
     WRITE,
@@ -45,11 +54,7 @@ from taizhang.web.registers.lookups import (
     note_look,
     require_keepers,
 )
-from taizhang.web.registers.meetings import MeetingCorrectionForm
-from taizhang.web.registers.papers import build_paper_context
-from taizhang.web.registers.probationers import PROBATIONER, continue_from_page
 from taizhang.web.registers.revealing import may_reveal
-from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.showing import (
     find_entry_names,
     list_proposed,
@@ -57,11 +62,6 @@ from taizhang.web.registers.showing import (
     show_masked,
     show_value,
 )
-from taizhang.web.registers.step_forms import DayForm, StepForm
-from taizhang.web.registers.step_lines import choose_open_stages, find_undone, list_stages
-from taizhang.web.registers.transfers.cards import build_card
-from taizhang.web.registers.transfers.forms import DIRECTION, LetterForm
-from taizhang.web.registers.views.arrivals import handle_arrival
 from taizhang.web.ui.editing import edits
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import find_origin, see_other, show_message

@@ -12,21 +12,21 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, refuse_withdrawn
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry, refuse_withdrawn
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.quantities import is_added
-from taizhang.domain.registers.queries import find_names
-from taizhang.domain.registers.values import ValuesRefused
-from taizhang.domain.registers.written import list_misfits
+from taizhang.domain.registers.values.quantities import is_added
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.validation import ValuesRefused
+from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
-from taizhang.web.registers.editing import find_sealed, hold_entries, write_initial
+from taizhang.web.registers.entries.editing import find_sealed, hold_entries, write_initial
+from taizhang.web.registers.entries.locks import load_protected, lock_fields, lock_new_fields
+from taizhang.web.registers.entries.proposed_keeper import propose_keeper
 from taizhang.web.registers.forms import GridForm
-from taizhang.web.registers.locks import load_protected, lock_fields, lock_new_fields
+from taizhang.web.registers.lists.selection import BY_NUMBER
 from taizhang.web.registers.lookups import WRITE, find_visible_entries, get_register, note_look, require_keepers
-from taizhang.web.registers.proposed_keeper import propose_keeper
-from taizhang.web.registers.selection import BY_NUMBER
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal

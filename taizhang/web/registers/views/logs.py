@@ -9,28 +9,28 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words, join_sentences
-from taizhang.domain.registers.actions.log_reviews import return_log_row, withdraw_log_row
-from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row, require_log
-from taizhang.domain.registers.actions.row_steps import add_rows_with_steps, confirm_row_with_steps
+from taizhang.domain.registers.actions.logs.reviews import return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_row, remove_log_row, require_log
+from taizhang.domain.registers.actions.steps.row_steps import add_rows_with_steps, confirm_row_with_steps
+from taizhang.domain.registers.catalogue.sealing import is_sealed, label_openly
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import LogDefinition
-from taizhang.domain.registers.log_rights import find_log
+from taizhang.domain.registers.imports.pasted_rows import read_log_day, read_pasted_rows
+from taizhang.domain.registers.logs.rights import find_log
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.pasted_rows import read_log_day, read_pasted_rows
-from taizhang.domain.registers.queries import find_names
-from taizhang.domain.registers.sealing import is_sealed, label_openly
-from taizhang.domain.registers.values import ValuesRefused
-from taizhang.domain.registers.written import list_misfits
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.validation import ValuesRefused
+from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.registers.editing import find_sealed
+from taizhang.web.registers.entries.editing import find_sealed
+from taizhang.web.registers.entries.saving import Saving
 from taizhang.web.registers.forms import LogForm, ValuesForm
-from taizhang.web.registers.log_cards import show_returned_correction
-from taizhang.web.registers.log_forms import CorrectionForm, find_locks, write_row
-from taizhang.web.registers.log_lookups import find_latest_row, find_rights, get_log_row
+from taizhang.web.registers.logs.cards import show_returned_correction
+from taizhang.web.registers.logs.forms import CorrectionForm, find_locks, write_row
+from taizhang.web.registers.logs.lookups import find_latest_row, find_rights, get_log_row
+from taizhang.web.registers.logs.row_steps import read_ticked_steps
 from taizhang.web.registers.lookups import WRITE, get_entry, note_look
 from taizhang.web.registers.numbers import write_value
-from taizhang.web.registers.row_steps import read_ticked_steps
-from taizhang.web.registers.saving import Saving
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.registers.views.steps import describe_outcome
 from taizhang.web.ui.editing import BASELINE, edits, merge_form

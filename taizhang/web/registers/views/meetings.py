@@ -6,9 +6,9 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.registers.actions.meetings import correct_meeting
+from taizhang.domain.registers.actions.steps.meetings import correct_meeting
+from taizhang.web.registers.entries.meetings import MeetingCorrectionForm
 from taizhang.web.registers.lookups import WRITE, get_entry, get_step
-from taizhang.web.registers.meetings import MeetingCorrectionForm
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page

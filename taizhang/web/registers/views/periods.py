@@ -7,17 +7,17 @@ from django.urls import reverse
 
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
-from taizhang.domain.registers.log_summaries import is_filled_by_steps
+from taizhang.domain.registers.logs.summaries import is_filled_by_steps
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
-from taizhang.web.registers.log_forms import PasteForm, list_periods
-from taizhang.web.registers.log_lists import render_log_list
-from taizhang.web.registers.log_selection import get_log
+from taizhang.web.registers.logs.forms import PasteForm, list_periods
+from taizhang.web.registers.logs.lists import render_log_list
+from taizhang.web.registers.logs.period_table import ORDER, PeriodTable
+from taizhang.web.registers.logs.selection import get_log
 from taizhang.web.registers.lookups import VIEW, WRITE, get_register, note_look
-from taizhang.web.registers.period_table import ORDER, PeriodTable
 from taizhang.web.registers.views.logs import describe_saved
 from taizhang.web.registers.views.registers import describe_tabs
 from taizhang.web.ui.editing import edits

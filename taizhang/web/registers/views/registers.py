@@ -7,30 +7,34 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
-from taizhang.domain.registers.actions.withdrawal import describe_withdrawal, withdraw_register
-from taizhang.domain.registers.adoption_plan import find_adoption
-from taizhang.domain.registers.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.registers.actions.versions.withdrawal import describe_withdrawal, withdraw_register
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.keys import is_named_by_key
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
-from taizhang.domain.registers.outlook import is_watched
-from taizhang.domain.registers.quantities import find_quantity
-from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
-from taizhang.domain.registers.supplied import find_demo_document, find_newer_supplied
-from taizhang.domain.registers.transfers.shapes import find_shape
+from taizhang.domain.registers.turns.outlook import is_watched
+from taizhang.domain.registers.values.keys import is_named_by_key
+from taizhang.domain.registers.values.quantities import find_quantity
+from taizhang.domain.registers.versions.adoption import find_adoption
+from taizhang.domain.registers.versions.supplied import find_demo_document, find_newer_supplied
 from taizhang.web.additions import read_lines, register_page
-from taizhang.web.registers.admissions import summarize_admissions
-from taizhang.web.registers.board import count_stages, load_stages
-from taizhang.web.registers.charts import build_charts
+from taizhang.web.procedures.admission.matches import list_matches
+from taizhang.web.procedures.admission.overview import summarize_admissions
+from taizhang.web.procedures.admission.probationers import offer_probationers
 from taizhang.web.registers.description import describe_register
 from taizhang.web.registers.endings import load_year_ends
-from taizhang.web.registers.figures import add_up_list, list_figures
-from taizhang.web.registers.filters import list_options
+from taizhang.web.registers.entries.locks import select_completable
 from taizhang.web.registers.groups import group_registers
 from taizhang.web.registers.homes import find_form_url, find_home, link_replaced
 from taizhang.web.registers.index import Standing, counts_people, list_new_versions, list_registers
-from taizhang.web.registers.lists import build_listing, name_column
-from taizhang.web.registers.locks import select_completable
+from taizhang.web.registers.lists.board import count_stages, load_stages
+from taizhang.web.registers.lists.charts import build_charts
+from taizhang.web.registers.lists.figures import add_up_list, list_figures
+from taizhang.web.registers.lists.filters import list_options
+from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
+from taizhang.web.registers.lists.table import build_listing, name_column
+from taizhang.web.registers.lists.timeline import build_timeline
 from taizhang.web.registers.lookups import (
     IMPORT,
     PUBLISH,
@@ -41,11 +45,7 @@ from taizhang.web.registers.lookups import (
     has_few_entries,
     note_look,
 )
-from taizhang.web.registers.matches import list_matches
-from taizhang.web.registers.probationers import offer_probationers
 from taizhang.web.registers.revealing import may_disclose
-from taizhang.web.registers.selection import BY_NUMBER, EntrySelection
-from taizhang.web.registers.timeline import build_timeline
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page

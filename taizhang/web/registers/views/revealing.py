@@ -6,19 +6,19 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
-from taizhang.domain.registers.actions.revealing import reveal_numbers
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.written import find_protected
+from taizhang.domain.registers.values.written_texts import find_protected
 from taizhang.web.orgs.people.forms import DisclosureForm
 from taizhang.web.registers.forms import RevealForm
 from taizhang.web.registers.lookups import REVEAL, find_visible_entries, get_entry, get_register, note_look_at_all
 from taizhang.web.registers.revealing import list_masked_items
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.views.workbook_download import find_layout
-from taizhang.web.registers.workbook_columns import build_columns
-from taizhang.web.registers.workbooks import RegisterWorkbook
+from taizhang.web.registers.workbooks.columns import build_columns
+from taizhang.web.registers.workbooks.sheets import RegisterWorkbook
 from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 

@@ -8,22 +8,22 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
-from taizhang.domain.registers.actions.revising import (
+from taizhang.domain.registers.actions.versions.revisions import (
     find_kept_entries,
     preview_consequences,
     preview_revision,
     revise_register,
     undo_revision,
 )
-from taizhang.domain.registers.adoption_plan import find_adoption
-from taizhang.domain.registers.drafting.revisions import Revision
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.rereading import Outcome
-from taizhang.domain.registers.sealing import is_sealed
-from taizhang.web.registers.column_forms import TYPE_LABELS
+from taizhang.domain.registers.versions.adoption import find_adoption
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.value_changes import Outcome
 from taizhang.web.registers.lookups import PUBLISH, REVEAL, get_register, note_look_at_all
-from taizhang.web.registers.procedures import describe_consequences, summarize_steps
-from taizhang.web.registers.revision_forms import RevisionForm, Stock
+from taizhang.web.registers.settings.column_forms import TYPE_LABELS
+from taizhang.web.registers.settings.revision_forms import RevisionForm, Stock
+from taizhang.web.registers.settings.step_words import describe_consequences, summarize_steps
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_refusal
 from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message

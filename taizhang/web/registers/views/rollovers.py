@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.rollovers import (
+from taizhang.domain.registers.actions.versions.rollovers import (
     continue_register,
     let_register_end,
     restart_register,
@@ -19,9 +19,9 @@ from taizhang.domain.registers.actions.rollovers import (
 from taizhang.domain.registers.models import RolloverOutcome
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.orgs.imports.lookups import get_own_import
-from taizhang.web.registers.destinations import direct_workbook
 from taizhang.web.registers.endings import find_ended, render_choice
 from taizhang.web.registers.lookups import IMPORT, PUBLISH, get_register
+from taizhang.web.registers.workbooks.destinations import direct_workbook
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page
 

@@ -8,14 +8,18 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.records.evidence import served
-from taizhang.domain.registers.actions.recording import record_steps
-from taizhang.domain.registers.actions.step_days import correct_step_day
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.actions.steps.days import correct_step_day
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, undo_step
+from taizhang.domain.registers.actions.steps.submissions import record_steps
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.sealing import label_openly
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.registers.decisions import conceal_decisions
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.saving import Saving
+from taizhang.web.registers.entries.step_card import StepCard, build_step_form
+from taizhang.web.registers.entries.step_forms import DayForm
+from taizhang.web.registers.entries.step_lookups import get_step_to_return
 from taizhang.web.registers.lookups import (
     REVIEW,
     VIEW,
@@ -24,10 +28,6 @@ from taizhang.web.registers.lookups import (
     get_step,
     get_waiting_step,
 )
-from taizhang.web.registers.saving import Saving
-from taizhang.web.registers.step_card import StepCard, build_step_form
-from taizhang.web.registers.step_forms import DayForm
-from taizhang.web.registers.step_lookups import get_step_to_return
 from taizhang.web.registers.views.entries import describe_proposal, render_entry
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page

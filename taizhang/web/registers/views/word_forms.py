@@ -11,12 +11,12 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.actions.documents import pack_documents, write_documents
 from taizhang.domain.registers.actions.word_forms import publish_word_form
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.quantities import Quantity, find_quantity
-from taizhang.domain.registers.word_forms.catalogue import (
+from taizhang.domain.registers.papers.catalogue import (
     LARGEST_FORM,
     OfferedForm,
     choose_form,
@@ -26,9 +26,8 @@ from taizhang.domain.registers.word_forms.catalogue import (
     load_form,
     read_form,
 )
-from taizhang.domain.registers.word_forms.documents import pack_documents, write_documents
-from taizhang.domain.registers.word_forms.papers import list_papers
-from taizhang.domain.registers.word_forms.placeholders import (
+from taizhang.domain.registers.papers.papers import list_papers
+from taizhang.domain.registers.papers.placeholders import (
     ENTRY,
     FIELD,
     PERSON,
@@ -37,11 +36,13 @@ from taizhang.domain.registers.word_forms.placeholders import (
     add_braces,
     list_sources,
 )
-from taizhang.domain.registers.word_forms.plan import count_most_entries
+from taizhang.domain.registers.papers.plan import count_most_entries
+from taizhang.domain.registers.values.quantities import Quantity, find_quantity
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import file_name
 from taizhang.web.notices.lookups import list_issuers
+from taizhang.web.registers.entries.papers import ALL, list_entry_forms, list_register_papers, plan_for_user
 from taizhang.web.registers.forms import WholeNumbersForm, WordFileForm
 from taizhang.web.registers.lookups import (
     VIEW,
@@ -51,7 +52,6 @@ from taizhang.web.registers.lookups import (
     list_own_forms,
     note_look,
 )
-from taizhang.web.registers.papers import ALL, list_entry_forms, list_register_papers, plan_for_user
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.reports.views.templates import choose_office
 from taizhang.web.ui.http import download_response, refusal_sentence, see_other, show_message

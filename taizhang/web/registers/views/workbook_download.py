@@ -11,13 +11,13 @@ from taizhang.domain.access import policy
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.quantities import list_added
-from taizhang.domain.registers.supplied import Example, find_example
+from taizhang.domain.registers.values.quantities import list_added
+from taizhang.domain.registers.versions.supplied import Example, find_example
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.files import file_name, sheet_name
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all
 from taizhang.web.registers.views.registers import find_listed_entries
-from taizhang.web.registers.workbooks import RegisterWorkbook, build_default_layout
+from taizhang.web.registers.workbooks.sheets import RegisterWorkbook, build_default_layout
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, find_organization, page
 

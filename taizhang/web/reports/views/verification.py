@@ -26,8 +26,8 @@ from taizhang.domain.inspections.models import Finding, ObservationTour, Visit
 from taizhang.domain.orgs.models import Membership, PlacedQuerySet, Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, name_openly
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
 from taizhang.domain.reports.citations import trace_citation
 from taizhang.domain.reports.fields.counts import name_on_page
 from taizhang.domain.reports.fields.scope import CountedNumber

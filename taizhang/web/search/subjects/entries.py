@@ -16,14 +16,14 @@ from taizhang.core.language import in_words, join_sentences, join_unit
 from taizhang.domain.access import policy
 from taizhang.domain.indicators.reading.lexicon import list_subject_names
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.measures import MeasureReader
+from taizhang.domain.registers.indicators.measures import MeasureReader
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.outlook import has_deadlines
+from taizhang.domain.registers.turns.outlook import has_deadlines
 from taizhang.kernel.asking.vocabulary import Meaning, Role, normalize, split_words
-from taizhang.web.registers.figures import write_measure
-from taizhang.web.registers.filters import COLOURS, DEADLINES, PREFIX, list_stages
+from taizhang.web.registers.lists.figures import write_measure
+from taizhang.web.registers.lists.filters import COLOURS, DEADLINES, PREFIX, list_stages
+from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look
-from taizhang.web.registers.selection import BY_NUMBER, EntrySelection
 from taizhang.web.search.registry import Condition, Subject, load_vocabulary, load_words
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.ui.formats import format_number

@@ -4,8 +4,8 @@ import pytest
 
 from taizhang.domain.inspections.models import Round, Visit
 from taizhang.domain.orgs.actions.merges import preview_merge
+from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.sealing import is_sealed
 from taizhang.modules.dues.models import Assessment
 from tests.domain.orgs.merges.merging import find_mentions, undo, withdraw
 from tests.domain.refusals import refused

@@ -8,7 +8,7 @@ from django.db.models import Model
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization, Person
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.models import Entry, Layout, Register
 from tests.support.factories.orgs import DAY, SEED, branch, person, street
 from tests.support.factories.registers import entry, register, step_taken

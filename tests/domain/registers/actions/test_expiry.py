@@ -8,12 +8,12 @@ import pytest
 from taizhang.domain.notices.kinds import About
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Organization, Person, PersonMerge
+from taizhang.domain.procedures.admission.actions.expiry import clear_applicants
+from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Evidence
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.expiry import clear_applicants
-from taizhang.domain.registers.actions.linking import link_stored_applicants
-from taizhang.domain.registers.actions.steps import take_step
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.models import Entry, StepMeeting, UncertainMatch
 from taizhang.kernel.ids import uuid7
 from tests.domain.registers.actions.helpers import reload

@@ -5,9 +5,9 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.actions.certificates import count_hours, issue_certificate
-from taizhang.domain.registers.actions.entries import remove_entry
-from taizhang.domain.registers.actions.plans import set_admission_plan
+from taizhang.domain.procedures.admission.actions.plans import set_admission_plan
+from taizhang.domain.registers.actions.entries.certificates import count_hours, issue_certificate
+from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.models import AdmissionPlan, Certificate
 from tests.domain.registers.actions.helpers import build_works
 from tests.domain.registers.helpers import activity, station

@@ -13,14 +13,14 @@ from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.orgs.models import Membership, Organization, Person
 from taizhang.domain.orgs.models.person import Ending, Standing
-from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
-from taizhang.domain.registers.actions.entries import change_entry
-from taizhang.domain.registers.actions.grouping import find_groups, find_own_group
-from taizhang.domain.registers.actions.letters import accept_member
-from taizhang.domain.registers.actions.passing import pass_entry
-from taizhang.domain.registers.actions.probationers import continue_probationer, find_probationers
-from taizhang.domain.registers.actions.reviewing import get_submission
-from taizhang.domain.registers.actions.steps import confirm_step, undo_step
+from taizhang.domain.procedures.admission.actions.probationers import continue_probationer, find_probationers
+from taizhang.domain.procedures.roster.actions.groups import find_groups, find_own_group
+from taizhang.domain.procedures.roster.actions.handovers import pass_entry
+from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, register_arrival
+from taizhang.domain.procedures.transfers.actions.letters import accept_member
+from taizhang.domain.registers.actions.effects.submissions import get_submission
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step, undo_step
 from taizhang.domain.registers.actions.upkeep import follow_registers
 from taizhang.domain.registers.models import Entry, EntryMove, Register
 from taizhang.kernel.ids import uuid7

@@ -6,8 +6,8 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Waiver
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.sealing import replace_sealed_names
+from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
+from taizhang.domain.registers.actions.entries.entries import remove_entry, restore_entry
 from taizhang.domain.reviews.models import Submission
 from tests.domain.registers.actions.helpers import Works, build_works, duty_of, next_repairs, reload
 from tests.domain.registers.offices import standing

@@ -4,12 +4,12 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import rename_organization
-from taizhang.domain.registers.actions.entries import EntryInput, remove_entry
-from taizhang.domain.registers.actions.naming import rename_entries
-from taizhang.domain.registers.actions.recording import StepInput, begin_entry
-from taizhang.domain.registers.actions.reviewing import get_submission
-from taizhang.domain.registers.actions.steps import confirm_step, return_step, undo_step
-from taizhang.domain.registers.actions.withdrawal import withdraw_register
+from taizhang.domain.registers.actions.effects.names import rename_entries
+from taizhang.domain.registers.actions.effects.submissions import get_submission
+from taizhang.domain.registers.actions.entries.entries import EntryInput, remove_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, undo_step
+from taizhang.domain.registers.actions.steps.submissions import StepInput, begin_entry
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
 from taizhang.domain.registers.models import Entry, StepTaken, Turn
 from tests.domain.refusals import refused
 from tests.domain.registers.actions.helpers import (

@@ -7,20 +7,20 @@ import pytest
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.adoption import enable_supplied_register
-from taizhang.domain.registers.actions.entries import change_entry, remove_entry
-from taizhang.domain.registers.actions.publishing import find_open_entries, is_correction, publish_register
-from taizhang.domain.registers.actions.revising import find_kept_entries, revise_register, undo_revision
-from taizhang.domain.registers.actions.rollovers import restart_register
-from taizhang.domain.registers.actions.steps import confirm_step
-from taizhang.domain.registers.actions.withdrawal import withdraw_register
+from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step
+from taizhang.domain.registers.actions.versions.adoption import enable_supplied_register
+from taizhang.domain.registers.actions.versions.publication import find_open_entries, is_correction, publish_register
+from taizhang.domain.registers.actions.versions.revisions import find_kept_entries, revise_register, undo_revision
+from taizhang.domain.registers.actions.versions.rollovers import restart_register
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
 from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.drafting.basis import DOCUMENT, read_basis
-from taizhang.domain.registers.drafting.new_deadlines import date_new_deadlines
-from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.models import Layout, Register, Rollover, RolloverOutcome
-from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.registers.versions.revisions.new_deadlines import date_new_deadlines
+from taizhang.domain.registers.versions.revisions.revisions import Revision
 from tests.domain.refusals import refused
 from tests.domain.registers.actions.helpers import (
     LAMP_MENDED,

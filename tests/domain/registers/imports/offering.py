@@ -12,7 +12,7 @@ from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.written import give_out, list_misfits
+from taizhang.domain.registers.values.written_texts import give_out, list_misfits
 from tests.support.factories import registers
 from tests.support.factories.orgs import SEED
 from tests.support.scenarios.people import Cast, assemble

@@ -10,8 +10,8 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Membership, Person
-from taizhang.domain.registers.actions import enrolment
-from taizhang.domain.registers.disagreements import list_disagreements
+from taizhang.domain.procedures.admission.actions import enrolment
+from taizhang.domain.procedures.roster.disagreements import list_disagreements
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.helpers import (

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.registers.models import LogRow
-from taizhang.domain.registers.written import give_out
+from taizhang.domain.registers.values.written_texts import give_out
 from tests.domain.registers.imports.offering import assemble_with_wells, take_in, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.written import give_out
+from taizhang.domain.registers.values.written_texts import give_out
 from tests.domain.registers.imports.offering import assemble_with_wells, offer, take_in, workbook
 from tests.support.factories.orgs import organization
 

@@ -4,7 +4,7 @@ from typing import Any
 from uuid import uuid5
 
 from taizhang.domain.orgs.models import Membership, Organization, Person
-from taizhang.domain.registers.actions.deadlines import SUBJECT
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.models import Certificate, Entry, LogRow, Register, StepTaken, UncertainMatch
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7

@@ -12,7 +12,7 @@ EXEMPT = {
     "domain/archives/contents/tables.py: _write_results",  # likewise
     "web/kit/listing.py: answer",  # serves the modules of other authors
     "web/records/paper/views.py: corrections",  # the sheets of paper:sheets, as they were filled in
-    "web/registers/period_table.py: _read_pasted",  # puts pasted rows back into their field
+    "web/registers/logs/period_table.py: _read_pasted",  # puts pasted rows back into their field
 }
 
 

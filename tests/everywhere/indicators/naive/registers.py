@@ -4,11 +4,11 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 from taizhang.domain.indicators.catalogue import Catalogue
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation.scales import find_field_scale, find_measure_scale
+from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.people import awaits_step
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.quantities import is_averaged
-from taizhang.domain.registers.scales import find_field_scale, find_measure_scale
+from taizhang.domain.registers.values.quantities import is_averaged
 
 COMBINE = {"count": sum, "sum": sum, "least": min, "greatest": max}
 

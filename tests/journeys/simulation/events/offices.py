@@ -16,8 +16,8 @@ from taizhang.domain.inspections.visits.actions import plans, visits
 from taizhang.domain.notices.actions import circulars
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models import Circular
-from taizhang.domain.registers.actions import steps
-from taizhang.domain.registers.actions.entries import remove_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.actions.steps import steps
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.reports.actions import handovers, reports
 from taizhang.domain.reports.models import Report

@@ -6,8 +6,8 @@ from uuid import UUID
 
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.orgs.models import ImportRun, Person
-from taizhang.domain.registers.actions.arrivals import IncomingLetter, register_arrival
-from taizhang.domain.registers.actions.letters import accept_member, refuse_member
+from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, register_arrival
+from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
 from taizhang.domain.registers.models import Entry, Register
 from tests.journeys.simulation.cases import TRANSFERS, Case, read_cases
 from tests.journeys.simulation.district import District, NoSubject, load_organization

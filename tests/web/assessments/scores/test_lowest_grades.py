@@ -7,9 +7,9 @@ from lxml import html
 
 from taizhang.domain.assessments.models import SchemeVersion, Stage
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.registers.actions.entries import remove_entry
+from taizhang.domain.registers.actions.entries.entries import remove_entry
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.reader.files import RegisterFileRefused
 from taizhang.packs import REGISTERS
 from tests.support.factories import assessments
 from tests.support.factories.orgs import SEED

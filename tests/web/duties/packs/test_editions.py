@@ -9,9 +9,9 @@ from taizhang.core import editions as editions_module
 from taizhang.core.editions import list_supplied_rules, load_editions
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty, Pack
-from taizhang.domain.registers.actions.adoption import adopt_supplied_register
-from taizhang.domain.registers.actions.entries import EntryInput
-from taizhang.domain.registers.actions.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.versions.adoption import adopt_supplied_register
 from taizhang.domain.registers.models import Register
 from taizhang.kernel.periods import Period
 from tests.domain.registers.helpers import LONG_AGO, at, publish

@@ -18,8 +18,8 @@ from taizhang.domain.inspections.findings.actions.false_records import clear_fal
 from taizhang.domain.inspections.findings.false_records import find_nameable_records, find_named
 from taizhang.domain.inspections.models import Finding, Shortfall
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.inspections.findings.lookups import (

@@ -28,7 +28,7 @@ from taizhang.domain.orgs.actions.placements import correct_joining_day
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.models import Exemption, Membership, Person, Placement
 from taizhang.domain.orgs.models.person import Ground, Registration, Sex, Standing
-from taizhang.domain.registers.members import propose_confirmation_day
+from taizhang.domain.procedures.roster.members import propose_confirmation_day
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.forms import FormPage, handle_form

@@ -1,0 +1,1 @@
+"""Procedures: what admission, transfers and the roster add to the engine of registers."""

@@ -1,0 +1,1 @@
+"""Admission: registers whose entries are about applicants."""

@@ -1,0 +1,1 @@
+"""Actions on applicants and their admission."""

@@ -1,0 +1,299 @@
+"""Give each entry about an applicant its person, and pass corrections of the entry on to that person."""
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, ForeignObjectRel, OuterRef
+
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import update_many
+from taizhang.core.doubts import Doubt, report_doubts
+from taizhang.core.row_log import watch
+from taizhang.core.statements import bind_keys
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
+from taizhang.domain.orgs.actions.people import build_member_refusal, build_person, tell_people_apart
+from taizhang.domain.orgs.doubts import find_person_doubts
+from taizhang.domain.orgs.endings import read_departure, refuse_return
+from taizhang.domain.orgs.fields import label_detail
+from taizhang.domain.orgs.known_entries import build_other_name_refusal, find_changes
+from taizhang.domain.orgs.merges.likeness import Traits
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.person_entry import PersonEntry
+from taizhang.domain.procedures.admission.applicants import (
+    Known,
+    Match,
+    allows_fictional,
+    build_second_case_refusal,
+    find_matches,
+    find_second_cases,
+    is_about_applicants,
+    is_open,
+    load_known,
+    match_traits,
+)
+from taizhang.domain.procedures.admission.person_fields import (
+    BIRTH,
+    BIRTH_MONTH,
+    EMPTY,
+    NUMBER,
+    complete_from_number,
+    map_person_fields,
+    read_details,
+    write_details,
+)
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Correction, Entry
+from taizhang.domain.registers.values.keys import name_entry
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.domain.registers.values.written_texts import apply_changes
+from taizhang.kernel.errors import N_, Refused
+
+FROM_NUMBER = (BIRTH, BIRTH_MONTH, "sex")
+
+
+def lock_known(keys: Collection[UUID | None], by: Actor) -> dict[UUID, Known]:
+    """Lock some people until the action ends, and load what is known of them."""
+    people = Person.objects.select_for_update(no_key=True).filter(pk__in=bind_keys([key for key in keys if key]))
+    return load_known(people.order_by("pk"), by.on) if any(keys) else {}
+
+
+def link_applicants(entries: Sequence[Entry], by: Actor, told_apart: Collection[UUID] = ()) -> None:
+    """Set the person of entries of one register, and complete their values; the caller saves the entries.
+
+    An entry that names a person keeps it. Those that are `told_apart` are none of their namesakes.
+    """
+    if not (entries and is_about_applicants(definition := entries[0].register.definition)):
+        return
+    entered, faults = _build_people(entries, by)
+    traits = [
+        (row.organization_id, Traits(*(getattr(entered[row], name) for name in Traits._fields))) for row in entered
+    ]
+    matches = match_traits(definition, traits, by.on)
+    found = (known.person.pk for match in matches if (known := match.certain or match.likely))
+    linker = _Linker(lock_known({*found, *(entry.person_id for entry in entries)}, by), told_apart, by)
+    for (entry, person), match in zip(entered.items(), matches, strict=True):
+        try:
+            linker.link(entry, person, match)
+        except Refused as refused:
+            faults[entry.pk] = refused
+    if faults:
+        raise EntriesRefused(faults)
+    linker.save()
+
+
+def _build_people(entries: Sequence[Entry], by: Actor) -> tuple[dict[Entry, Person], dict[UUID, Refused]]:
+    """Build the unsaved person that each entry describes, with the checks of the roster."""
+    people = {}
+    faults = {}
+    for entry in entries:
+        definition = entry.register.definition
+        try:
+            entry.values = complete_from_number(definition, entry.values, {})
+            details = PersonEntry(**{"name": entry.name, **read_details(definition, entry.values)})
+            people[entry] = build_person(details, by.on, allow_fictional=allows_fictional(by))
+        except Refused as refused:
+            faults[entry.pk] = refused
+    return people, faults
+
+
+class _Linker:
+    """Chooses the people of new entries, and then writes all of them together."""
+
+    def __init__(self, known: Mapping[UUID, Known], told_apart: Collection[UUID], by: Actor) -> None:
+        self._known = known
+        self._told_apart = told_apart
+        self._by = by
+        self._new: dict[str | UUID, Person] = {}
+        self._namesakes: dict[Person, list[Person]] = {}
+        self._amendments = Amendments(by, allow_fictional=True)  # The entered numbers have been checked.
+        self._doubts: list[Doubt] = []
+
+    def link(self, entry: Entry, entered: Person, match: Match) -> None:
+        """Give an entry the known person whom it means, or the entered one."""
+        known = self._choose(entry, match)
+        if known is None:
+            self._add(entry, entered, match)
+            return
+        entry.person = person = known.person
+        if known.home_id == entry.organization_id:
+            self._share(entry, entered, known)
+        elif person.applicant_of_id and not any(map(is_open, known.cases)):
+            # What the earlier branch recorded stays in its own entry.
+            details = EMPTY | {"name": entered.name} | read_details(entry.register.definition, entry.values)
+            self._amendments.change(person, details, entry.reference.zh, entry.organization_id)
+            person.applicant_of_id = entry.organization_id
+
+    def save(self) -> None:
+        """Write the new and the changed people."""
+        store_applicants(added=list(self._new.values()))
+        _require_editor(self._amendments, self._by)
+        self._amendments.save()
+        for person, others in self._namesakes.items():
+            tell_people_apart(person=person, others=others, by=self._by)
+        report_doubts(self._doubts)
+
+    def _choose(self, entry: Entry, match: Match) -> Known | None:
+        if entry.person_id:
+            return self._known[entry.person_id]
+        if match.certain is None and entry.pk in self._told_apart:
+            return None
+        if any(known.find_open_case(entry.register_code) not in (None, entry) for known in match.uncertain):
+            raise Refused(
+                N_("“{name}” is already in this register."),
+                N_("Open that entry. For another person of this name, enter the identity numbers of both."),
+                code="registers.double",
+                name=entry.name,
+            )
+        if (chosen := match.certain or match.likely) is None:
+            return None
+        known = self._known[chosen.person.pk]
+        self._require_free(entry, match.traits.name, known)
+        if known.is_member:
+            rule = N_("{name} is already on the roster of this branch, so the entry is linked to that member.")
+            self._doubts.append(Doubt(rule, code="registers.known-member", name=entry.name))
+        return known
+
+    def _require_free(self, entry: Entry, name: str, known: Known) -> None:
+        """Refuse what the roster would refuse of a known number, and say no more than it does."""
+        if known.is_member and known.home_id != entry.organization_id:
+            raise build_member_refusal(known.person)
+        case = known.find_open_case(entry.register_code)
+        if name != known.person.name:
+            raise build_second_case_refusal(entry, case) if case else build_other_name_refusal()
+        refuse_return(name, read_departure(known.membership), self._by.on)
+
+    def _add(self, entry: Entry, entered: Person, match: Match) -> None:
+        entered.applicant_of_id = entry.organization_id
+        entry.person = person = self._new.setdefault(entered.id_index or entered.pk, entered)
+        if person.name != entered.name:
+            raise build_other_name_refusal()
+        self._doubts += find_person_doubts(entered, [BIRTH], self._by.on)
+        if match.uncertain and entry.pk in self._told_apart:
+            self._namesakes[person] = [known.person for known in match.uncertain]
+        elif match.uncertain:
+            rule = N_("This branch already has somebody called {name}. The applicant is recorded as another person.")
+            remedy = N_("If they are the same, merge the records under “Possible duplicates”.")
+            self._doubts.append(Doubt(rule, remedy, code="registers.namesake", name=entry.name))
+
+    def _share(self, entry: Entry, entered: Person, known: Known) -> None:
+        """Fill the empty details of both sides. Where they differ, the roster holds, or else the new application."""
+        person = known.person
+        changes = find_changes(person, entered)
+        if NUMBER in changes and person.id_index:
+            rule = N_("The two records have different identity numbers, so they are two people.")
+            raise Refused(rule, N_("Check the name and the number."), code="people.two-numbers")
+        if known.is_member or known.find_open_case(entry.register_code):
+            changes = self._keep_stored(person, changes)
+        self._amendments.change(person, changes, entry.reference.zh, entry.organization_id)
+        copy_details(entry, write_details(entry.register.definition, entry.values, person))
+
+    def _keep_stored(self, person: Person, changes: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the changes that replace nothing, or that a new identity number proves."""
+        proven = FROM_NUMBER if NUMBER in changes else ()
+        kept = [name for name in EMPTY if name in changes and name not in proven and getattr(person, name)]
+        if kept and not person.applicant_of_id:
+            rule = N_("The roster has other values for these items of {name}, and they are kept: {fields}.")
+            remedy = N_("If they are out of date, correct them in the entry afterwards.")
+            labels = [label_detail(name) for name in kept]
+            self._doubts.append(Doubt(rule, remedy, code="registers.kept-details", name=person.name, fields=labels))
+        dropped = [*kept, BIRTH_MONTH] if BIRTH in kept else kept
+        return {name: value for name, value in changes.items() if name not in dropped}
+
+
+def copy_details(entry: Entry, changes: Mapping[str, Any]) -> None:
+    """Put details of its person into an entry, which the caller saves."""
+    entry.values = apply_changes(entry.values, changes)
+    if not changes.keys().isdisjoint(entry.register.definition.named_by):
+        entry.name = name_entry(entry.register.definition, entry.values)
+
+
+def correct_applicants(corrections: Sequence[Correction], by: Actor) -> None:
+    """Check the corrected details of saved entries as the roster does, and give them to their people."""
+    changed = {row.entry: names for row in corrections if (names := _list_corrected(row))}
+    people = lock_known({entry.person_id for entry in changed}, by)
+    amendments = Amendments(by, allow_fictional=allows_fictional(by))
+    moved = _find_mistaken([entry for entry, names in changed.items() if NUMBER in names], people, by)
+    faults = {}
+    for entry in (entry for entry in changed if entry not in moved):
+        try:
+            _correct(entry, changed[entry], people.get(entry.person_id) if entry.person_id else None, amendments)
+        except Refused as refused:
+            faults[entry.pk] = refused
+    if faults:
+        raise EntriesRefused(faults)
+    _require_editor(amendments, by)
+    amendments.save()
+    _link_again(moved, by)
+
+
+def _require_editor(amendments: Amendments, by: Actor) -> None:
+    """Refuse to change the details of members for users who could not do so on the roster."""
+    if amendments.branches:
+        rights = Rights.of(by, amendments.branches)
+        if not all(rights.find_office(key, Permission.PEOPLE_EDIT) for key in amendments.branches):
+            rule = N_("The details of a member are changed by users who maintain the roster.")
+            raise Refused(rule, N_("Ask them to enter it."), code="registers.filler")
+
+
+def _list_corrected(correction: Correction) -> list[str]:
+    definition = correction.entry.register.definition
+    fields = map_person_fields(definition) if is_about_applicants(definition) else {}
+    return [name for name, field in fields.items() if field.code in correction.fields]
+
+
+def _correct(entry: Entry, names: Collection[str], known: Known | None, amendments: Amendments) -> None:
+    definition = entry.register.definition
+    details = {name: EMPTY[name] for name in names} | read_details(definition, entry.values, names)
+    if not details.keys().isdisjoint({NUMBER, *FROM_NUMBER}):  # These must agree, whichever has changed.
+        details |= read_details(definition, entry.values, {NUMBER, *FROM_NUMBER})
+    amendments.check(PersonEntry(**{"name": entry.name, **details}))
+    if known and known.is_mirrored_by(entry):
+        amendments.change(known.person, details, entry.reference.zh, entry.organization_id)
+
+
+def _find_mistaken(entries: Sequence[Entry], people: Mapping[UUID, Known], by: Actor) -> list[Entry]:
+    """Find the open applications whose corrected numbers mean other records than those that they have."""
+    if not entries:
+        return []
+    rows = [(entry.organization_id, entry.values) for entry in entries]
+    mistaken = []
+    for entry, match in zip(entries, find_matches(entries[0].register.definition, rows, by.on), strict=True):
+        known = people.get(entry.person_id) if entry.person_id else None
+        is_held = match.certain is not None and match.certain.person.pk != entry.person_id
+        if known is None or known.person.applicant_of_id:
+            is_mistaken = is_held
+        else:
+            is_mistaken = not known.is_member and known.home_id != entry.organization_id
+        if is_mistaken and is_open(entry):
+            mistaken.append(entry)
+    return mistaken
+
+
+def _link_again(entries: Sequence[Entry], by: Actor) -> None:
+    former = {entry.person_id for entry in entries}
+    for entry in entries:
+        entry.person = None
+    link_applicants(entries, by)
+    if faults := find_second_cases(entries):
+        raise EntriesRefused(faults)
+    update_many(Entry, entries, ("values", "name", "person"))
+    delete_unused_applicants(former)
+
+
+def delete_unused_applicants(keys: Collection[UUID | None]) -> None:
+    """Delete those of some applicants to whom only removed entries refer; restoring an entry links it again."""
+    applicants = Person.objects.filter(pk__in=[key for key in keys if key]).exclude(applicant_of=None)
+    if not applicants.exists():
+        return
+    for relation in Person._meta.get_fields(include_hidden=True):
+        if isinstance(relation, ForeignObjectRel):
+            model: Any = relation.related_model
+            rows = Entry.objects.standing() if model is Entry else model._base_manager
+            applicants = applicants.exclude(Exists(rows.filter(**{relation.field.name: OuterRef("pk")})))
+    unused = list(applicants.values_list("pk", flat=True))
+    removed = Entry.objects.filter(person__in=unused)
+    watch(removed)
+    removed.update(person=None)
+    store_applicants(unused=unused)

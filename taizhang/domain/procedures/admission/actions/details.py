@@ -1,0 +1,171 @@
+"""Keep applications and the details of their people equal, whichever action has changed one of them."""
+
+import json
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from copy import copy
+from itertools import permutations
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Model
+from django.dispatch import receiver
+
+from taizhang.core.actions import Note, action_finishing
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import collect_doubts
+from taizhang.core.statements import bind_keys
+from taizhang.core.tracking import Changes, track_changes
+from taizhang.domain.orgs.actions.admissions import ADMIT
+from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
+from taizhang.domain.orgs.applicants import build_elsewhere_refusal
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.procedures.admission.actions.applicants import lock_known
+from taizhang.domain.procedures.admission.applicants import (
+    Known,
+    build_second_case_refusal,
+    is_about_applicants,
+    is_open,
+)
+from taizhang.domain.procedures.admission.person_fields import EMPTY, NUMBER, TYPES, read_details, write_details
+from taizhang.domain.registers.actions.entries.entries import record_corrections
+from taizhang.domain.registers.calculation.endings import DUPLICATE
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.signals import entries_corrected
+from taizhang.kernel.errors import Refused
+
+# The columns in which a change of a detail shows. An address is never copied into an entry.
+COLUMNS = {name: name for name in TYPES if name != "address"} | {NUMBER: "id_index", "phone": "phone_index"}
+
+Earlier = Mapping[UUID, Mapping[str, Any]]
+
+
+@receiver(action_finishing, dispatch_uid="taizhang.details-of-applicants")
+def mirror_changes(changes: Changes, notes: list[Note], **_signal: Any) -> None:
+    """Bring the applications and people that an action has touched into line; one query if there are none."""
+    if not notes:
+        return
+    mirror = _Mirror(changes, notes)
+    if people := mirror.find_people():
+        count = len(notes)
+        with track_changes(changes), collect_doubts():
+            mirror.follow(people)
+        notes[:] = [*notes[count:], *notes[:count]]  # What is undone later must be the last entry of its action.
+
+
+def _read_earlier(changes: Changes, model: type[Model]) -> Earlier:
+    table = changes.get(model._meta.db_table)
+    return {UUID(key): json.loads(row) for key, row in table.earlier.items()} if table else {}
+
+
+def _list_people(rows: Earlier) -> set[UUID]:
+    return {UUID(row["person_id"]) for row in rows.values() if row["person_id"]}
+
+
+class _Mirror:
+    """Compares people and their applications with what they were before an action."""
+
+    def __init__(self, changes: Changes, notes: list[Note]) -> None:
+        self._by: Actor = notes[-1].by
+        self._people = _read_earlier(changes, Person)
+        self._entries = {key: row for key, row in _read_earlier(changes, Entry).items() if row["person_id"]}
+        self._earlier_members = _list_people(_read_earlier(changes, Membership))
+        memberships = changes.get(Membership._meta.db_table)
+        self._memberships = [UUID(key) for key in memberships.before] if memberships else []
+        self._admitted = {note.subject.pk for note in notes if note.verb == ADMIT and note.subject}
+
+    def find_people(self) -> set[UUID | None]:
+        """Find the touched people who have applications."""
+        keys = {*self._people, *self._earlier_members, *_list_people(self._entries)}
+        if not (keys or self._memberships):
+            return set()
+        members = Membership.objects.filter(pk__in=bind_keys(self._memberships)).values("person")
+        moved = Entry.objects.filter(pk__in=bind_keys(self._entries.keys())).order_by().values("person")
+        people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(members, moved)
+        entries = Entry.objects.filter(person__in=people).only("person", "register").prefetch_related("register")
+        return {entry.person_id for entry in entries if is_about_applicants(entry.register.readable)}
+
+    def follow(self, keys: Collection[UUID | None]) -> None:
+        """Update whose applicant each person is, and copy what has changed to the other side."""
+        people = lock_known(keys, self._by).values()
+        for known in people:
+            self._refuse_reopened(known)
+        self._refuse_taken_away([known for known in people if known.person.pk not in self._admitted])
+        amendments = Amendments(self._by, allow_fictional=True)
+        changes = {}
+        moved = []
+        for known in people:
+            former_id = known.person.applicant_of_id
+            known.person.applicant_of_id = self._find_branch(known)
+            if is_moved := known.person.applicant_of_id != former_id:
+                moved.append(known.person)
+            case = known.last_case
+            if case and known.is_mirrored_by(case):
+                if known.person.pk in self._admitted or (is_moved and former_id and not known.membership):
+                    _take_details(known, case, amendments)
+                names = self._list_changed(known.person, case)
+                changes[case] = write_details(case.register.definition, case.values, known.person, names)
+        store_applicants(changed=moved)
+        amendments.save()
+        _correct_entries({case.pk: values for case, values in changes.items() if values}, self._by)
+
+    def _refuse_reopened(self, known: Known) -> None:
+        """Refuse to reopen an application beside an open one; one of them has just been closed as a duplicate."""
+        rivals = [
+            case for case in known.cases if is_open(case) or (case.ending == DUPLICATE and case.pk in self._entries)
+        ]
+        for case, other in permutations(rivals, 2):
+            earlier = self._entries.get(case.pk, {})
+            step = case.register.definition.steps.get(earlier.get("step", ""))
+            was_closed = (step and step.closes) or earlier.get("ended_by_hand")
+            if was_closed and case.register_code == other.register_code:
+                raise build_second_case_refusal(case, other)
+
+    def _refuse_taken_away(self, people: Collection[Known]) -> None:
+        """Refuse a first membership of somebody who has applied to a branch beyond the actor's reach."""
+        branches = set()
+        for known in people:
+            former = self._people.get(known.person.pk, {}).get("applicant_of_id") or known.person.applicant_of_id
+            if former and known.membership and str(former) != str(known.home_id):
+                branches.add(UUID(str(former)))
+        if branches and not all(map(Rights.of(self._by, branches).acts_for, branches)):
+            raise build_elsewhere_refusal()
+
+    def _find_branch(self, known: Known) -> UUID | None:
+        """Return whose applicant somebody is. Staff without a membership remain with those who registered them."""
+        person = known.person
+        if known.membership or not (person.applicant_of_id or person.pk in self._earlier_members):
+            return None
+        return known.last_case.organization_id if known.last_case else person.applicant_of_id
+
+    def _list_changed(self, person: Person, case: Entry) -> Collection[str]:
+        """List the details that have changed; all, if a merge or its undoing has given the entry another person."""
+        if case.pk in self._entries and self._entries[case.pk]["person_id"] != str(person.pk):
+            return COLUMNS
+        if (earlier := self._people.get(person.pk)) is None:
+            return ()
+        return [name for name, column in COLUMNS.items() if str(earlier[column]) != str(getattr(person, column))]
+
+
+def _take_details(known: Known, case: Entry, amendments: Amendments) -> None:
+    """Give a person what an application says that was not shared until now.
+
+    An applicant loses what another branch had recorded. Values from before the roster's checks applied may be unfit;
+    they then stay in the entry alone.
+    """
+    person = known.person
+    with suppress(Refused):
+        details = {} if known.membership else EMPTY | {"name": person.name}
+        details |= read_details(case.register.definition, case.values)
+        changed = copy(person)
+        amendments.change(changed, details, case.reference.zh, case.organization_id)
+        known.person = changed
+
+
+def _correct_entries(changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> None:
+    """Record the changes as corrections, also of confirmed values: the roster decides who somebody is."""
+    if changes:
+        rows = Entry.objects.select_for_update(no_key=True).filter(pk__in=bind_keys(changes.keys())).order_by("pk")
+        corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by)
+        entries_corrected.send(sender=Entry, corrections=corrections, by=by)

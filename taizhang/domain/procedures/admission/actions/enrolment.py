@@ -1,0 +1,142 @@
+"""Bring the roster in line with imported cases whose approvals were given before the import."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actions import Note, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
+from taizhang.domain.orgs.actions.memberships import PROBATION_YEARS
+from taizhang.domain.orgs.actions.people import check_accepts_members, check_person
+from taizhang.domain.orgs.endings import read_departure, refuse_return
+from taizhang.domain.orgs.fields import ONE_DAY, require_of_age
+from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.reorganizations import find_first_open_day, list_locks
+from taizhang.domain.orgs.signals import ending_changed
+from taizhang.domain.procedures.admission.milestones import list_reached, load_last_memberships
+from taizhang.domain.registers.actions.entries.entries import refuse_entries
+from taizhang.domain.registers.models import Entry
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import add_years
+from taizhang.kernel.tables.values import KnownDay
+
+PERSON_COLUMNS = ("joined_on", "joined_month_only", "confirmed_on", "confirmed_month_only", "applicant_of")
+
+
+@dataclass(frozen=True, slots=True)
+class Enrolment:
+    """What a member is according to a list, and the days of admission and confirmation as far as it has them."""
+
+    is_full_member: bool
+    joined: KnownDay | None = None
+    confirmed: KnownDay | None = None
+
+
+def enrol_people(enrolments: Mapping[UUID, Enrolment], by: Actor) -> None:
+    """Admit and confirm the people of some entries, whose steps are stored already; all or none.
+
+    A person has the true days. A membership does not begin in a locked period, or before its branch.
+    """
+    entries = list(Entry.objects.filter(pk__in=list(enrolments)).prefetch_related("organization", "register"))
+    people = Person.objects.select_for_update().order_by("pk").in_bulk([entry.person_id for entry in entries])
+    writer = _RosterWriter(entries, load_last_memberships(people), by)
+    faults = {}
+    for entry in entries:
+        try:
+            writer.enrol(people[entry.person_id], entry, enrolments[entry.pk])
+        except Refused as refused:
+            faults[entry.pk] = refused
+    refuse_entries(faults)
+    update_many(Person, list(people.values()), PERSON_COLUMNS)
+    update_many(Membership, writer.changed, ("standing", "ends_on"))
+    insert_many(Membership, writer.added)
+    for person in writer.returned:
+        ending_changed.send(sender=Membership, person=person, by=by)
+
+
+class _RosterWriter:
+    """Collects the memberships that are added and changed."""
+
+    def __init__(self, entries: Sequence[Entry], memberships: Mapping[UUID, Membership], by: Actor) -> None:
+        self._memberships = memberships
+        self._by = by
+        self._locks = list_locks()
+        self._places = defaultdict[UUID, list[Placement]](list)
+        branches = {row.organization_id for row in entries} | {row.organization_id for row in memberships.values()}
+        for place in Placement.objects.filter(organization__in=branches).order_by("starts_on"):
+            self._places[place.organization_id].append(place)
+        self.added: list[Membership] = []
+        self.changed: list[Membership] = []
+        self.returned: list[Person] = []
+
+    def enrol(self, person: Person, entry: Entry, enrolment: Enrolment) -> None:
+        """Give a person the days and the standing of a list."""
+        last = self._memberships.get(person.pk)
+        if last is None or not list_reached(entry.register.definition, last):
+            last = self._admit(person, entry, enrolment.joined, last)
+        if enrolment.joined:
+            person.joined_on = enrolment.joined.day
+            person.joined_month_only = enrolment.joined.month_only
+        if enrolment.confirmed:
+            person.confirmed_on = enrolment.confirmed.day
+            person.confirmed_month_only = enrolment.confirmed.month_only
+        if enrolment.is_full_member and last.standing == Standing.PROBATIONARY:
+            _require_probation(person)
+            self._confirm(person, last)
+        check_person(person, self._by.on)
+
+    def _admit(self, person: Person, entry: Entry, joined: KnownDay | None, former: Membership | None) -> Membership:
+        day = joined.day if joined else None
+        if former:
+            refuse_return(person.name, read_departure(former), day)
+            self.returned.append(person)
+        require_of_age(person.name, person.born_on, day or self._by.on)
+        start = self._find_start(entry.organization_id, day)
+        check_accepts_members(entry.organization, self._places[entry.organization_id], start)
+        person.confirmed_on = None
+        person.applicant_of = None
+        self.added.append(
+            Membership(
+                person=person, organization=entry.organization, standing=Standing.PROBATIONARY.value, starts_on=start
+            )
+        )
+        note(Note("people.admit", person, self._by, entry.organization_id, details={"on": day or start}))
+        return self.added[-1]
+
+    def _confirm(self, person: Person, last: Membership) -> None:
+        start = self._find_start(last.organization_id, person.confirmed_on)
+        if start <= last.starts_on:
+            last.standing = Standing.FORMAL.value
+        else:
+            last.ends_on = start - ONE_DAY
+            place = {"organization_id": last.organization_id, "group_id": last.group_id}
+            self.added.append(Membership(person=person, standing=Standing.FORMAL.value, starts_on=start, **place))
+        if last is self._memberships.get(person.pk):
+            self.changed.append(last)
+        note(
+            Note("people.confirm", person, self._by, last.organization_id, details={"on": person.confirmed_on or start})
+        )
+
+    def _find_start(self, organization: UUID, day: date | None) -> date:
+        places = self._places[organization]
+        first_open_day = find_first_open_day(self._locks, places[-1].path)
+        return min(max(day or self._by.on, places[0].starts_on, first_open_day), self._by.on)
+
+
+def _require_probation(person: Person) -> None:
+    if person.joined_on is None or person.confirmed_on is None:
+        return
+    until = add_years(person.joined_on, PROBATION_YEARS)
+    if person.confirmed_on < (until.replace(day=1) if person.confirmed_month_only else until):
+        raise Refused(
+            N_("{name} joined the Party on {joined} and is on probation until {until}."),
+            N_("Confirm on that day or later."),
+            code="orgs.probation",
+            name=person.name,
+            joined=person.joined_on,
+            until=until,
+        )

@@ -1,0 +1,113 @@
+"""Clear all that tells who an applicant was. The entry, its steps and their days stay, and so do the counts."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import update_many
+from taizhang.core.language import in_site_language
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.merges.survivors import map_records
+from taizhang.domain.orgs.models import Person, PersonMerge
+from taizhang.domain.procedures.admission.outcomes import find_expired
+from taizhang.domain.records.actions.evidence import forget
+from taizhang.domain.records.models import Evidence
+from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, FieldDefinition
+from taizhang.domain.registers.models import Correction, Entry, LogRow, StepMeeting, StepTaken, UncertainMatch
+from taizhang.kernel.errors import N_
+
+CLEAR = "registers.clear"  # Its further subjects are the people and files that were deleted.
+COUNTABLE = frozenset({*CHOICE_TYPES, *NUMBERS, FieldType.FLAG})
+
+
+@action
+def clear_applicants(*, before: datetime, by: Actor) -> int:
+    """Clear the entries that were given up before a time, and delete their people; return how many entries."""
+    entries = list(find_expired(before).select_related("register").select_for_update(of=("self",)))
+    withdraw_waiting_steps(entries, "", by)
+    UncertainMatch.objects.filter(entry__in=entries).delete()
+    for entry in entries:
+        person_id = entry.person_id
+        _clear_values(entry, by)
+        _clear_rows(entry)
+        deleted = [*_delete_files(entry), *(_delete_person(person_id) if person_id else ())]
+        note(Note(CLEAR, entry, by, subjects=deleted))
+    return len(entries)
+
+
+def _keep_countable(values: Mapping[str, Any], fields: Collection[FieldDefinition]) -> dict[str, Any]:
+    return {field.code: values[field.code] for field in fields if field.type in COUNTABLE and field.code in values}
+
+
+def _clear_values(entry: Entry, by: Actor) -> None:
+    """Keep of the present and earlier values only the numbers and choices that a measure reads."""
+    definition = entry.register.definition
+    formulas = (formula for measure in definition.measures.values() for formula in (measure.of, measure.where))
+    measured = {code for formula in formulas if formula for code in definition.sources_of(formula)}
+    fields = [field for code, field in definition.typed_fields.items() if code in measured]
+    entry.name = in_site_language(N_("Details cleared ({number})")).format(number=entry.number)
+    heading = {definition.key: entry.name} if definition.fields[definition.key].type is FieldType.TEXT else {}
+    corrections = list(entry.corrections.all())
+    for correction in corrections:
+        correction.before = _keep_countable(correction.before, fields) | heading
+    update_many(Correction, corrections, ["before"])
+    entry.values = _keep_countable(entry.values, fields) | heading
+    entry.person = None
+    entry.successors = None
+    entry.removed_because = ""
+    entry.cleared_on = by.on
+    entry.save(update_fields=["name", "values", "person", "successors", "removed_because", "cleared_on"])
+
+
+def _clear_rows(entry: Entry) -> None:
+    """Clear what was typed for steps and logs. The link to a meeting goes too, because its record has the name."""
+    steps = StepTaken.objects.filter(entry=entry)
+    steps.update(note="", removed_because="", proposed_values=None, proposed_fields=None)
+    StepMeeting.objects.filter(pk__in=steps.values("meeting")).update(title="", question="", record_id=None)
+    rows = list(entry.log_rows.all())
+    for row in rows:
+        log = entry.register.definition.logs.get(row.log)
+        row.values = _keep_countable(row.values, log.typed_fields.values() if log else ())
+        row.reason = ""
+        row.removed_because = ""
+    update_many(LogRow, rows, ["values", "reason", "removed_because"])
+    Notice.objects.filter(about_id__in=[row.pk for row in (entry, *steps, *rows)]).delete()
+
+
+def _delete_files(entry: Entry) -> list[UUID]:
+    links = StepTaken.files.through.objects.filter(steptaken__entry=entry)
+    keys = list(links.values_list("evidence", flat=True))
+    links.delete()
+    files = list(Evidence.objects.filter(pk__in=keys, register_steps=None, activity=None))
+    deleted = [file.pk for file in files]
+    forget(*(content for file in files for content in (file.sha256, file.served_sha256)))
+    Evidence.objects.filter(pk__in=deleted).delete()
+    return deleted
+
+
+def _delete_person(key: UUID) -> list[UUID]:
+    """Delete a person with the records that were merged into theirs, unless they are known otherwise, as staff are."""
+    keys = list(map_records([key]))
+    people = Person.objects.filter(pk__in=keys)
+    if _is_referred_to(keys):
+        people.update(applicant_of=None)
+        return []
+    PersonMerge.objects.filter(Q(duplicate__in=keys) | Q(survivor__in=keys)).delete()
+    people.delete()
+    return keys
+
+
+def _is_referred_to(people: Collection[UUID]) -> bool:
+    relations: list[Any] = [field for field in Person._meta.get_fields(include_hidden=True) if not field.concrete]
+    return any(
+        relation.related_model._base_manager.filter(**{f"{relation.field.name}__in": people}).exists()
+        for relation in relations
+        if relation.related_model not in (PersonMerge, UncertainMatch)
+    )

@@ -1,0 +1,196 @@
+"""Give their people to the applications that an earlier version stored. Nothing is overwritten or refused."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from copy import copy
+from typing import Any
+from uuid import UUID, uuid5
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
+from taizhang.core.doubts import collect_doubts
+from taizhang.core.models import AuditEntry
+from taizhang.core.statements import bind_keys
+from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
+from taizhang.domain.orgs.actions.people import set_details
+from taizhang.domain.orgs.fields import set_id_number
+from taizhang.domain.orgs.merges.likeness import Traits, are_alike, find_namesakes
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.secrets import blind_index
+from taizhang.domain.orgs.spelling import search_text, sort_key
+from taizhang.domain.procedures.admission.applicants import is_open
+from taizhang.domain.procedures.admission.outcomes import list_applicant_versions
+from taizhang.domain.procedures.admission.person_fields import NUMBER, TYPES, read_details
+from taizhang.domain.procedures.roster.actions.entries import follow_everybody, follow_people
+from taizhang.domain.registers.models import Entry, UncertainMatch
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.names import normal_name
+
+APPROVED = "member"  # Earlier versions derived from it and the entry the key of the person whom an approval created.
+LONGEST_NAME = 60
+LONGEST_SEARCH_TEXT = 240
+PLAIN_DETAILS = tuple(name for name in TYPES if name not in ("name", NUMBER))
+
+
+@action
+def link_stored_applicants(*, by: Actor) -> None:
+    """Link the entries, fill their people's empty details, and store the uncertain matches; it is safe to repeat."""
+    rows = Entry.objects.standing().filter(register__in=list(list_applicant_versions()), cleared_on=None)
+    entries: list[Entry] = list(rows.filter(person__applicant_of=None).prefetch_related("register", "person"))
+    if entries:
+        _link(entries, by)
+    follow_everybody(by)
+
+
+def _link(entries: list[Entry], by: Actor) -> None:
+    # Of several entries with one number, the first keeps it.
+    entries.sort(key=lambda entry: (entry.person_id is not None, is_open(entry), entry.opened_on), reverse=True)
+    unlinked = [entry for entry in entries if entry.person_id is None]
+    with collect_doubts():
+        applications = [_Application(entry, by) for entry in entries]
+        linker = _StoredLinker(applications, by)
+        for application in applications:
+            linker.link(application)
+    has_changed = linker.save()
+    update_many(Entry, unlinked, ["person"])
+    if unlinked or has_changed:
+        note(Note("registers.link", None, by, details={"count": len(unlinked)}))
+    follow_people({entry.person_id for entry in entries if entry.person_id}, by)
+
+
+def _accepts(person: Person, changes: Mapping[str, Any], by: Actor) -> bool:
+    with suppress(Refused):
+        set_details(copy(person), changes, by, True)
+        return True
+    return False
+
+
+class _Application:
+    """An entry with those of its details that the roster accepts. The others stay in the entry alone."""
+
+    def __init__(self, entry: Entry, by: Actor) -> None:
+        self.entry = entry
+        self.name = normal_name(strip_hidden_characters(self._read("name").get("name", entry.name)))[:LONGEST_NAME]
+        self.details: dict[str, dict[str, Any]] = {}
+        self.described = self.build_applicant()
+        for name in PLAIN_DETAILS:
+            if (changes := self._read(name)) and _accepts(self.described, changes, by):
+                set_details(self.described, changes, by, True)
+                self.details[name] = changes
+        number = self._read(NUMBER).get(NUMBER, "")
+        with suppress(Refused):  # The number comes last, because it must agree with the birthday and the sex.
+            set_id_number(self.described, number, on=by.on, allow_fictional=True)
+        if self.described.id_index:
+            self.details[NUMBER] = {NUMBER: number}
+        self.index = self.described.id_index or (blind_index(number) if number else "")
+
+    def build_applicant(self) -> Person:
+        """Build an unsaved person who has only the name."""
+        name = self.name or self.entry.number
+        search = search_text(name, surname=True)[:LONGEST_SEARCH_TEXT]
+        return Person(name=name, sort_key=sort_key(name), search=search, applicant_of_id=self.entry.organization_id)
+
+    def _read(self, name: str) -> dict[str, Any]:
+        with suppress(Refused, ValueError):
+            return read_details(self.entry.register.definition, self.entry.values, [name])
+        return {}
+
+
+class _StoredLinker:
+    """Chooses the people of applications, and then writes all of them together."""
+
+    def __init__(self, applications: Sequence[_Application], by: Actor) -> None:
+        self._by = by
+        holders = Person.objects.filter(id_index__in=[application.index for application in applications])
+        namesakes = find_namesakes(application.name for application in applications)
+        linked = (application.entry.person for application in applications)
+        self._people = {person.pk: person for person in (*holders, *namesakes, *linked) if person}
+        self._holders: dict[str, Person] = {
+            person.id_index: person for person in self._people.values() if person.id_index
+        }
+        self._namesakes = defaultdict[str, list[Person]](list)
+        for person in self._people.values():
+            self._namesakes[person.name].append(person)
+        keys = bind_keys(self._people.keys())
+        self._memberships = set(Membership.objects.filter(person__in=keys).values_list("person", "organization"))
+        self._members = {person_id for person_id, _branch in self._memberships}
+        corrections = AuditEntry.objects.filter(verb="people.amend", subject_id__in=keys)
+        self._corrected = {(row.subject_id, name) for row in corrections for name in row.details.get("changed", ())}
+        self._applying = set[UUID]()
+        self._new: list[Person] = []
+        self._unadmitted: list[Person] = []
+        self._matches: list[UncertainMatch] = []
+        self._amendments = Amendments(by, allow_fictional=True)
+
+    def link(self, application: _Application) -> None:
+        """Link one application."""
+        entry = application.entry
+        may_be_double = entry.person_id in (None, uuid5(entry.pk, APPROVED))
+        person = self._people[entry.person_id] if entry.person_id else self._choose(application)
+        entry.person = person
+        if is_open(entry):
+            self._applying.add(person.pk)
+        if person.pk not in self._members and not person.applicant_of_id:  # Its approval was undone.
+            person.applicant_of_id = entry.organization_id
+            self._unadmitted.append(person)
+        if self._has_belonged(person, entry):
+            self._fill(person, application)
+        holder = self._holders.get(application.index, person)
+        if holder != person and not person.id_index:
+            self._matches.append(UncertainMatch(entry=entry, person=holder, has_same_number=True))
+        elif may_be_double:
+            others = self._list_alike(person, entry)
+            self._matches += [UncertainMatch(entry=entry, person=other, has_same_number=False) for other in others]
+
+    def save(self) -> bool:
+        """Write the people and the matches; return whether there are new matches or applicants."""
+        store_applicants(added=self._new, changed=self._unadmitted)
+        self._amendments.save()
+        stored = {frozenset(pair) for pair in UncertainMatch.objects.values_list("entry__person", "person")}
+        by_pair = {frozenset((match.entry.person_id, match.person_id)): match for match in self._matches}
+        matches = [match for pair, match in by_pair.items() if pair not in stored]
+        insert_many(UncertainMatch, matches)
+        return bool(matches or self._unadmitted)
+
+    def _choose(self, application: _Application) -> Person:
+        """Return the person with the same name and number, unless a link would end or move an open application."""
+        entry = application.entry
+        holder = self._holders.get(application.described.id_index or "")
+        if holder and holder.name == application.name:
+            is_elsewhere = holder.pk in self._members and not self._has_belonged(holder, entry)
+            if not (is_open(entry) and (is_elsewhere or holder.pk in self._applying)):
+                return holder
+        person = application.build_applicant()
+        self._new.append(person)
+        self._namesakes[person.name].append(person)
+        return person
+
+    def _has_belonged(self, person: Person, entry: Entry) -> bool:
+        branch = entry.organization_id
+        return person.applicant_of_id == branch or (person.pk, branch) in self._memberships
+
+    def _fill(self, person: Person, application: _Application) -> None:
+        """Fill the empty details, but not one that somebody has emptied, and not with another person's number."""
+        filled: dict[str, Any] = {}
+        for name, changes in application.details.items():
+            is_empty = not getattr(person, name) and (person.pk, name) not in self._corrected
+            is_taken = name == NUMBER and application.index in self._holders
+            if is_empty and not is_taken and _accepts(person, filled | changes, self._by):
+                filled |= changes
+        if filled:
+            self._amendments.change(person, filled, application.entry.reference.zh, application.entry.organization_id)
+        if person.id_index:
+            self._holders[person.id_index] = person
+
+    def _list_alike(self, person: Person, entry: Entry) -> list[Person]:
+        """List the namesakes whom nothing tells apart, if they have been in the branch or have the same birthday."""
+        traits = Traits(person.name, person.id_index, person.sex, person.born_on, None)
+        alike = (other for other in self._namesakes[person.name] if other != person and are_alike(traits, other))
+        return [
+            other
+            for other in alike
+            if self._has_belonged(other, entry) or (person.born_on and person.born_on == other.born_on)
+        ]

@@ -1,0 +1,170 @@
+"""Find whom entries about applicants mean, and which entry holds the present details of a person."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from uuid import UUID
+
+from django.conf import settings
+
+from taizhang.core.actor import Actor, Channel
+from taizhang.core.statements import bind_keys
+from taizhang.domain.orgs.applicants import build_elsewhere_refusal
+from taizhang.domain.orgs.merges.likeness import Traits, are_alike, find_namesakes
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models.person import Sex, Standing
+from taizhang.domain.orgs.secrets import blind_index
+from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, Values, complete_from_number, read_details
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import Entry
+from taizhang.kernel.errors import N_, Refused
+
+
+@dataclass(slots=True)
+class Known:
+    """A stored person with the last membership, and the applications that were not removed."""
+
+    person: Person
+    membership: Membership | None = None
+    cases: list[Entry] = field(default_factory=list)
+
+    @property
+    def home_id(self) -> UUID | None:
+        """The organisation that may read and change the person's details."""
+        return self.membership.organization_id if self.membership else self.person.applicant_of_id
+
+    @property
+    def is_member(self) -> bool:
+        """Whether the last membership has not ended."""
+        return self.membership is not None and not self.membership.ending
+
+    @property
+    def is_probationer(self) -> bool:
+        """Whether the person is a probationary member."""
+        return self.is_member and self.membership is not None and self.membership.standing == Standing.PROBATIONARY
+
+    @property
+    def last_case(self) -> Entry | None:
+        """The open application, or else the latest."""
+        return max(self.cases, key=lambda case: (is_open(case), case.opened_on, case.year, case.serial), default=None)
+
+    def find_open_case(self, register_code: str) -> Entry | None:
+        """Return the person's open application in a register."""
+        return next((case for case in self.cases if case.register_code == register_code and is_open(case)), None)
+
+    def is_mirrored_by(self, entry: Entry) -> bool:
+        """Check whether an entry shares its details with the person; an earlier one or another branch's does not."""
+        return entry.organization_id == self.home_id and (is_open(entry) or entry == self.last_case)
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """Whom a row means: the holder of its number anywhere, or else the namesakes of its own organisation."""
+
+    traits: Traits
+    certain: Known | None = None
+    uncertain: Sequence[Known] = ()
+
+    @property
+    def likely(self) -> Known | None:
+        """The only namesake, if that is a probationer or has the same birthday."""
+        if len(self.uncertain) != 1:
+            return None
+        known = self.uncertain[0]
+        has_same_birthday = self.traits.born_on is not None and self.traits.born_on == known.person.born_on
+        return known if has_same_birthday or known.is_probationer else None
+
+
+def is_about_applicants(definition: RegisterDefinition | None) -> bool:
+    """Check whether a step of a register makes a member of somebody whom its entry describes."""
+    steps = definition.steps.values() if definition and not definition.of_person else ()
+    return any(step.membership and step.membership.change is Change.BEGINS for step in steps)
+
+
+def is_open(entry: Entry) -> bool:
+    """Check that an entry has not been closed, with a step or without one."""
+    step = entry.register.definition.steps.get(entry.step)
+    return not (entry.ending or (step and step.closes))
+
+
+def allows_fictional(by: Actor) -> bool:
+    """Check whether invented numbers are accepted, as they are in the demo and while it is loaded."""
+    return bool(settings.DEMO) or by.channel is Channel.SEED
+
+
+def load_cases(people: Collection[UUID]) -> list[Entry]:
+    """Load the applications of some people that were not removed."""
+    entries = Entry.objects.standing().filter(person__in=bind_keys(people)).prefetch_related("register")
+    return [entry for entry in entries if is_about_applicants(entry.register.readable)] if people else []
+
+
+def load_known(people: Iterable[Person], on: date) -> dict[UUID, Known]:
+    """Load the memberships and applications of people, in a fixed number of queries."""
+    known = {person.pk: Known(person) for person in people}
+    memberships = Membership.objects.filter(person__in=bind_keys(known.keys())).order_by("starts_on")
+    for membership in memberships if known else ():
+        if membership.starts_on <= on or known[membership.person_id].membership is None:
+            known[membership.person_id].membership = membership
+    for case in load_cases(known.keys()):
+        if case.person_id:
+            known[case.person_id].cases.append(case)
+    return known
+
+
+def find_matches(definition: RegisterDefinition, rows: Sequence[tuple[UUID, Values]], on: date) -> list[Match]:
+    """Find whom some rows mean, each an organisation with stored values. A certain match may be out of reach."""
+    described = [(organization_id, _read_traits(definition, values)) for organization_id, values in rows]
+    return match_traits(definition, described, on)
+
+
+def match_traits(definition: RegisterDefinition, rows: Sequence[tuple[UUID, Traits]], on: date) -> list[Match]:
+    """Do the same for rows whose values have been read."""
+    holders = Person.objects.filter(id_index__in=[traits.id_index for _key, traits in rows if traits.id_index])
+    people = load_known([*holders, *find_namesakes(traits.name for _key, traits in rows)], on).values()
+    numbered = {known.person.id_index: known for known in people if known.person.id_index}
+    named = defaultdict[tuple[UUID | None, str], list[Known]](list)
+    for known in people:
+        named[known.home_id, known.person.name].append(known)
+    matches = []
+    for organization_id, traits in rows:
+        certain = numbered.get(traits.id_index or "")
+        namesakes = [] if certain else named[organization_id, traits.name]
+        matches.append(Match(traits, certain, [known for known in namesakes if _may_be(traits, known, definition)]))
+    return matches
+
+
+def _read_traits(definition: RegisterDefinition, values: Values) -> Traits:
+    details = read_details(definition, complete_from_number(definition, values, {}), ("name", NUMBER, "sex", BIRTH))
+    index = blind_index(details[NUMBER]) if NUMBER in details else None
+    return Traits(details.get("name", ""), index, details.get("sex", Sex.UNKNOWN), details.get(BIRTH), None)
+
+
+def _may_be(traits: Traits, known: Known, definition: RegisterDefinition) -> bool:
+    """Check whether a namesake may be meant. From one with an open application, only two numbers tell a row apart."""
+    if known.find_open_case(definition.code):
+        return not (traits.id_index and known.person.id_index)
+    return are_alike(traits, known.person)
+
+
+def find_second_cases(entries: Sequence[Entry]) -> dict[UUID, Refused]:
+    """Find the open entries whose people have another open one in the register, in any organisation."""
+    rows = {entry: entry.person_id for entry in entries if entry.person_id and is_open(entry)}
+    others = (case for case in load_cases(set(rows.values())) if case not in rows and is_open(case))
+    first = {(case.register_code, case.person_id): case for case in others}
+    pairs = ((entry, first.setdefault((entry.register_code, key), entry)) for entry, key in rows.items())
+    return {entry.pk: build_second_case_refusal(entry, other) for entry, other in pairs if other != entry}
+
+
+def build_second_case_refusal(entry: Entry, other: Entry) -> Refused:
+    """Build the refusal of a second open application; of another organisation's it says neither name nor place."""
+    if other.organization_id != entry.organization_id:
+        return build_elsewhere_refusal("registers.double")
+    return Refused(
+        N_("This person already has an open application: {name}, {number}."),
+        N_("Continue that entry. If this is somebody else, check the identity number."),
+        code="registers.double",
+        name=other.name,
+        number=other.number,
+    )

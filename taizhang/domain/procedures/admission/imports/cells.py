@@ -1,0 +1,62 @@
+"""Read the cells of a list of applicants: planned days are no facts, and a month of birth needs no day."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY
+from taizhang.domain.orgs.imports.cells import format_row_numbers
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.vocabulary import has_word
+from taizhang.domain.procedures.admission.person_fields import BIRTH
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import STEP
+from taizhang.domain.registers.imports.days import FIRST, Gap, settle_days
+from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading, EntryRow, Finding, Verdict
+from taizhang.kernel.tables.cells import ShownMonth, identify_cell
+
+
+def relax_field(field: FieldDefinition, definition: RegisterDefinition) -> FieldDefinition:
+    """Let mentors and sponsors be kept as text: those of an old case may never have been on this roster."""
+    is_relaxed = field.type is FieldType.PEOPLE and is_about_applicants(definition)
+    return replace(field, strict=False) if is_relaxed else field
+
+
+def settle_case_days(
+    reading: EntryReading, rows: Sequence[EntryRow], key: str, field: FieldDefinition
+) -> tuple[ColumnRule, list[Finding]]:
+    """Return how a column of days is read. A step whose month is left out still counts as taken."""
+    question = f"{Gap.DAY}:{key}"
+    drops_months = key.startswith(STEP) and reading.answers.get(question) == LEAVE_EMPTY
+    with_months = replace(reading, answers={**reading.answers, question: FIRST})
+    if not key.startswith(STEP):
+        rule, findings = settle_days(with_months if key == BIRTH else reading, rows, key, field)
+        return replace(rule, keeps_months=key == BIRTH), findings
+    rule, findings = settle_days(with_months, rows, key, field)
+    planned = {row: row.cells[key] for row in rows if _is_planned(row.cells[key], rule, reading.today)}
+    meant = {
+        cell: Verdict.UNDATED if drops_months and isinstance(day, ShownMonth) else day
+        for cell, day in rule.meant.items()
+    }
+    meant |= dict.fromkeys(map(identify_cell, planned.values()), Verdict.NOTHING)
+    if facts := [row for row in rows if row not in planned]:  # Only their months are asked about.
+        rule, findings = settle_days(reading, facts, key, field)
+    return replace(rule, meant=meant), [*findings, *_note_planned(list(planned), key)]
+
+
+def _is_planned(cell: Any, rule: ColumnRule, today: date) -> bool:
+    day = rule.meant[identify_cell(cell)]
+    return (isinstance(day, date) and day > today) or (isinstance(cell, str) and has_word(cell, "planned"))
+
+
+def _note_planned(rows: Sequence[EntryRow], key: str) -> list[str]:
+    if not rows:
+        return []
+    text = gettext("“%(title)s” is only planned in row %(rows)s, so this step is not recorded.")
+    title = f"{rows[0].label} {rows[0].table.head.title(key)}".strip()
+    return [text % {"title": title, "rows": format_row_numbers([row.number for row in rows])}]

@@ -1,0 +1,70 @@
+"""Keep a list from replacing what is known of a person by less, or from contradicting the roster unnoticed."""
+
+from contextlib import suppress
+from typing import Any
+
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.procedures.admission.imports.cases import Case
+from taizhang.domain.procedures.admission.imports.roster import agree
+from taizhang.domain.procedures.admission.person_fields import (
+    BIRTH,
+    BIRTH_MONTH,
+    get_detail,
+    map_person_fields,
+    read_details,
+)
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import PEOPLE
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.values.written_texts import find_misfit, give_out, select_cell, written_key
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.values import KnownDay
+
+
+def settle_details(definition: RegisterDefinition, case: Case, *, corrects_roster: bool) -> None:
+    """Leave in a row only the details that are new, or that correct those of an applicant."""
+    values = case.typed.values
+    stored = case.entry.values if case.entry else {}
+    shared = map_person_fields(definition)
+    for code, field in definition.typed_fields.items():
+        is_text = find_misfit(values, code) is not None
+        if code in stored and code not in values and (code in shared or (is_text and field.type in PEOPLE)):
+            case.typed.unstored.extend([code] if is_text else [])
+            _keep_stored(case, code)
+        elif field.type is FieldType.PEOPLE and code in values and set(values[code]) == set(stored.get(code, ())):
+            _keep_stored(case, code)
+    for name, field in shared.items():
+        if case.person and name != "name" and values.get(field.code) not in (None, stored.get(field.code)):
+            with suppress(Refused):  # The value is refused when it is stored.
+                details = read_details(definition, values, [name])
+                _compare(case, case.person, name, details, corrects_roster=corrects_roster)
+
+
+def drop_masked_numbers(case: Case) -> None:
+    """Keep the whole numbers of a case where a list masks them in a way of its own."""
+    shown = give_out(case.entry.values) if case.entry and case.typed.masked else {}
+    for code in shown.keys() & case.typed.masked.keys():
+        if case.typed.masked.pop(code) != shown[code]:
+            case.typed.unstored.append(code)
+        _keep_stored(case, code)
+
+
+def _compare(case: Case, person: Person, name: str, details: dict[str, Any], *, corrects_roster: bool) -> None:
+    known = get_detail(person, name)
+    if name == BIRTH and person.born and agree(KnownDay(details[BIRTH], details[BIRTH_MONTH]), person.born):
+        if details[BIRTH_MONTH]:
+            _keep_stored(case, name)
+    elif known == details[name]:
+        if case.entry and name != "phone":  # A cell may have further telephone numbers.
+            _keep_stored(case, name)
+    elif known and case.membership:
+        case.differences.append(name)
+        if not (corrects_roster and case.entry):
+            _keep_stored(case, name)
+
+
+def _keep_stored(case: Case, code: str) -> None:
+    values = case.typed.values
+    values.pop(code, None)
+    values.pop(written_key(code), None)
+    values.update(select_cell(case.entry.values, code) if case.entry else {})

@@ -1,0 +1,240 @@
+"""Find the stored case or person that each row means; where that is not certain, ask."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Q
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.core.statements import bind_keys
+from taizhang.domain.orgs.known_entries import build_other_name_refusal
+from taizhang.domain.orgs.merges.likeness import KNOWN_SEXES, find_namesakes
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.procedures.admission.applicants import Known, is_open, load_known
+from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, Days
+from taizhang.domain.procedures.admission.imports.roster import agree, know_day
+from taizhang.domain.procedures.admission.milestones import list_milestones, list_reached
+from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, read_details
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding
+from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
+from taizhang.domain.registers.values.written_texts import give_out
+from taizhang.kernel.names import normal_name
+from taizhang.kernel.tables.values import KnownDay
+
+PERSON = "person:"  # before the sheet and the number of a row, in the key of the question whom it means
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Candidate:
+    """A stored case, or a person without one; an old case may have no person."""
+
+    key: UUID
+    home_id: UUID | None
+    known: Known | None
+    entry: Entry | None = None
+
+    @property
+    def person(self) -> Person | None:
+        """The person, if there is one."""
+        return self.known.person if self.known else None
+
+
+class Likeness(NamedTuple):
+    """What speaks for a candidate, the weightiest first."""
+
+    is_certain: bool
+    has_number: bool
+    has_birth: bool
+    days: int
+    is_here: bool
+    is_open: bool
+
+
+class PeopleMatcher:
+    """Gives cases their people and entries, in a fixed number of queries."""
+
+    def __init__(
+        self, reading: EntryReading, definition: RegisterDefinition, cases: Sequence[Case], reach: Reach
+    ) -> None:
+        self._reading = reading
+        self._definition = definition
+        self._cases = cases
+        self._reach = reach
+        self._admission = list_milestones(definition)[0].decision
+        self._approval = list_milestones(definition)[0].approval
+        self._named = _load_candidates(definition, cases, reading.today)
+        keys = bind_keys({candidate.key for alike in self._named.values() for candidate in alike if candidate.entry})
+        self._taken = defaultdict[UUID, Days](dict)
+        steps = StepTaken.objects.standing().filter(entry__in=keys)
+        for key, step, on, is_unknown in steps.values_list("entry", "step", "on", "day_unknown"):
+            self._taken[key][step] = None if is_unknown else on
+        self._claimed: set[UUID] = set()
+        self.former_keepers = set(EntryMove.objects.filter(entry__in=keys).values_list("entry", "left"))
+        self.unsettled: dict[Case, str] = {}  # with the key of its question, or SKIP
+        self.elsewhere: list[Case] = []  # beyond the importer's reach
+
+    def match(self) -> list[Finding]:
+        """Match the rows with the best evidence first, so that namesakes find their own cases."""
+        rated = {case: self._rate_candidates(case) for case in self._cases}
+        uncertain = []
+        for case in sorted(rated, key=lambda case: max(rated[case].values(), default=()), reverse=True):
+            free = {other: likeness for other, likeness in rated[case].items() if other.key not in self._claimed}
+            best = [other for other, likeness in free.items() if likeness == max(free.values())]
+            if best and free[best[0]].is_certain and (len(best) == 1 or self._reading.is_export):
+                self._assign(case, best[0])
+            else:
+                uncertain.append(case)
+        homes = {other.home_id for case in uncertain for other in rated[case] if other.home_id}
+        branches = {key: place.short_name for key, place in find_last_places(homes, self._reading.today).items()}
+        return [finding for case in uncertain for finding in self._settle(case, list(rated[case]), branches)]
+
+    def _rate_candidates(self, case: Case) -> dict[Candidate, Likeness]:
+        candidates = (other for other in self._named[case.name] if not self._has_other_number(case, other))
+        rated = {other: self._rate(case, other) for other in candidates}
+        return {other: likeness for other, likeness in rated.items() if likeness}
+
+    def _has_other_number(self, case: Case, other: Candidate) -> bool:
+        if other.person is None:
+            return False
+        if case.match.certain:
+            return case.match.certain.person.pk != other.person.pk
+        is_repeated = bool(other.entry) and other.home_id == case.keeper_id and self._count_same_days(case, other) > 0
+        return bool(case.match.traits.id_index and other.person.id_index) and not is_repeated
+
+    def _rate(self, case: Case, other: Candidate) -> Likeness | None:
+        """Rate a namesake. In the row's branch one further sign makes it certain; elsewhere it takes two."""
+        has_number = bool(case.match.certain and other.person) or _shows_number(case, other)
+        births = self._compare_births(case, other)
+        is_contradicted = births is False or _is_contradicted(case, other.person)
+        days = self._count_same_days(case, other)
+        is_here = other.home_id == case.keeper_id or (other.key, case.keeper_id) in self.former_keepers
+        is_running = bool(other.entry and is_open(other.entry))
+        signs = is_here + bool(births) + bool(days) + (is_here and self._is_expected(case, other))
+        is_certain = has_number or (signs > 1 and not is_contradicted)
+        is_possible = (is_here and (is_running or days > 0 or self._is_expected(case, other))) or (
+            not is_contradicted and (signs > 0 or (other.entry is None and self._is_expected(case, other)))
+        )
+        if is_certain or is_possible:
+            return Likeness(is_certain, has_number, bool(births), days, is_here, is_running)
+        return None
+
+    def _is_expected(self, case: Case, other: Candidate) -> bool:
+        """Check whether a list would have a candidate: an open case, or a probationer who is listed as one."""
+        if other.entry:
+            return is_open(other.entry) or not any(case.steps.values())
+        return bool(other.known and other.known.is_probationer) and self._admission in case.steps
+
+    def _compare_births(self, case: Case, other: Candidate) -> bool | None:
+        """Return whether the months of birth are the same, or None if one is not known."""
+        said = case.match.traits.born_on
+        values = other.entry.values if other.entry else {}
+        stored = other.person.born_on if other.person else read_details(self._definition, values, [BIRTH]).get(BIRTH)
+        if said is None or stored is None:
+            return None
+        return agree(KnownDay(said, said.day == 1), KnownDay(stored, stored.day == 1))
+
+    def _count_same_days(self, case: Case, other: Candidate) -> int:
+        stored = {code: KnownDay(day) for code, day in self._taken[other.key].items() if day}
+        if other.entry is None and other.person and other.person.joined:
+            stored[self._admission] = other.person.joined
+        return sum(agree(know_day(day), stored[code]) for code, day in case.steps.items() if day and code in stored)
+
+    def _assign(self, case: Case, other: Candidate) -> None:
+        """Give a row its case. One that begins after a closed case is a new application of the same person."""
+        taken = self._taken[other.key]
+        first = min(filter(None, case.steps.values()), default=date.min)
+        membership = other.known.membership if other.known else None
+        is_member = bool(list_reached(self._definition, membership))
+        is_later = first > max(filter(None, taken.values()), default=date.max)
+        is_later &= not (is_member and self._approval in taken)
+        if other.entry and (is_open(other.entry) or not is_later):
+            case.entry = other.entry
+            case.taken = taken
+        if case.entry or other.entry is None:
+            self._claimed.add(other.key)
+        if other.known and self._reach.covers(other.known.home_id):
+            case.person = other.person
+            case.membership = membership
+        is_elsewhere = not self._reach.covers(other.home_id) if case.entry else is_member and case.person is None
+        if is_elsewhere:
+            self.elsewhere.append(case)
+
+    def _settle(self, case: Case, others: Sequence[Candidate], branches: Mapping[UUID, str]) -> Iterator[Finding]:
+        row = case.typed.row
+        key = f"{PERSON}{row.label}:{row.number}" if row.label else f"{PERSON}{row.number}"
+        answer = self._reading.answers.get(key, "")
+        free = {
+            str(other.key): other
+            for other in others
+            if other.key not in self._claimed and self._reach.covers(other.home_id)
+        }
+        if case.match.certain and case.match.certain.person.name != case.name:
+            self.unsettled[case] = key
+            yield row.refuse(NUMBER, build_other_name_refusal())
+        elif answer in free:
+            self._assign(case, free[answer])
+        elif answer == SKIP:
+            self.unsettled[case] = SKIP
+        elif free and answer != NEW:
+            self.unsettled[case] = key
+            yield _ask(key, case, {value: _describe(other, branches) for value, other in free.items()})
+
+
+def _load_candidates(definition: RegisterDefinition, cases: Sequence[Case], on: date) -> Mapping[str, list[Candidate]]:
+    """Load by name the stored cases, and the people who have none."""
+    names = {case.name for case in cases}
+    namesakes = find_namesakes(names).in_bulk()
+    standing = Entry.objects.of(definition.code).standing().prefetch_related("register").order_by("year", "serial")
+    entries = list(standing.filter(Q(name__in=names) | Q(person=None) | Q(person__in=bind_keys(namesakes.keys()))))
+    renamed = Person.objects.filter(pk__in={entry.person_id for entry in entries if entry.person_id} - set(namesakes))
+    people = load_known([*namesakes.values(), *renamed], on)
+    named = defaultdict[str, list[Candidate]](list)
+    without_case = dict(people)
+    for entry in entries:
+        known = people.get(entry.person_id) if entry.person_id else None
+        for name in {normal_name(entry.name), *([known.person.name] if known else [])}:
+            named[name].append(Candidate(entry.pk, entry.organization_id, known, entry))
+        if known:
+            without_case.pop(known.person.pk, None)
+    for key, known in without_case.items():
+        named[known.person.name].append(Candidate(key, known.home_id, known))
+    return named
+
+
+def _shows_number(case: Case, other: Candidate) -> bool:
+    """Check whether a row has the masked number of a case, as our exports write it."""
+    masked = case.typed.masked.get(NUMBER)
+    return bool(masked and other.entry and give_out(other.entry.values).get(NUMBER) == masked)
+
+
+def _is_contradicted(case: Case, person: Person | None) -> bool:
+    traits = case.match.traits
+    if person is None:
+        return False
+    return {traits.sex, person.sex} == KNOWN_SEXES or len({traits.id_index, person.id_index} - {None}) > 1
+
+
+def _describe(other: Candidate, branches: Mapping[UUID, str]) -> str:
+    membership = other.known.membership if other.known else None
+    parts = (
+        branches.get(other.home_id) if other.home_id else "",
+        membership and membership.get_standing_display(),
+        other.person and other.person.born_on and gettext("born in %(year)s") % {"year": other.person.born_on.year},
+        other.entry and other.entry.number,
+    )
+    return gettext("The same person: %(details)s") % {"details": " · ".join(str(part) for part in parts if part)}
+
+
+def _ask(key: str, case: Case, known: Mapping[str, str]) -> Question:
+    row = case.typed.row
+    text = gettext("Somebody called %(name)s is already recorded. Who is meant in row %(row)s?")
+    options = (*known.items(), (NEW, gettext("Another person")), (SKIP, gettext("Leave this row out")))
+    return Question(key, text % {"name": case.name, "row": row.number}, 1, options, example=row.label)

@@ -1,0 +1,197 @@
+"""Plan the import of a list of applicants: stages, people, and agreement with the roster."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.doubts import report_doubts
+from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.imports.cells import name_some
+from taizhang.domain.orgs.imports.table_views import DROPPED, UNCHANGED
+from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.procedures.admission.actions.enrolment import Enrolment
+from taizhang.domain.procedures.admission.applicants import find_matches, is_open
+from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, ask_about_cases
+from taizhang.domain.procedures.admission.imports.details import drop_masked_numbers, settle_details
+from taizhang.domain.procedures.admission.imports.order import find_short_waits, order_months
+from taizhang.domain.procedures.admission.imports.people import PeopleMatcher
+from taizhang.domain.procedures.admission.imports.repetitions import find_doubles, join_sheets
+from taizhang.domain.procedures.admission.imports.roster import RosterComparison
+from taizhang.domain.procedures.admission.imports.stages import settle_later_days, settle_stages
+from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
+from taizhang.domain.procedures.admission.milestones import list_reached
+from taizhang.domain.registers.calculation.states import load_working_days
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import ORGANIZATION
+from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.matching import Matches
+from taizhang.domain.registers.imports.owners import Owners
+from taizhang.domain.registers.imports.rows import EntryReading, EntryRow, Finding
+from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.steps.beginnings import list_implied_steps
+
+# The questions, and their answers.
+DIFFERENCES = "differences"
+MOVED = "moved"
+KEEP = "keep"
+CORRECT = "correct"
+MOVE = "move"
+
+
+@dataclass(frozen=True)
+class CasePlan:
+    """The rows of applicants that are imported, whom they mean, and what follows for the roster."""
+
+    rows: list[TypedRow] = field(default_factory=list)
+    matches: Matches = field(default_factory=dict)
+    people: Mapping[TypedRow, Person | None] = field(default_factory=dict)
+    enrolments: Mapping[TypedRow, Enrolment] = field(default_factory=dict)
+    moved: frozenset[TypedRow] = frozenset()  # whose cases pass to the branch that they name
+    others: Mapping[EntryRow, str] = field(default_factory=dict)  # what becomes of the rows that are not among these
+    asked: Mapping[EntryRow, str] = field(default_factory=dict)  # the key of the question for which a row waits
+
+
+class CasePlanner:
+    """Takes the rows of one file through the steps of the plan, and collects the questions."""
+
+    def __init__(self, reading: EntryReading, definition: RegisterDefinition, owners: Owners, reach: Reach) -> None:
+        self._reading = reading
+        self._definition = definition
+        self._owners = owners
+        self._reach = reach
+        self._others: dict[Case, str] = {}
+        self._asked: dict[Case, str] = {}
+        self.findings: list[Finding] = []
+
+    def plan(self, rows: Sequence[TypedRow]) -> CasePlan:
+        """Return the plan for some rows, whose steps and values it completes."""
+        all_cases = self._read_cases(rows)
+        matcher = PeopleMatcher(self._reading, self._definition, all_cases, self._reach)
+        cases = self._match(matcher, all_cases)
+        self.findings += settle_later_days(self._reading.answers, list(dict.fromkeys([*all_cases, *self._others])))
+        moved = self._place(cases, matcher.former_keepers)
+        enrolments = self._compare(cases)
+        cases = [case for case in cases if case not in self._others and case not in self._asked]
+        self._write_steps(cases)
+        return CasePlan(
+            rows=[case.typed for case in cases],
+            matches={case.typed: case.entry for case in all_cases if case.entry},
+            people={case.typed: case.person for case in cases},
+            enrolments={case.typed: enrolment for case, enrolment in enrolments.items()},
+            moved=frozenset(case.typed for case in moved),
+            others={case.typed.row: state for case, state in self._others.items()},
+            asked={case.typed.row: key for case, key in self._asked.items()},
+        )
+
+    def _read_cases(self, rows: Sequence[TypedRow]) -> list[Case]:
+        described = [(typed.place.organization.pk, typed.values) for typed in rows]
+        matches = zip(rows, find_matches(self._definition, described, self._reading.today), strict=True)
+        cases = [Case(typed, match, {**dict.fromkeys(typed.undated), **typed.steps}) for typed, match in matches]
+        self.findings += settle_stages(self._reading, self._definition, cases)
+        if joined := join_sheets(self._definition, cases):
+            text = gettext("These people are on several sheets, and each gets one entry: %(names)s.")
+            self.findings.append(text % {"names": name_some(list(dict.fromkeys(case.name for case in joined)))})
+        self._others |= dict.fromkeys(joined, UNCHANGED)
+        return [case for case in cases if case not in joined]
+
+    def _match(self, matcher: PeopleMatcher, cases: Sequence[Case]) -> list[Case]:
+        self.findings += matcher.match()
+        if matcher.elsewhere:
+            text = gettext(
+                "These people belong to an organisation that you do not manage, and are left out: %(names)s."
+            )
+            self.findings.append(text % {"names": name_some([case.name for case in matcher.elsewhere])})
+        self._set_aside(matcher.unsettled | dict.fromkeys(matcher.elsewhere, SKIP))
+        settled = [case for case in cases if case not in self._others and case not in matcher.unsettled]
+        doubles = find_doubles(self._definition, settled)
+        self.findings += doubles.values()
+        return [case for case in settled if case not in doubles]
+
+    def _set_aside(self, unsettled: Mapping[Case, str]) -> None:
+        self._others |= {case: DROPPED for case, key in unsettled.items() if key == SKIP}
+        self._asked |= {case: key for case, key in unsettled.items() if key != SKIP}
+
+    def _place(self, cases: Sequence[Case], former_keepers: set[tuple[UUID, UUID]]) -> list[Case]:
+        """Keep a member's case with the member; return the applicants who pass to the branch that their row names."""
+        members = {case: case.membership for case in cases if list_reached(self._definition, case.membership)}
+        homes = {case: row.organization_id for case, row in members.items() if row}
+        homes |= {case: case.entry.organization_id for case in cases if case.entry}
+        away = {case: home for case, home in homes.items() if home != case.typed.place.organization.pk}
+        organizations = Organization.objects.in_bulk(set(away.values()))
+        applicants = []
+        for case, home in away.items():
+            named = case.typed.place.organization.pk
+            is_past = case.entry and ((case.entry.pk, named) in former_keepers or not is_open(case.entry))
+            is_stated = not is_past and case.typed.row not in self._owners.assumed
+            if is_stated and case not in members:
+                applicants.append(case)
+                continue
+            case.differences += [ORGANIZATION] if is_stated else []
+            case.typed = replace(case.typed, place=replace(case.typed.place, organization=organizations[home]))
+        text = gettext("%(count)s applicants are listed under another branch than the one that has their entry.")
+        options = (
+            (MOVE, gettext("They have moved: pass the entries on")),
+            (KEEP, gettext("Leave the entries where they are")),
+        )
+        self.findings += ask_about_cases(
+            self._reading.answers, MOVED, text, options, [case.name for case in applicants]
+        )
+        return applicants if self._reading.answers.get(MOVED) == MOVE else []
+
+    def _compare(self, cases: Sequence[Case]) -> Mapping[Case, Enrolment]:
+        steps = self._definition.steps
+        answer = self._reading.answers.get(DIFFERENCES)
+        comparison = RosterComparison(
+            self._definition, self._reading.answers, lambda case, code: self._reach.reviews(steps[code], case.keeper_id)
+        )
+        for case in cases:
+            settle_details(self._definition, case, corrects_roster=answer == CORRECT)
+            if not self._reading.is_export:
+                drop_masked_numbers(case)
+            _stop_closed(case)
+            comparison.compare(case)
+            case.typed.unstored.extend(
+                key for key in case.differences if answer != CORRECT or key not in self._definition.fields
+            )
+        differing = [case for case in cases if case.differences]
+        self._set_aside(comparison.unsettled | dict.fromkeys(differing if answer == SKIP else (), SKIP))
+        self.findings += [*comparison.ask(), *self._ask_differences(differing)]
+        return comparison.enrolments
+
+    def _ask_differences(self, cases: Sequence[Case]) -> Iterator[Question]:
+        text = gettext("For %(count)s people, this list differs from what is recorded. Which is right?")
+        options = [(KEEP, gettext("The records: import everything else"))]
+        detailed = [case for case in cases if not self._definition.fields.keys().isdisjoint(case.differences)]
+        if detailed and all(case.entry for case in detailed):
+            options.append((CORRECT, gettext("The list has the right personal details: correct these on the roster")))
+        options.append((SKIP, gettext("The list: leave these rows out until the records are corrected")))
+        return ask_about_cases(self._reading.answers, DIFFERENCES, text, options, list(map(_name_differences, cases)))
+
+    def _write_steps(self, cases: Sequence[Case]) -> None:
+        calendar = load_working_days([self._definition])
+        for case in cases:
+            order_months(self._definition, case)
+            report_doubts(find_short_waits(self._definition, case, calendar))
+            case.typed.steps.clear()
+            case.typed.steps.update({code: day for code, day in case.steps.items() if day})
+            passed = {step.code for step in list_implied_steps(self._definition, case.taken)}
+            case.typed.undated.clear()
+            case.typed.undated.update(case.steps.keys() - {*case.typed.steps, *case.taken, *passed})
+
+
+def _stop_closed(case: Case) -> None:
+    """Leave out the steps by which a row would continue a closed case."""
+    if case.entry and not is_open(case.entry) and (further := case.steps.keys() - case.taken.keys()):
+        case.drop_steps(further)
+        case.stage = ""
+        case.differences.append(STAGE)
+
+
+def _name_differences(case: Case) -> str:
+    labels = {ORGANIZATION: gettext("Organisation")}
+    titles = (
+        case.typed.row.table.head.title(key) or labels.get(key) or gettext("Present stage") for key in case.differences
+    )
+    return gettext("%(name)s (%(details)s)") % {"name": case.name, "details": "、".join(dict.fromkeys(titles))}

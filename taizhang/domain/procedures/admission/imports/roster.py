@@ -1,0 +1,186 @@
+"""Compare the cases of a list with the roster, so that both say the same afterwards."""
+
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from itertools import takewhile
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Answers, Question
+from taizhang.domain.procedures.admission.actions.enrolment import Enrolment
+from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, ask_about_cases
+from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
+from taizhang.domain.procedures.admission.milestones import Milestone, list_milestones, list_reached, list_steps_through
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import STEP
+from taizhang.domain.registers.steps.beginnings import list_implied_steps
+from taizhang.kernel.errors import N_
+from taizhang.kernel.tables.cells import ShownMonth
+from taizhang.kernel.tables.values import KnownDay
+
+ENTER = "enter"
+WAIT = "wait"
+# For each milestone: the key of the question, its text, and the answer that changes the roster.
+QUESTIONS = (
+    (
+        "unlisted",
+        N_("%(count)s people have been admitted according to this list, but are not on the roster."),
+        N_("They were approved: add them to the roster"),
+    ),
+    (
+        "unconfirmed",
+        N_("%(count)s people are full members according to this list, but probationers on the roster."),
+        N_("They were approved: make them full members on the roster"),
+    ),
+)
+
+
+def agree(first: KnownDay, second: KnownDay) -> bool:
+    """Check whether two days can be the same, if of either only the month is known."""
+    if first.month_only or second.month_only:
+        return (first.day.year, first.day.month) == (second.day.year, second.day.month)
+    return first.day == second.day
+
+
+def know_day(day: date) -> KnownDay:
+    """Return the day of a step's cell, or its month."""
+    return KnownDay(date(day.year, day.month, day.day), month_only=isinstance(day, ShownMonth))
+
+
+class RosterComparison:
+    """Completes the steps of cases from the roster, and finds what the roster lacks."""
+
+    def __init__(
+        self, definition: RegisterDefinition, answers: Answers, may_approve: Callable[[Case, str], bool]
+    ) -> None:
+        self._definition = definition
+        self._answers = answers
+        self._may_approve = may_approve
+        self._milestones = list_milestones(definition)
+        self._through = {milestone: list_steps_through(definition, milestone) for milestone in self._milestones}
+        self._line = [code for code, step in definition.steps.items() if not step.between]
+        self._ahead: list[list[Case]] = [[] for _milestone in self._milestones]  # by the first that the roster lacks
+        self.enrolments: dict[Case, Enrolment] = {}
+        self.unsettled: dict[Case, str] = {}  # with the key of its question, or SKIP
+
+    def compare(self, case: Case) -> None:
+        """Settle the steps of one case."""
+        reached = list_reached(self._definition, case.membership)
+        stated = [milestone for milestone in self._milestones if self._is_stated(case, milestone)]
+        lacking = [milestone for milestone in stated if milestone not in reached]
+        if case.entry:  # A stored case goes only as far as its row does.
+            reached = [milestone for milestone in reached if milestone in stated or milestone.approval in case.taken]
+        if reached:
+            self._follow_roster(case, reached, stated)
+        if lacking and not self._settle_lacking(case, lacking[0]):
+            lacking = []
+        for milestone in (*reached, *lacking):
+            self._complete(case, milestone)
+        self._plan_enrolment(case, reached, lacking)
+
+    def ask(self) -> Iterator[Question]:
+        """Ask about the cases that are ahead of the roster. Only the approving office may change the roster."""
+        for (key, text, entering), milestone, cases in zip(QUESTIONS, self._milestones, self._ahead, strict=False):
+            may_enter = all(self._may_approve(case, milestone.approval) for case in cases)
+            options = [(ENTER, gettext(entering))] if may_enter else []
+            options.append((WAIT, gettext("Import the steps before the approval, and leave that to the office")))
+            options.append((SKIP, gettext("Leave these rows out")))
+            yield from ask_about_cases(self._answers, key, gettext(text), options, [case.name for case in cases])
+
+    def _plan_enrolment(self, case: Case, reached: Sequence[Milestone], lacking: Sequence[Milestone]) -> None:
+        """Note the changes that the roster lacks, and the days that it has less exactly or not at all."""
+        days = []
+        for milestone, stored in zip(reached, _list_roster_days(case), strict=False):
+            said = self._find_day(case, milestone)
+            days.append(said if _is_more_exact(said, stored) and not case.taken.get(milestone.decision) else None)
+        days += [self._find_day(case, milestone) for milestone in lacking]
+        if lacking or any(days):
+            self.enrolments[case] = Enrolment(len(days) > 1, *days)
+
+    def _is_stated(self, case: Case, milestone: Milestone) -> bool:
+        """Check whether a row brings an approval. Most lists have no column for it, and only date the decision."""
+        if milestone.approval in case.taken:
+            return False
+        later = self._line[self._line.index(milestone.approval) :] if milestone.approval in self._line else ()
+        if case.stage == milestone.decision or not case.steps.keys().isdisjoint((milestone.approval, *later)):
+            return True
+        is_decided = milestone.decision in case.steps and milestone.decision not in case.taken
+        return is_decided and not case.has_column(milestone.approval) and not self._list_endings(case)
+
+    def _list_endings(self, case: Case) -> list[str]:
+        steps = (self._definition.steps[code] for code in case.steps if code not in case.taken)
+        return [step.code for step in steps if step.between and step.closes and not step.membership]
+
+    def _follow_roster(self, case: Case, reached: Sequence[Milestone], stated: Sequence[Milestone]) -> None:
+        """Take the days that the roster has, and note where the row says something else."""
+        endings = self._list_endings(case)
+        if endings or not (case.entry or reached[-1] in stated or reached[-1].decision in case.steps):
+            case.differences.append(STAGE)
+            case.drop_steps(endings)
+        for milestone, stored in zip(reached, _list_roster_days(case), strict=False):
+            said = self._find_day(case, milestone)
+            taken = case.taken.get(milestone.decision)
+            if stored is None or (said and taken and agree(said, KnownDay(taken))) or self._is_kept(case, milestone):
+                continue
+            if said and not agree(said, stored):
+                case.differences.append(f"{STEP}{milestone.decision}")
+            elif _is_more_exact(said, stored):
+                continue
+            self._take_day(case, milestone, stored)
+
+    def _is_kept(self, case: Case, milestone: Milestone) -> bool:
+        effective = case.entry.values.get(milestone.effective) if case.entry else None
+        return effective is not None and effective == case.typed.values.get(milestone.effective)
+
+    def _take_day(self, case: Case, milestone: Milestone, stored: KnownDay) -> None:
+        if milestone.effective in case.typed.values:
+            case.typed.values[milestone.effective] = stored.day.isoformat()
+        elif case.taken.get(milestone.decision):
+            case.steps.pop(milestone.decision, None)
+        elif case.steps.get(milestone.decision) or milestone.decision not in case.taken:
+            day = stored.day
+            case.steps[milestone.decision] = ShownMonth(day.year, day.month, 1) if stored.month_only else day
+
+    def _find_day(self, case: Case, milestone: Milestone) -> KnownDay | None:
+        if effective := case.typed.values.get(milestone.effective):
+            return KnownDay(date.fromisoformat(effective))
+        day = case.steps.get(milestone.decision)
+        if day is None and milestone.approval not in case.taken:
+            day = case.taken.get(milestone.decision)
+        return know_day(day) if day else None
+
+    def _settle_lacking(self, case: Case, milestone: Milestone) -> bool:
+        """Return whether the roster gets what it lacks; otherwise the case stops before the approval."""
+        place = self._milestones.index(milestone)
+        answer = self._answers.get(QUESTIONS[place][0])
+        if place and (case.membership is None or case.membership.ends_on):
+            case.differences.append(STAGE)
+        else:
+            self._ahead[place].append(case)
+            if answer == ENTER and self._may_approve(case, milestone.approval):
+                return True
+            if answer != WAIT:
+                self.unsettled[case] = SKIP if answer == SKIP else QUESTIONS[place][0]
+        before = {step.code for step in list_implied_steps(self._definition, [milestone.approval])}
+        case.steps.setdefault(milestone.decision, None)
+        steps = self._definition.steps
+        case.drop_steps([code for code in case.steps if (*steps[code].between, code)[0] not in before])
+        return False
+
+    def _complete(self, case: Case, milestone: Milestone) -> None:
+        """Add the steps of a milestone; one after the approval stays open if its column is empty."""
+        through = self._through[milestone]
+        case.typed.vouched.update(through)
+        if milestone.approval not in case.taken:
+            after = takewhile(lambda code: not case.has_column(code), through[through.index(milestone.approval) + 1 :])
+            case.steps = dict.fromkeys((milestone.approval, *after)) | case.steps
+
+
+def _list_roster_days(case: Case) -> list[KnownDay | None]:
+    return [case.person.joined, case.person.confirmed] if case.person else []
+
+
+def _is_more_exact(said: KnownDay | None, stored: KnownDay | None) -> bool:
+    if said is None or stored is None:
+        return said is not None
+    return stored.month_only and not said.month_only and said.day != stored.day and agree(said, stored)

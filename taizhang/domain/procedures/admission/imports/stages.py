@@ -1,0 +1,107 @@
+"""Read how far each applicant is from a column, a section, a title or the name of the sheet."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, partial
+from itertools import pairwise
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
+from taizhang.domain.orgs.imports.cells import shorten_cell, word_key
+from taizhang.domain.procedures.admission.imports.cases import Case, ask_about_cases
+from taizhang.domain.procedures.admission.imports.tables import find_titled_stage
+from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, get_words, list_step_words
+from taizhang.domain.procedures.admission.milestones import list_milestones
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.rows import EntryReading, Finding
+from taizhang.domain.registers.imports.words import MOST_WORDS
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import shown_text
+from taizhang.kernel.tables.vocabulary import plain_word, says_nothing
+
+PLANNED = "planned"  # the question about days beyond a row's stage, and one of its answers
+DONE = "done"
+
+
+def settle_stages(reading: EntryReading, definition: RegisterDefinition, cases: Sequence[Case]) -> list[Finding]:
+    """Give each case the step that its stage names. The title of our own export says nothing about its rows."""
+    stages = list_step_words(definition, "stages")
+    known = _index_words(definition, stages)
+    find_titled = cache(partial(find_titled_stage, stages={} if reading.is_export else stages))
+    unknown = {}
+    for case in cases:
+        row = case.typed.row
+        word = shorten_cell(shown_text(row.cells.get(STAGE)))
+        answer = reading.answers.get(word_key(STAGE, word), "")
+        if says_nothing(word):
+            case.stage = find_titled((*reversed(row.sections), *reversed(row.table.above), row.table.sheet.name))
+        elif answer in definition.steps or plain_word(word) in known:
+            case.stage = known.get(plain_word(word), answer)
+        elif answer != LEAVE_EMPTY and not reading.is_export:
+            unknown[case] = word
+        if case.stage:
+            case.steps.setdefault(case.stage, None)
+    if reading.answers.get(PLANNED) != DONE:
+        _set_later_days_aside(definition, list(stages), cases)
+    return list(_ask_words(definition, unknown))
+
+
+def _index_words(definition: RegisterDefinition, stages: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Return the step that each word names. A stage of the register begins before its first step, so it names none."""
+    known = {stage.label.zh: "" for stage in definition.stages.values()}
+    known |= {step.label.zh: code for code, step in definition.steps.items()}
+    for code, words in stages.items():
+        known |= {f"{verb}{word}": code for word in words for verb in get_words("verbs")}
+    return {plain_word(word): code for word, code in known.items()}
+
+
+def _ask_words(definition: RegisterDefinition, unknown: Mapping[Case, str]) -> Iterator[Finding]:
+    counts = Counter(unknown.values())
+    options = [(code, words[0]) for code, words in list_step_words(definition, "stages").items()]
+    endings = (step for step in definition.steps.values() if step.between and step.closes and not step.membership)
+    options += [(step.code, step.label.zh) for step in endings]
+    for word, case in {word: case for case, word in unknown.items()}.items():
+        title = case.typed.row.table.head.title(STAGE)
+        if len(counts) > MOST_WORDS:
+            rule = N_("“{text}” is not an option of “{field}”.")
+            values = {"text": word, "field": title, "known": [label for _code, label in options]}
+            yield case.typed.row.refuse(
+                STAGE, Refused(rule, N_("Choose one of: {known}."), code="registers.option", **values)
+            )
+            continue
+        text = gettext("What does “%(word)s” in the column “%(title)s” mean? It appears in %(count)s rows.")
+        text %= {"word": word, "title": title, "count": counts[word]}
+        yield Question(
+            word_key(STAGE, word), text, counts[word], (*options, (LEAVE_EMPTY, gettext("Nothing: treat it as blank")))
+        )
+
+
+def _set_later_days_aside(definition: RegisterDefinition, stages: Sequence[str], cases: Sequence[Case]) -> None:
+    """Set aside the days beyond the stage that a row states.
+
+    A title only says how far all have come at least. But in a list of probationers, the day of confirmation is often
+    only the one due.
+    """
+    line = [code for code, step in definition.steps.items() if not step.between]
+    beyond = {stage: line[line.index(later) :] for stage, later in pairwise(stages) if later in line}
+    admission = list_milestones(definition)[0].decision
+    for case in cases:
+        if case.stage == admission or not says_nothing(shown_text(case.typed.row.cells.get(STAGE))):
+            case.later = {code: case.steps.pop(code) for code in beyond.get(case.stage, ()) if code in case.steps}
+
+
+def settle_later_days(answers: Answers, cases: Sequence[Case]) -> Iterator[Question]:
+    """Ask about the days that were set aside, unless the entry has these steps already."""
+    ahead = []
+    for case in cases:
+        later = {code: day for code, day in case.later.items() if code not in case.steps}
+        case.steps |= later
+        if unrecorded := [code for code in later if code not in case.taken]:
+            case.drop_steps(unrecorded)
+            ahead.append(case)
+    text = gettext(
+        "%(count)s people have dates of a later stage than the one at which they are listed. What are these?"
+    )
+    options = ((PLANNED, gettext("Planned dates: leave them out")), (DONE, gettext("These steps were really taken")))
+    return ask_about_cases(answers, PLANNED, text, options, [case.name for case in ahead])

@@ -1,0 +1,115 @@
+"""Read what is special about a table of applicants: barred columns, several mentors, and the stage in a title."""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.details import PLAIN_DETAILS
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.vocabulary import get_words, has_word, is_barred, list_step_words
+from taizhang.domain.procedures.admission.person_fields import BIRTH, CODE_LISTS, map_person_fields
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.rows import EntryRow
+from taizhang.domain.registers.values.validation import split_names
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.names import normal_name
+from taizhang.kernel.tables.cells import ShownMonth, shown_text
+from taizhang.kernel.tables.corrections import LEFT_OUT
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.values import read_day
+from taizhang.kernel.tables.vocabulary import choices, plain_word, says_nothing, strip_heading
+
+BETWEEN_NAMES = re.compile(r"[\s/]+")
+
+
+def list_barred_columns(table: Table, definition: RegisterDefinition) -> list[int]:
+    """List the columns that must not be stored about an applicant, unless the register has them by that heading."""
+    if not is_about_applicants(definition):
+        return []
+    unknown = (at for at in range(len(table.head.parts)) if table.choice("meaning", at) or not table.meaning(at))
+    return [at for at in unknown if is_barred("".join(table.head.parts[at]))]
+
+
+def note_barred_columns(tables: Iterable[Table], definition: RegisterDefinition) -> list[str]:
+    """Return the note that names the barred columns; refuse an answer that would store one."""
+    columns = [(table, at) for table in tables for at in list_barred_columns(table, definition)]
+    text = N_("Views, beliefs, relatives and the content of a political review are not stored: {titles}.")
+    for table, at in columns:
+        if table.choice("meaning", at) not in ("", LEFT_OUT):
+            raise Refused(text, N_("Leave it out."), code="registers.private-column", titles=table.head.titles[at])
+    titles = dict.fromkeys("".join(table.head.parts[at]) for table, at in columns)
+    return [gettext(text).format(titles="、".join(titles))] if titles else []
+
+
+def prepare_rows(rows: Iterable[EntryRow], definition: RegisterDefinition, today: date) -> Iterator[EntryRow]:
+    """Yield the rows with one cell for each field of people, however many columns the file has for it."""
+    codes = [code for code, field in definition.typed_fields.items() if field.type is FieldType.PEOPLE]
+    details = {
+        field.code: name for name, field in map_person_fields(definition).items() if field.type is FieldType.TEXT
+    }
+    above: dict[tuple[int, int], str] = {}
+    for row in rows:
+        cells = {key: _tidy(details.get(key, ""), cell) for key, cell in row.cells.items() if key not in codes}
+        for code in codes:
+            if names := [name for text in _read_texts(row, code, above) for name in _split_names(text)]:
+                cells[code] = "、".join(dict.fromkeys(names))
+        if BIRTH in cells:
+            cells[BIRTH] = _read_birth(cells[BIRTH], row.table.head.title(BIRTH), today)
+        yield replace(row, cells=cells)
+
+
+def _tidy(detail: str, cell: Any) -> Any:
+    """Spell a name, or a word of a code list, as the roster does."""
+    if not isinstance(cell, str):
+        return cell
+    if detail in CODE_LISTS and (code := PLAIN_DETAILS[detail].codes.get(plain_word(cell))):
+        return CODE_LISTS[detail].options[code]
+    return normal_name(cell) if detail == "name" else cell
+
+
+def _read_birth(cell: Any, heading: str, today: date) -> Any:
+    """Take the first of a month as that month where the heading asks for no day: a spreadsheet stores a month so."""
+    if strip_heading(heading).endswith(tuple(get_words("month"))) and not isinstance(cell, str):
+        with suppress(Refused):
+            known = read_day(cell, today)
+            if known.day.day == 1 and not known.month_only:
+                return ShownMonth(known.day.year, known.day.month, 1)
+    return cell
+
+
+def _read_texts(row: EntryRow, code: str, above: dict[tuple[int, int], str]) -> Iterator[str]:
+    """Yield the texts in the columns of a field; `above` keeps the last of each column, for a cell that repeats it."""
+    for number in (row.number, *row.joined):
+        for column in sorted(row.table.head.columns.get(code, ())):
+            text = "".join(map(shown_text, row.table.sheet.rows[number - 1][column : column + 1]))
+            if plain_word(text) not in choices("ditto"):
+                above[row.part, column] = text
+            yield above.get((row.part, column), "")
+
+
+def _split_names(text: str) -> Iterator[str]:
+    """Split at spaces too, unless they only pad a name of two characters or belong to a Latin one."""
+    for name in () if says_nothing(text) else split_names(text):
+        parts = BETWEEN_NAMES.split(name)
+        are_names = all(len(part) > 1 and part.isalpha() and not part.isascii() for part in parts)
+        yield from parts if are_names else [name]
+
+
+def find_titled_stage(lines: Iterable[str], stages: Mapping[str, Sequence[str]]) -> str:
+    """Return the step that the nearest line about stages names; none if it names several, or only a plan."""
+    for line in lines:
+        if codes := [code for code, words in stages.items() if any(word in plain_word(line) for word in words)]:
+            return codes[0] if len(codes) == 1 and not has_word(line, "planned") else ""
+    return ""
+
+
+def lists_stage(table: Table, definition: RegisterDefinition) -> bool:
+    """Check whether a table is the list of one stage, whose columns may differ from those of the other stages."""
+    stages = list_step_words(definition, "stages") if is_about_applicants(definition) else {}
+    return bool(find_titled_stage((*table.above, table.sheet.name), stages))

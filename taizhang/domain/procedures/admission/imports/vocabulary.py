@@ -1,0 +1,102 @@
+"""Know the headings of a list of applicants, and those under which nothing may be stored."""
+
+import tomllib
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import cache
+from itertools import product
+from pathlib import Path
+
+from taizhang.domain.orgs.details import list_headings
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.milestones import list_milestones
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.kernel.tables.vocabulary import Item, plain_heading, plain_word
+
+FILE = Path(__file__).with_name("vocabulary.toml")
+STAGE = "case:stage"  # the key of the column that says how far somebody is
+USUAL_CODES = (("admitted", "approved"), ("confirmed", "confirmation_approved"))  # of the milestones
+
+
+def get_words(name: str) -> Sequence[str]:
+    """Return one of the vocabulary's lists of words."""
+    return _load()["words"][name]
+
+
+def has_word(text: str, name: str) -> bool:
+    """Check whether a text contains a word of one of these lists."""
+    plain = plain_word(text)
+    return any(word in plain for word in get_words(name))
+
+
+def is_barred(heading: str) -> bool:
+    """Check whether a heading is about views, beliefs, relatives or the content of a political review."""
+    is_fact = plain_heading(heading).endswith(tuple(get_words("paper_facts")))
+    return has_word(heading, "barred") or (has_word(heading, "papers") and not is_fact)
+
+
+def list_step_words(definition: RegisterDefinition, section: str) -> dict[str, list[str]]:
+    """Return the words of `steps` or `stages` by the codes that these steps have in a register."""
+    codes = {}
+    for (decision, approval), milestone in zip(USUAL_CODES, list_milestones(definition), strict=False):
+        codes[decision] = milestone.decision
+        codes[approval] = "" if milestone.approval == milestone.decision else milestone.approval
+    words = {codes.get(code, code): words for code, words in _load()[section].items()}
+    return {code: words[code] for code in definition.steps if code in words}
+
+
+def name_stage(definition: RegisterDefinition, taken: Collection[str]) -> str:
+    """Return what an office's list calls somebody after some steps; a decision counts once it is approved."""
+    approvals = {milestone.decision: milestone.approval for milestone in list_milestones(definition)}
+    words = [
+        words[0] for code, words in list_step_words(definition, "stages").items() if approvals.get(code, code) in taken
+    ]
+    words += [
+        step.label.zh for step in definition.steps.values() if step.between and step.closes and step.code in taken
+    ]
+    return words[-1] if words else ""
+
+
+def list_stage_columns(definition: RegisterDefinition) -> tuple[Item, ...]:
+    """Return the column of stages, if a register is about applicants."""
+    title, *others = get_words("stage")
+    return (Item(STAGE, title, tuple(others)),) if is_about_applicants(definition) else ()
+
+
+def extend_field(item: Item, field: FieldDefinition, definition: RegisterDefinition) -> Item:
+    """Add the headings that offices use for a field; mentors and sponsors may each have a column."""
+    code = "name" if field.code == definition.key else field.code
+    headings = [*_load()["fields"].get(code, ()), *_list_roster_headings(code)]
+    if field.type is not FieldType.PEOPLE:
+        return _extend(item, headings, "others")
+    numbered = [form.format(word) for word, form in product((item.title, *headings), get_words("numbered"))]
+    return replace(_extend(item, numbered, "planned"), several=True)
+
+
+def extend_step(item: Item, code: str, definition: RegisterDefinition) -> Item:
+    """Add the headings that offices use for the day of a step."""
+    stages = product(get_words("verbs"), list_step_words(definition, "stages").get(code, ()))
+    names = [*list_step_words(definition, "steps").get(code, ()), *map("".join, stages)]
+    return _extend(item, list(map("".join, product(names, get_words("day")))), "planned", "others")
+
+
+def extend_organization(item: Item) -> Item:
+    """Add the headings that the roster knows for a branch."""
+    return _extend(item, (*_list_roster_headings("branch"), *get_words("branch_headings")), "others")
+
+
+def _extend(item: Item, headings: Sequence[str], *unless: str) -> Item:
+    words = (word for name in ("barred", *unless) for word in get_words(name) if word not in item.title)
+    return replace(item, also=(*item.also, *headings), unless=tuple(words))
+
+
+@cache
+def _list_roster_headings(code: str) -> tuple[str, ...]:
+    return next(((item.title, *item.also) for item in list_headings("member") if item.key == code), ())
+
+
+@cache
+def _load() -> dict[str, dict[str, list[str]]]:
+    return tomllib.loads(FILE.read_text("utf-8"))

@@ -1,0 +1,55 @@
+"""Find the steps of a register at which an applicant becomes a probationer, and then a full member."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from uuid import UUID
+
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models.person import Ending, Standing
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.steps.beginnings import list_ordered_steps
+
+
+@dataclass(frozen=True, slots=True)
+class Milestone:
+    """A change of the roster: the step whose day it has, and the step that approves it, which may be the same."""
+
+    decision: str
+    approval: str
+    effective: str = ""  # the field that can name another day
+
+
+def list_milestones(definition: RegisterDefinition) -> list[Milestone]:
+    """List admission and then confirmation, as far as a register has them; without admission it has neither."""
+    milestones = {
+        change.change: Milestone(change.since or code, code, change.effective)
+        for code, step in definition.steps.items()
+        if (change := step.membership)
+    }
+    changes = (Change.BEGINS, Change.CONFIRMED) if Change.BEGINS in milestones else ()
+    return [milestones[change] for change in changes if change in milestones]
+
+
+def load_last_memberships(people: Iterable[UUID]) -> dict[UUID, Membership]:
+    """Return the latest membership of each of some people who ever had one."""
+    return {row.person_id: row for row in Membership.objects.filter(person__in=list(people)).order_by("starts_on")}
+
+
+def list_reached(definition: RegisterDefinition, last: Membership | None) -> list[Milestone]:
+    """List the milestones that the roster has of somebody; one who has left the Party starts again."""
+    if last is None or Ending.LEFT_PARTY in (last.ending, last.later_ending):
+        return []
+    milestones = list_milestones(definition)
+    return milestones if last.standing == Standing.FORMAL else milestones[:1]
+
+
+def list_steps_through(definition: RegisterDefinition, milestone: Milestone) -> list[str]:
+    """List the steps up to a milestone, with those that complete its stage unless another milestone is among them."""
+    line = [step.code for step in list_ordered_steps(definition) if step.expected or step.code == milestone.approval]
+    if milestone.approval not in line:
+        return list(dict.fromkeys((milestone.decision, milestone.approval)))
+    end = line.index(milestone.approval) + 1
+    stage = next((stage.steps for stage in definition.stages.values() if milestone.approval in stage.steps), ())
+    rest = [code for code in line[end:] if code in stage]
+    return line[:end] if any(definition.steps[code].membership for code in rest) else [*line[:end], *rest]

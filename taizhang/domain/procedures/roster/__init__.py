@@ -1,0 +1,1 @@
+"""The roster: registers whose entries change it, or follow it."""

@@ -1,0 +1,1 @@
+"""Actions that keep entries and the roster in agreement."""

@@ -1,0 +1,154 @@
+"""Change memberships when a step says so: a person joins, is confirmed, moves to another branch, or is out."""
+
+from datetime import date
+
+from django.db.models import Q
+
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import report_doubts
+from taizhang.domain.orgs.actions.admissions import admit_person, undo_membership_change
+from taizhang.domain.orgs.actions.memberships import end_membership, undo_confirmation
+from taizhang.domain.orgs.fields import ONE_DAY, require_of_age
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.procedures.admission.actions.applicants import link_applicants
+from taizhang.domain.procedures.admission.actions.confirmation import find_effective_day, make_full_member
+from taizhang.domain.procedures.roster.disagreements import compare_days, has_change
+from taizhang.domain.procedures.roster.itineraries import Whereabouts, list_own_memberships
+from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
+from taizhang.domain.procedures.transfers.actions.moves import make_move, require_move, undo_move
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.catalogue.sealing import label_openly
+from taizhang.domain.registers.definitions.steps import Change, MembershipChange, StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.kernel.errors import N_, Refused
+
+BIRTH = "born_on"  # the field that goes into the register of members with the name
+
+
+def require_membership(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse a step of a day that cannot agree with the roster, and ask about a day that differs from it."""
+    _refuse_overtaken(state, step)
+    change = step.membership
+    if change is None or change.change.is_floating:
+        return
+    if change.change is Change.MOVES:
+        require_move(state, step, change, on)
+    elif _is_in_roster(state, change):
+        report_doubts(compare_days(state, change, get_member(state, change)))
+    else:
+        _require_change(state, change, on)
+
+
+def _require_change(state: EntryState, change: MembershipChange, on: date) -> None:
+    if change.change is Change.BEGINS:
+        require_of_age(state.entry.name, _find_birthday(state), find_change_day(state, change, on))
+        return
+    person = get_member(state, change)
+    require_own_member(state, person, state.on if state.entry.has_moved else on)
+    if change.change is Change.CONFIRMED:
+        find_effective_day(state, change, person, on)
+
+
+def _is_in_roster(state: EntryState, change: MembershipChange) -> bool:
+    """Check whether the person of an entry has already been admitted or confirmed, as a step would do."""
+    if change.change not in (Change.BEGINS, Change.CONFIRMED) or change.person not in ("", state.definition.key):
+        return False
+    return has_change(list_own_memberships(state, Whereabouts([state.entry.person_id], state.on)), change.change)
+
+
+def _refuse_overtaken(state: EntryState, step: StepDefinition) -> None:
+    """Refuse to end an application of a member, or the probation of a full member."""
+    for later in state.definition.steps.values() if step.closes else ():
+        change = later.membership
+        if change and {later.code, change.since}.intersection(step.between[1:]) and _is_in_roster(state, change):
+            raise Refused(
+                N_("“{step}” is not possible, because the roster already has the result of “{later}”."),
+                N_("Correct the roster first, or remove an entry that was made by mistake."),
+                code="registers.roster",
+                step=step.label,
+                later=later.label,
+            )
+
+
+def change_membership(state: EntryState, step: StepDefinition, by: Actor) -> None:
+    """Do what a step that counts from now on changes in the roster, unless the roster already has it."""
+    change = step.membership
+    if change is None or change.change.is_floating:
+        return
+    if change.change is Change.MOVES:
+        make_move(state, step, change, by)
+        return
+    taken = state.taken[step.code]
+    if state.entry.person_id is None and change.change is Change.BEGINS:  # The upgrade could not link it.
+        link_applicants([state.entry], by)
+        state.entry.save(update_fields=["person", "values", "name"])
+    if _is_in_roster(state, change):
+        StepTaken.objects.filter(pk=taken.pk).update(found_in_roster=True)
+        return
+    require_membership(state, step, taken.on)
+    if change.change is Change.CONFIRMED:
+        make_full_member(state, change, taken.on, by)
+        return
+    on = find_change_day(state, change, taken.on)
+    if change.change is Change.BEGINS:
+        _join(state, change, on, by)
+    else:
+        person = get_member(state, change)
+        on = _find_leaving_day(state, person, on)
+        end_membership(person=person, on=on, ground=Ending.LEFT_PARTY, because=label_openly(state.entry), by=by)
+
+
+def _find_leaving_day(state: EntryState, person: Person, decided_on: date) -> date:
+    """Return the day of an ending, which cannot precede a transfer that was made while the decision waited."""
+    arrivals = person.memberships.filter(starts_on__range=(decided_on, state.on)).values_list("starts_on", flat=True)
+    return min(state.on, max((day + ONE_DAY for day in arrivals), default=decided_on))
+
+
+def undo_membership(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Take back what a step changed in the roster; one of an old book changed nothing."""
+    change = state.definition.steps[taken.step].membership
+    if change is None or change.change.is_floating or taken.before_start:
+        return
+    if change.change is Change.MOVES:
+        undo_move(state, taken, change, by)
+        return
+    if taken.found_in_roster or not (change.person or state.entry.person_id):
+        return
+    person = get_member(state, change)
+    if change.change is Change.CONFIRMED:
+        undo_confirmation(person=person, because=label_openly(state.entry), by=by)
+        return
+    on = find_change_day(state, change, taken.on)
+    if change.change is Change.ENDS:
+        on = _find_leaving_day(state, person, on)
+    elif state.entry.has_moved and not person.memberships.on(on).exists():
+        on = max(on, state.entry.organization.founded_on)
+    if Membership.objects.filter(Q(starts_on=on) | Q(ends_on=on - ONE_DAY), person=person).exists():
+        undo_membership_change(person=person, on=on, because=label_openly(state.entry), by=by)
+
+
+def require_admitted(state: EntryState, step: StepDefinition) -> None:
+    """Refuse an entry that begins after an admission which the roster does not have."""
+    change = step.membership
+    if change and change.change is Change.BEGINS and not _is_in_roster(state, change):
+        raise Refused(
+            N_("After “{step}”, the roster must have exactly one member with this name and date of birth."),
+            N_("Check the roster, or begin at an earlier step."),
+            code="registers.no-member",
+            step=step.label,
+        )
+
+
+def _find_birthday(state: EntryState) -> date | None:
+    born_on = state.value(BIRTH)
+    return born_on if isinstance(born_on, date) else None
+
+
+def _join(state: EntryState, change: MembershipChange, on: date, by: Actor) -> None:
+    """Make the person of an entry a probationary member, also of a branch that is younger than the decision."""
+    entry = state.entry
+    first = max(on, entry.organization.founded_on) if entry.has_moved else on
+    admit_person(person=get_member(state, change), organization=entry.organization, on=first, by=by)
+    if first != on:
+        Person.objects.filter(register_entries=entry).update(joined_on=on)

@@ -1,0 +1,129 @@
+"""Store the moves and endings of entries, and let their reviews, duties and notices follow."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actions import Note, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
+from taizhang.core.language import in_site_language
+from taizhang.core.row_log import log_rows, watch
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.notices.actions.notifications import Notification, notify_many
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.waiting import readdress
+from taizhang.domain.procedures.roster.itineraries import Leg
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, follow_deadlines
+from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
+from taizhang.domain.registers.calculation.endings import ENDED_LABEL
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.models import Entry, EntryMove
+from taizhang.domain.registers.signals import entries_changed
+from taizhang.domain.registers.steps.closures import Reviewers
+from taizhang.domain.registers.turns.notifications import MOST_SINGLE, REGISTER, build_link, describe
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.trees import ROOT
+
+COLUMNS = ("organization", "has_moved", "ending", "ended_on", "ended_at", "ended_by_hand")
+
+
+class Relocation:
+    """Collects the changes of locked entries, and saves them together; part of an action."""
+
+    def __init__(self, by: Actor) -> None:
+        self._by = by
+        self._changed: dict[UUID, Entry] = {}
+        self._arrived: list[Entry] = []
+        self._added: list[EntryMove] = []
+        self._dropped: list[EntryMove] = []
+
+    def move(self, entry: Entry, moves: Sequence[EntryMove], legs: Sequence[Leg]) -> None:
+        """Replace the stored moves of an entry where they differ."""
+        stored = list(map(read_leg, moves))
+        if stored == list(legs):
+            return
+        same = {place for place, (old, new) in enumerate(zip(stored, legs, strict=False)) if old == new}
+        entered = {(move.left_id, move.to_id): move.at for move in moves if len(legs) <= len(moves)}
+        self._dropped += [move for place, move in enumerate(moves) if place not in same]
+        self._added += [
+            EntryMove(entry=entry, place=place, at=entered.get(leg[:2], self._by.at), **leg._asdict())
+            for place, leg in enumerate(legs)
+            if place not in same
+        ]
+        entry.has_moved = bool(legs)
+        self._changed[entry.pk] = entry
+        keeper_id = legs[-1].to_id if legs else moves[0].left_id
+        if keeper_id != entry.organization_id:
+            entry.organization_id = keeper_id
+            self._arrived.append(entry)
+            note(Note("registers.pass", entry, self._by))
+
+    def end(self, entry: Entry, ground: str, on: date | None) -> None:
+        """Close an entry from a day on; without a ground, open it again."""
+        if (entry.ending, entry.ended_on) != (ground, on):
+            entry.ending = ground
+            entry.ended_on = on
+            entry.ended_at = (entry.ended_at or self._by.at) if ground else None
+            self._changed[entry.pk] = entry
+            note(Note("registers.close" if ground else "registers.resume", entry, self._by))
+
+    def save(self) -> None:
+        """Write everything."""
+        entries = list(self._changed.values())
+        if not entries:
+            return
+        dropped = EntryMove.objects.filter(pk__in=[move.pk for move in self._dropped])
+        watch(dropped)
+        dropped.delete()
+        insert_many(EntryMove, self._added)
+        update_many(Entry, entries, COLUMNS)
+        withdraw_waiting_steps([entry for entry in entries if entry.ending], in_site_language(ENDED_LABEL), self._by)
+        states = load_states(entries, self._by.on)
+        follow_deadlines(states, self._by)
+        entries_changed.send(sender=Entry, entries=entries, by=self._by)
+        with log_rows():  # After undoing an import, reviews and notices follow by themselves.
+            _pass_on_reviews(states, self._by)
+            closed = {state.entry.pk for state in states if state.closed}
+            _notify([entry for entry in self._arrived if entry.pk not in closed], self._by)
+
+
+def read_leg(move: EntryMove) -> Leg:
+    """Return a stored move in the form in which moves are calculated."""
+    return Leg(move.left_id, move.to_id, move.on, move.cause)
+
+
+def _pass_on_reviews(states: Sequence[EntryState], by: Actor) -> None:
+    """Let waiting steps and proposals wait for the office above the new keeper."""
+    waiting = {row.pk: (state, row) for state in states for row in (state.waiting, state.correction) if row}
+    reviewers = Reviewers([state for state, _row in waiting.values()], by.on)
+    for submission in Submission.objects.waiting().filter(subject_kind=SUBJECT, subject_id__in=list(waiting)):
+        state, taken = waiting[submission.subject_id]
+        submission.organization_id = state.entry.organization_id
+        submission.save(update_fields=["organization"])
+        office_id = reviewers.find(state, state.definition.steps[taken.step])
+        if office_id != submission.reviewer_id:
+            readdress(submission, "reviewer", office_id, by)
+
+
+def _notify(entries: Sequence[Entry], by: Actor) -> None:
+    """Tell the new keepers of each entry, or once of many. A former keeper could no longer open its notice."""
+    if not entries:
+        return
+    Notice.objects.filter(kind=Kind.ENTRY_ARRIVED, about_id__in=[entry.pk for entry in entries]).delete()
+    groups = defaultdict[tuple[UUID, str], list[Entry]](list)
+    for entry in entries:
+        groups[entry.organization_id, entry.register_code].append(entry)
+    holders = holders_below(Permission.REGISTERS_WRITE, path=ROOT, on=by.on, among={key for key, _code in groups})
+    sealed = find_sealed_versions()
+    notifications = []
+    for (keeper_id, code), own in groups.items():
+        subjects = [(describe(entry, sealed), build_link(entry)) for entry in own]
+        if len(own) > MOST_SINGLE:
+            subjects = [(About("register", own[0].pk, own[0].register.title_zh), REGISTER.format(code))]
+        notifications += [Notification(holders.get(keeper_id, []), about, link, {}) for about, link in subjects]
+    notify_many(kind=Kind.ENTRY_ARRIVED, tellings=notifications, by=by)

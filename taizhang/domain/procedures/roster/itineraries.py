@@ -1,0 +1,197 @@
+"""Calculate from the roster and the tree where entries belong, and whether they have ended."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.orgs.endings import FINAL_ENDINGS
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Membership, Organization, Placement
+from taizhang.domain.orgs.past_places import choose_nearest, ended_before
+from taizhang.domain.orgs.successions import find_mergers
+from taizhang.domain.registers.calculation.endings import DUPLICATE
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.people import find_changing_step, follows_person
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import EntryMove, MoveCause
+
+
+class Leg(NamedTuple):
+    """A move as it should be stored."""
+
+    left_id: UUID
+    to_id: UUID
+    on: date
+    cause: str
+
+
+class Itinerary:
+    """The moves of an entry from its first keeper on."""
+
+    def __init__(self, keeper_id: UUID, opened_on: date) -> None:
+        self.keeper_id = keeper_id
+        self.since = opened_on
+        self.legs: list[Leg] = []
+
+    def move(self, to_id: UUID, on: date, cause: str) -> None:
+        """Add a move, which is never earlier than the one before."""
+        if to_id != self.keeper_id:
+            self.since = max(self.since, on)
+            self.legs.append(Leg(self.keeper_id, to_id, self.since, str(cause)))
+            self.keeper_id = to_id
+
+
+class Whereabouts:
+    """The memberships of some people, and the tree; each is loaded once, when it is first needed."""
+
+    def __init__(self, people: Collection[UUID | None], on: date) -> None:
+        self._people = [key for key in people if key]
+        self.on = on
+
+    def list_memberships(self, person_id: UUID | None, since: date = date.min) -> list[Membership]:
+        """List the memberships of a person that have begun, except those that ended before a day."""
+        rows = self._memberships[person_id] if person_id else []
+        return [row for row in rows if (row.ends_on or date.max) >= since]
+
+    def is_within(self, organization_id: UUID, keeper_id: UUID) -> bool:
+        """Check whether an organisation is another one, or stands below it."""
+        return organization_id == keeper_id or any(
+            place.organization_id == keeper_id for place in self.list_line(organization_id)
+        )
+
+    def list_line(self, organization_id: UUID | None) -> Iterator[Placement]:
+        """Yield the last place of an organisation, and those above it."""
+        while organization_id:
+            place = choose_nearest(self._places[organization_id], self.on)
+            yield place
+            organization_id = place.parent_id
+
+    @cached_property
+    def mergers(self) -> dict[UUID, tuple[UUID, date]]:
+        """The successor of each merged organisation, and the day of the merger."""
+        ended = dict(Placement.objects.filter(ended_before(self.on)).values_list("organization", "ends_on"))
+        codes = find_mergers(list(ended))
+        keys = dict(Organization.objects.filter(code__in=codes.values()).values_list("code", "pk"))
+        return {key: (keys[code], day + ONE_DAY) for key, code in codes.items() if code in keys and (day := ended[key])}
+
+    @cached_property
+    def _memberships(self) -> dict[UUID, list[Membership]]:
+        by_person = defaultdict[UUID, list[Membership]](list)
+        for row in Membership.objects.filter(person__in=self._people, starts_on__lte=self.on).order_by("starts_on"):
+            by_person[row.person_id].append(row)
+        return by_person
+
+    @cached_property
+    def _places(self) -> dict[UUID, list[Placement]]:
+        places = defaultdict[UUID, list[Placement]](list)
+        for place in Placement.objects.only("organization", "parent", "kind", "starts_on").order_by("starts_on"):
+            places[place.organization_id].append(place)
+        return places
+
+
+def is_unfinished(state: EntryState) -> bool:
+    """Check whether the steps of an entry leave something to do, whatever has become of its person."""
+    steps = state.definition.steps.values()
+    owed = [step.code for step in steps if (step.expected or step.membership) and not step.between]
+    last = owed if state.definition.any_order else owed[-1:]
+    return not state.finished and any(code not in state.taken for code in last)
+
+
+def is_following(state: EntryState) -> bool:
+    """Check whether the roster decides where an entry is kept, and whether it is open."""
+    entry = state.entry
+    is_linked = entry.person_id is not None and not entry.ended_by_hand
+    return is_linked and follows_person(state.definition) and is_unfinished(state)
+
+
+def list_own_memberships(state: EntryState, where: Whereabouts) -> list[Membership]:
+    """List the memberships that concern an entry. Somebody who joins the Party again has a new one."""
+    began_on = min([state.entry.opened_on, *(taken.on for taken in state.steps)])
+    rows = where.list_memberships(state.entry.person_id, began_on)
+    return rows[: next((count for count, row in enumerate(rows, 1) if row.ending in FINAL_ENDINGS), None)]
+
+
+def plan_itinerary(state: EntryState, moves: Sequence[EntryMove], where: Whereabouts) -> Itinerary:
+    """Calculate the moves of an entry. Those up to the last that cannot be derived stay as they are."""
+    entry = state.entry
+    follows = is_following(state)
+    derived = (MoveCause.MERGER, MoveCause.MEMBER) if follows else (MoveCause.MERGER,)
+    fixed = max((count for count, move in enumerate(moves, 1) if move.cause not in derived), default=0)
+    itinerary = Itinerary(moves[0].left_id if moves else entry.organization_id, entry.opened_on)
+    for move in moves[:fixed]:
+        itinerary.move(move.to_id, move.on, move.cause)
+    if follows:
+        _follow_member(state, itinerary, where)
+    _follow_mergers(state.definition, itinerary, where, where.on)
+    return itinerary
+
+
+def _follow_member(state: EntryState, itinerary: Itinerary, where: Whereabouts) -> None:
+    """Add the moves of a member, from the time on when the member belonged to the entry's organisation."""
+    definition = state.definition
+    rows = [row for row in list_own_memberships(state, where) if (row.ends_on or date.max) >= itinerary.since]
+    first = next((at for at, row in enumerate(rows) if where.is_within(row.organization_id, itinerary.keeper_id)), None)
+    if first is None and not find_changing_step(definition, Change.BEGINS):
+        return
+    for row in rows[first:]:
+        successor_id = where.mergers.get(itinerary.keeper_id, (None,))[0]
+        _follow_mergers(
+            definition,
+            itinerary,
+            where,
+            where.on if successor_id == row.organization_id and row is rows[0] else row.starts_on,
+        )
+        if not where.is_within(row.organization_id, itinerary.keeper_id):
+            line = where.list_line(row.organization_id)
+            if keeper := next((place for place in line if place.kind in definition.kept_by), None):
+                itinerary.move(keeper.organization_id, row.starts_on, MoveCause.MEMBER)
+
+
+def _follow_mergers(definition: RegisterDefinition, itinerary: Itinerary, where: Whereabouts, until: date) -> None:
+    """Pass an entry to the successors of its keeper, unless it states that organisation's own figures."""
+    is_own_report = definition.period or any(field.known for field in definition.fields.values())
+    if is_own_report and not follows_person(definition):
+        return
+    while merger := where.mergers.get(itinerary.keeper_id):
+        successor_id, day = merger
+        if day > until or next(where.list_line(successor_id)).kind not in definition.kept_by:
+            return
+        itinerary.move(successor_id, day, MoveCause.MERGER)
+
+
+def plan_endings(states: Sequence[EntryState], where: Whereabouts) -> dict[UUID, tuple[str, date | None]]:
+    """Calculate the ground and the day of the ending of each entry that follows its person; "" for an open one."""
+    endings: dict[UUID, tuple[str, date | None]] = {}
+    cases = defaultdict[tuple[str, UUID | None], list[EntryState]](list)
+    for state in states:
+        entry = state.entry
+        if is_following(state):
+            last = next(reversed(list_own_memberships(state, where)), None)
+            has_left = last and last.left_on and last.left_on <= where.on
+            endings[entry.pk] = (last.ending, last.left_on) if last and has_left else ("", None)
+        if entry.person_id and find_changing_step(state.definition, Change.BEGINS):
+            cases[entry.register_code, entry.person_id].append(state)
+    for own in cases.values():
+        for state in _list_duplicates(
+            own, {state.entry.pk for state in own if endings.get(state.entry.pk) == ("", None)}
+        ):
+            endings[state.entry.pk] = (DUPLICATE, state.entry.ended_on if state.ending == DUPLICATE else where.on)
+    return endings
+
+
+def _list_duplicates(cases: Sequence[EntryState], open_keys: Collection[UUID]) -> list[EntryState]:
+    """List the cases of one person that give way to the most advanced. They stay closed when that one is finished."""
+    settled = [state for state in cases if state.ending == DUPLICATE]
+    if len(settled) == len(cases):
+        settled = []
+    rivals = [state for state in cases if state.entry.pk in open_keys and state not in settled]
+    return [*settled, *sorted(rivals, key=_rank)[1:]]
+
+
+def _rank(state: EntryState) -> tuple[int, date, UUID]:
+    return -max((taken.place for taken in state.steps), default=-1), state.entry.opened_on, state.entry.pk

@@ -1,0 +1,90 @@
+"""Find the people whom open entries name, such as mentors, and who have left since."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.procedures.roster.itineraries import Whereabouts, is_unfinished
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.people import find_changing_step, list_naming_fields
+from taizhang.domain.registers.definitions.references import DISTRICT
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.models.moves import has_later_moves
+from taizhang.domain.registers.values.links import read_uuids
+from taizhang.domain.registers.values.queries import flatten
+
+
+@dataclass(frozen=True, slots=True)
+class Vacancy:
+    """A field of which some people have left, each with the last membership."""
+
+    field: FieldDefinition
+    gone: Sequence[Membership]
+    remaining: Sequence[UUID]
+    is_current: bool  # The people of this field still have something to do.
+
+    @property
+    def is_owed(self) -> bool:
+        """Whether too few remain."""
+        return self.is_current and len(self.remaining) < (self.field.least or 1)
+
+
+def list_successors(state: EntryState, code: str) -> list[str]:
+    """List those who had taken over from the people of a field by the day of a state."""
+    stored = (state.entry.successors or {}).get(code)
+    return list(stored["people"]) if stored and date.fromisoformat(stored["on"]) <= state.on else []
+
+
+def list_serving(state: EntryState, code: str) -> list[UUID]:
+    """List the people of a field, or their successors."""
+    keys = list_successors(state, code) or flatten([state.entry.values.get(code) or []])
+    return list(read_uuids([str(key) for key in keys]).values())
+
+
+def load_whereabouts(states: Sequence[EntryState], on: date) -> Whereabouts:
+    """Prepare to look up everybody whom some entries are about or name."""
+    fields = ((state, field) for state in states for field in list_naming_fields(state.definition))
+    named = {key for state, field in fields for key in list_serving(state, field.code)}
+    return Whereabouts({*named, *(state.entry.person_id for state in states)}, on)
+
+
+def list_vacancies(state: EntryState, where: Whereabouts) -> Iterator[Vacancy]:
+    """Yield the vacancies of an open entry."""
+    for field in () if state.closed else list_naming_fields(state.definition):
+        serving = {key: where.list_memberships(key) for key in list_serving(state, field.code)}
+        if gone := {key: rows[-1] for key, rows in serving.items() if rows and _has_left(state, field, rows, where)}:
+            remaining = [key for key in serving if key not in gone]
+            yield Vacancy(field, list(gone.values()), remaining, _is_current(state, field))
+
+
+def _has_left(state: EntryState, field: FieldDefinition, rows: Sequence[Membership], where: Whereabouts) -> bool:
+    """Check whether somebody is no member any more, or no longer where the entry is."""
+    if not rows[-1].holds(where.on):
+        return True
+    if field.among and field.among.within == DISTRICT:
+        return False
+    may_move_later = state.entry.has_moved and has_later_moves(state.on)
+    keeper_id = find_keeper(state) if may_move_later else state.entry.organization_id
+    if where.is_within(rows[-1].organization_id, keeper_id):
+        return False
+    return state.entry.has_moved or any(where.is_within(row.organization_id, keeper_id) for row in rows)
+
+
+def _is_current(state: EntryState, field: FieldDefinition) -> bool:
+    """Check whether the people of a field are still needed. A list without steps may only record who did something.
+
+    In an admission, those named at a later step take over, and their task ends with the decision on full membership.
+    """
+    definition = state.definition
+    if not find_changing_step(definition, Change.BEGINS):
+        return is_unfinished(state) or any(step.closes for step in definition.steps.values())
+    order = ["", *definition.order]
+    later = order[order.index(field.required_from) + 1 :]
+    ends = {other.required_from for other in list_naming_fields(definition)}.intersection(later)
+    if (confirmation := find_changing_step(definition, Change.CONFIRMED)) and confirmation.membership:
+        ends.add(confirmation.membership.since)
+    return ends.isdisjoint(state.taken)

@@ -1,0 +1,1 @@
+"""Actions on letters of transfer, and on the members whom they move."""

@@ -1,0 +1,141 @@
+"""Accept or refuse the member whom a letter sends, and let notices and older letters follow a letter."""
+
+from collections.abc import Sequence
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import update_many
+from taizhang.core.reasons import REGISTER_REASON, require_reason
+from taizhang.domain.procedures.roster.actions.memberships import change_membership
+from taizhang.domain.procedures.transfers.letters import Letter, find_letters_of_members, list_letters
+from taizhang.domain.procedures.transfers.notifications import notify_answered, notify_receivers
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.procedures.transfers.turns import RECEIVE
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.events import StepState, report_step
+from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.revocations import undo_last_step
+from taizhang.domain.registers.actions.entries.entries import apply_corrections, lock_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.steps.rules import require_day, require_possible, require_values
+from taizhang.domain.registers.values.directory import load_directory
+from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def accept_member(*, entry: Entry, on: date, words: str = "", by: Actor) -> None:
+    """Receive a member on a day, as the branch to which a letter is addressed or an office above it."""
+    letter, office_id = _lock_letter(entry, by)
+    _update_values(letter, on, by)
+    state = load_state(letter.state.entry, by)
+    if state.waiting:
+        confirm_step(step=state.waiting, on=on, by=by)
+        return
+    step = require_possible(state, letter.shape.receipt.code)
+    require_day(state, step, on)
+    require_values(state, step)
+    taken = _add_answer(state, step.code, on, words, office_id, by)
+    change_membership(load_state(state.entry, by), step, by)
+    follow_steps(state.entry, by)
+    notify_answered(letter, taken, by)
+
+
+@action
+def refuse_member(*, entry: Entry, because: str, by: Actor) -> None:
+    """Refuse a member with a reason, which ends the letter."""
+    letter, office_id = _lock_letter(entry, by)
+    state = letter.state
+    because = require_reason(because, REGISTER_REASON)
+    if state.waiting:
+        return_step(step=state.waiting, because=because, by=by)
+    elif letter.issue and not letter.shape.refused:
+        undo_last_step(state, letter.issue, because, by)
+    else:
+        step = require_possible(state, letter.shape.refused)
+        taken = _add_answer(state, step.code, by.on, because, office_id, by)
+        follow_steps(state.entry, by)
+        notify_answered(letter, taken, by)
+
+
+def _lock_letter(entry: Entry, by: Actor) -> tuple[Letter, UUID]:
+    """Lock a letter that waits for an answer, and return the organisation for which the actor gives it."""
+    letter = next(iter(list_letters([load_state(lock_entry(entry), by)])), None)
+    if letter is None or letter.receiver is None:
+        rule = N_("This letter does not wait for a branch of this district.")
+        raise Refused(rule, N_("Open the entry again."), code="registers.step")
+    receiver_id = letter.receiver.organization_id
+    office_id = Rights.of(by, [receiver_id]).find_office(receiver_id, RECEIVE)
+    if office_id is None:
+        rule = N_("Only the receiving branch, or an office above it, answers a letter.")
+        raise Refused(rule, N_("Ask them to enter it."), code="registers.reviewer")
+    return letter, office_id
+
+
+def _update_values(letter: Letter, on: date, by: Actor) -> None:
+    """Name the successor of a merged branch, and replace a day of reception that the sender has entered."""
+    shape = letter.shape
+    entry = letter.state.entry
+    values = {shape.received_on: on.isoformat()} if shape.received_on in entry.values else {}
+    if letter.receiver and letter.receiver.code != entry.values[shape.branch]:
+        values[shape.branch] = letter.receiver.code
+        if shape.destination:
+            values[shape.destination] = load_directory(by.on)[letter.receiver.code].label
+    if values:
+        apply_corrections([entry], {entry.pk: values}, by)
+
+
+def _add_answer(state: EntryState, code: str, on: date, words: str, office_id: UUID, by: Actor) -> StepTaken:
+    """Store the receiver's step. It counts at once, and only that side can undo it."""
+    entry = state.entry
+    taken: StepTaken = StepTaken.objects.create(
+        entry=entry,
+        step=code,
+        place=state.definition.order.index(code),
+        on=on,
+        since=by.at if entry.steps_taken.filter(step=code).exists() else None,
+        note=words.strip(),
+        confirmed=True,
+        confirmed_for_id=office_id,
+        at=by.at,
+        by_person_id=by.person_id,
+        by_name=by.name,
+    )
+    note(Note("registers.step", entry, by, details={"step": code, "on": on.isoformat()}))
+    report_step(entry, taken, StepState.CONFIRMED if state.definition.steps[code].review else StepState.TAKEN, by)
+    require_checks(entry.register, [entry], by, {code})
+    return taken
+
+
+def follow_letters(entries: Sequence[Entry], by: Actor) -> None:
+    """Tell the receivers of changed entries, and end the expired letters that these replace; part of an action."""
+    transfers = [entry for entry in entries if find_shape(entry.register.readable)]
+    if not transfers:
+        return
+    letters = list_letters(load_states(transfers, by.on))
+    _link_members(letters)
+    notify_receivers(transfers, letters, by)
+    for letter in letters:
+        if letter.issue and letter.issue.at == by.at and not letter.issue.before_start:
+            _end_replaced_letters(letter, letter.issue.on, by)
+
+
+def _link_members(letters: Sequence[Letter]) -> None:
+    """Give letters their people, by whom the to-do list names them."""
+    unlinked = [letter for letter in letters if letter.member not in ("", str(letter.state.entry.person_id))]
+    for letter in unlinked:
+        letter.state.entry.person_id = UUID(letter.member)
+    update_many(Entry, [letter.state.entry for letter in unlinked], ("person",))
+
+
+def _end_replaced_letters(letter: Letter, on: date, by: Actor) -> None:
+    for older in find_letters_of_members([letter]):
+        state = older.state
+        is_own = state.entry.organization_id == letter.state.entry.organization_id
+        may_expire = any(step.code == older.shape.expired for step in state.next_steps)
+        if is_own and may_expire and (older.valid_until or on) < on:
+            take_step(entry=state.entry, step=older.shape.expired, on=on, by=by)

@@ -1,0 +1,94 @@
+"""Move a member to another branch, or out of the district, when a step says so."""
+
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import report_doubts
+from taizhang.domain.orgs.actions.admissions import undo_membership_change
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.people import check_accepts_members
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Membership, Organization, Placement
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
+from taizhang.domain.procedures.transfers.destinations import Destinations
+from taizhang.domain.procedures.transfers.letters import find_reception_day
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_end
+from taizhang.domain.registers.catalogue.sealing import label_openly
+from taizhang.domain.registers.definitions.steps import MembershipChange, StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.closures import find_receiver
+from taizhang.kernel.errors import N_, Refused
+
+
+def require_move(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> None:
+    """Refuse a step of a day whose move is impossible, and doubt a destination that may lie in the district."""
+    _require_reception(state, step, on)
+    on = _find_day(state, step, change, on)
+    person = get_member(state, change)
+    require_own_member(state, person, on)
+    if code := find_receiver(state, step):
+        to = Organization.objects.get(code=code)
+        if to.pk == state.entry.organization_id:
+            rule = N_("{name} already belongs to this organisation.")
+            raise Refused(rule, N_("Choose another organisation."), code="orgs.belongs-there", name=person.name)
+        check_accepts_members(to, list(Placement.objects.filter(organization=to).order_by("starts_on")), on)
+    else:
+        destinations = Destinations(state.on)
+        destinations.require_outside(state.definition, state.entry.values)
+        report_doubts(destinations.find_doubts(state.definition, state.entry.values))
+
+
+def _require_reception(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse a reception before the letter, or after the arrival of its receipt."""
+    received_on = find_reception_day(state, step, on)
+    first = find_end(state, step.earliest) or date.min
+    if received_on != on and not first <= received_on <= on:
+        raise Refused(
+            N_("The member cannot have been received on {day}."),
+            N_("Enter a day from that of the letter to that on which the receipt came."),
+            code="registers.reception",
+            day=received_on,
+        )
+
+
+def _find_day(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> date:
+    return find_reception_day(state, step, find_change_day(state, change, on))
+
+
+def make_move(state: EntryState, step: StepDefinition, change: MembershipChange, by: Actor) -> None:
+    """Move the member of a step that counts from now on."""
+    require_move(state, step, change, state.taken[step.code].on)
+    on = _find_day(state, step, change, state.taken[step.code].on)
+    because = label_openly(state.entry)
+    person = get_member(state, change)
+    if code := find_receiver(state, step):
+        transfer_member(person=person, to=Organization.objects.get(code=code), on=on, because=because, by=by)
+    else:
+        end_membership(person=person, on=on, ground=Ending.MOVED_OUT, because=because, by=by)
+
+
+def undo_move(state: EntryState, taken: StepTaken, change: MembershipChange, by: Actor) -> None:
+    """Bring back the member whom a step moved, with the posts that are still free."""
+    step = state.definition.steps[taken.step]
+    person = get_member(state, change)
+    on = _find_day(state, step, change, taken.on)
+    because = label_openly(state.entry)
+    begun = Membership.objects.filter(person=person, starts_on=on).first()
+    ended = Membership.objects.filter(person=person, ends_on=on - ONE_DAY).first()
+    if begun and begun.organization.code != find_receiver(state, step):
+        rule = N_("The membership or the posts of {name} have changed again since {day}.")
+        raise Refused(rule, N_("Undo the later ones first."), code="orgs.later-membership", name=person.name, day=on)
+    if begun and not _is_only_change(begun, ended, state.entry.organization_id):
+        transfer_member(person=person, to=state.entry.organization, on=on, because=because, by=by)
+    elif ended:
+        undo_membership_change(person=person, on=on, because=because, by=by)
+
+
+def _is_only_change(begun: Membership, ended: Membership | None, sender_id: UUID) -> bool:
+    """Check that a move did not share its row with an arrival, a confirmation or another move of the same day."""
+    if ended is None or ended.ending:
+        return False
+    return ended.organization_id == sender_id and ended.standing == begun.standing

@@ -1,0 +1,206 @@
+"""Write what the roster says into the entries of transfers.
+
+The roster has decided, so neither the rights nor the conditions of the register can refuse it.
+"""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any, cast
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, lock_series, next_serial, update_many
+from taizhang.core.language import in_site_language
+from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.procedures.transfers.agreement import Places, Plan, Transfer
+from taizhang.domain.procedures.transfers.roster import Move
+from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
+from taizhang.domain.registers.actions.effects.events import StepState, report_steps
+from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.actions.effects.revocations import reopen_duty
+from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step, withdraw_waiting_steps
+from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
+from taizhang.domain.registers.actions.steps.steps import lapse_step
+from taizhang.domain.registers.models import Correction, Entry, Register, StepTaken
+from taizhang.domain.registers.values.directory import Listing, load_directory
+from taizhang.domain.registers.values.written_texts import apply_changes
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_
+
+ON_ROSTER = N_("Entered on the roster")
+CORRECTED = N_("The roster was corrected, or another entry records this transfer.")
+HAS_LEFT = N_("The member has already left this branch.")
+UNKNOWN_ORIGIN = N_("Outside the district (name not recorded)")
+
+
+@action
+def record_roster_transfers(*, plan: Plan, register: Register | None, places: Places, by: Actor) -> None:
+    """Carry out a plan; new entries go into a register."""
+    for transfer in plan.undone:
+        _undo(transfer, by)
+    for transfer in plan.redated:
+        _redate(transfer, by)
+    _restore([transfer.entry for transfer in plan.restored], by)
+    _remove([transfer.entry for transfer in plan.removed], by)
+    _set_endings(plan.endings, by)
+    for transfer in plan.completed:
+        _complete(transfer, places, by)
+    changed = {*plan.undone, *plan.redated, *plan.restored, *plan.endings, *plan.completed}.difference(plan.removed)
+    entries = sorted((transfer.entry for transfer in changed), key=lambda entry: entry.pk)
+    if register and plan.added:
+        entries += _add_entries(register, plan.added, places, by)
+    if entries:
+        follow_entries(entries, by)
+
+
+def _undo(transfer: Transfer, by: Actor) -> None:
+    taken = cast(StepTaken, transfer.step)
+    because = in_site_language(CORRECTED)
+    remove_step(taken, because, by)
+    reopen_duty(taken, by)
+    _correct_reception(transfer, None, by)
+    note(Note("registers.unstep", transfer.entry, by, details={"step": taken.step, "because": because}))
+    report_steps([taken], StepState.UNDONE, by)
+
+
+def _redate(transfer: Transfer, by: Actor) -> None:
+    """Give a move another day. A receipt keeps the day of its own arrival, unless that would come first."""
+    taken = cast(StepTaken, transfer.step)
+    entry = transfer.entry
+    on = transfer.move.on
+    _correct_reception(transfer, on, by)
+    if transfer.shape.received_on not in entry.values or taken.on < on:
+        _announce(entry, replace_step(taken, by, on=on), by)
+    if not transfer.is_letter:
+        entry.opened_on = on
+        entry.save(update_fields=["opened_on"])
+
+
+def _correct_reception(transfer: Transfer, on: date | None, by: Actor) -> None:
+    """Correct the day of reception, if the entry states one."""
+    entry = transfer.entry
+    code = transfer.shape.received_on
+    values = apply_changes(entry.values, {code: on.isoformat() if on else None})
+    if code in entry.values and values != entry.values:
+        Correction.objects.create(entry=entry, before=entry.values, fields=[code], **_describe_actor(by))
+        entry.values = values
+        entry.save(update_fields=["values"])
+        note(Note("registers.change", entry, by, details={"fields": [code], "before": {}}))
+
+
+def _restore(entries: Sequence[Entry], by: Actor) -> None:
+    for entry in entries:
+        entry.removed_at = None
+        entry.removed_because = ""
+        note(Note("registers.restore", entry, by))
+    update_many(Entry, entries, ("removed_at", "removed_because"))
+
+
+def _remove(entries: Sequence[Entry], by: Actor) -> None:
+    because = in_site_language(CORRECTED)
+    withdraw_waiting_steps(entries, because, by)
+    for entry in entries:
+        entry.removed_at = by.at
+        entry.removed_because = because
+        note(Note("registers.remove", entry, by, details={"because": because}))
+    update_many(Entry, entries, ("removed_at", "removed_because"))
+
+
+def _set_endings(endings: Mapping[Transfer, tuple[str, date | None]], by: Actor) -> None:
+    for transfer, (ground, on) in endings.items():
+        if ground and transfer.state.waiting:
+            lapse_step(step=transfer.state.waiting, because=in_site_language(HAS_LEFT), by=by)
+        entry = transfer.entry
+        entry.ending = ground
+        entry.ended_on = on
+        entry.ended_at = by.at if ground else None
+        note(Note("registers.close" if ground else "registers.resume", entry, by))
+    update_many(Entry, [transfer.entry for transfer in endings], ("ending", "ended_on", "ended_at"))
+
+
+def _complete(transfer: Transfer, places: Places, by: Actor) -> None:
+    """Complete a letter. The note and the files of a receipt that was waiting are kept."""
+    entry = transfer.entry
+    taken = _build_step(entry, transfer.shape.receipt.code, transfer.move, places, by)
+    taken.since = by.at if entry.steps_taken.filter(step=taken.step).exists() else None
+    if waiting := transfer.state.waiting:
+        withdraw_step(waiting, in_site_language(ON_ROSTER), by)
+        taken.note = waiting.note
+    taken.save(force_insert=True)
+    if waiting:
+        taken.files.set(waiting.files.all())
+    _correct_reception(transfer, transfer.move.on, by)
+    _announce(entry, taken, by)
+
+
+def _announce(entry: Entry, taken: StepTaken, by: Actor) -> None:
+    note(Note("registers.step", entry, by, details={"step": taken.step, "on": taken.on.isoformat()}))
+    report_steps([taken], StepState.CONFIRMED, by)
+
+
+def _add_entries(register: Register, moves: Sequence[Move], places: Places, by: Actor) -> list[Entry]:
+    """Add closed entries for moves without a letter; the number of queries does not grow with them."""
+    shape = cast(TransferShape, find_shape(register.definition))
+    directory = load_directory(by.on)
+    lock_series(f"register {register.code}")
+    first = next_serial(Entry.objects.of(register.code).filter(year=by.on.year))
+    steps = []
+    for serial, move in enumerate(moves, start=first):
+        entry = Entry(
+            register=register,
+            register_code=register.code,
+            organization=places.by_id[cast(UUID, move.source_id or move.target_id)].organization,
+            year=by.on.year,
+            serial=serial,
+            name=in_site_language(ON_ROSTER),
+            values=_build_values(shape, move, places, directory),
+            opened_on=move.on,
+            from_roster=True,
+            added_at=by.at,
+            added_by_person_id=by.person_id,
+            added_by_name=by.name,
+        )
+        code = shape.arrived if shape.origin in entry.values else shape.receipt.code
+        steps.append(_build_step(entry, code, move, places, by))
+        note(Note("registers.add", entry, by, details={"count": 1}))
+    entries = [taken.entry for taken in steps]
+    insert_many(Entry, entries)
+    insert_many(StepTaken, steps)
+    report_steps(steps, StepState.CONFIRMED, by)
+    return entries
+
+
+def _build_values(shape: TransferShape, move: Move, places: Places, directory: Mapping[str, Listing]) -> dict[str, str]:
+    values = {shape.member: str(move.person_id)}
+    if move.target_id:
+        code = places.by_id[move.target_id].organization.code
+        values |= {shape.branch: code, shape.destination: directory[code].label}
+    if move.source_id is None and shape.takes_arrivals:
+        values[shape.origin] = in_site_language(UNKNOWN_ORIGIN)
+    return {code: value for code, value in values.items() if code}
+
+
+def _build_step(entry: Entry, code: str, move: Move, places: Places, by: Actor) -> StepTaken:
+    definition = entry.register.definition
+    return StepTaken(
+        entry=entry,
+        step=code,
+        place=definition.order.index(code),
+        on=move.on,
+        confirmed=True,
+        confirmed_for_id=_find_common_office(move, places) if definition.steps[code].review else None,
+        found_in_roster=True,
+        **_describe_actor(by),
+    )
+
+
+def _find_common_office(move: Move, places: Places) -> UUID | None:
+    """Find the nearest office above both sides. Undoing the step moves the member back, so neither side may do it."""
+    paths = [places.by_id[key].path for key in (move.source_id, move.target_id) if key]
+    above = (places.by_path.get(path) for path in reversed(trees.above(paths[0])) if trees.under(paths[-1], path))
+    return next((place.organization_id for place in above if place and place.kind in REVIEWING), None)
+
+
+def _describe_actor(by: Actor) -> dict[str, Any]:
+    return {"at": by.at, "by_person_id": by.person_id, "by_name": by.name}

@@ -1,0 +1,106 @@
+"""Let the registers of transfers follow the roster at the end of every action."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from functools import reduce
+from operator import or_
+from uuid import UUID
+
+from django.db.models import Q, TextField
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Cast
+from django.db.models.lookups import In
+
+from taizhang.core.actions import Note
+from taizhang.core.actor import Actor
+from taizhang.core.tracking import Changes, track_changes
+from taizhang.domain.orgs.models import Membership, PersonMerge
+from taizhang.domain.procedures.transfers.actions.roster_entries import record_roster_transfers
+from taizhang.domain.procedures.transfers.agreement import Comparison, Places, Plan, Transfer, read_transfer
+from taizhang.domain.procedures.transfers.registers import find_transfer_register, find_transfer_versions
+from taizhang.domain.procedures.transfers.roster import Move, find_changed_members, load_histories
+from taizhang.domain.procedures.transfers.shapes import TransferShape, is_about_transfers
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.models import Entry, Register
+
+TRANSFER = "people.transfer"
+OF_ENTRIES = (
+    "registers.add",
+    "registers.step",
+    "registers.unstep",
+    "registers.change",
+    "registers.restore",
+    "registers.resume",
+)
+
+Shapes = Mapping[Register, TransferShape]
+
+
+def follow_transfers(changes: Changes, notes: list[Note]) -> None:
+    """Compare the entries of the members whose memberships or letters an action has changed with the roster."""
+    by = notes[-1].by
+    written = _list_written_entries(notes)
+    shapes = find_transfer_versions(by.on) if written or Membership._meta.db_table in changes else {}
+    people = find_changed_members(changes) | _find_members(written, shapes) if shapes else set()
+    if not people:
+        return
+    places = Places(by.on)
+    plan = _plan(_lock_transfers(people, shapes, places, by), changes, notes, places)
+    count = len(notes)
+    with track_changes(changes):
+        record_roster_transfers(plan=plan, register=find_transfer_register(shapes, by.on), places=places, by=by)
+    notes[:] = [*notes[count:], *notes[:count]]  # What is undone later must be the last entry of its action.
+
+
+def _plan(transfers: Mapping[UUID, list[Transfer]], changes: Changes, notes: Sequence[Note], places: Places) -> Plan:
+    histories = load_histories(transfers.keys(), changes)
+    entered = _list_entered_moves([] if _list_written_entries(notes) else notes)  # A step records its own move.
+    is_merge = PersonMerge._meta.db_table in changes
+    plan = Plan()
+    for key, history in histories.items():
+        if is_merge:
+            history.of_other_records = [stay for other in histories.values() for stay in other.before]
+        Comparison(transfers[key], history, places, plan).run(entered[key], is_merge=is_merge)
+    return plan
+
+
+def _list_written_entries(notes: Sequence[Note]) -> list[UUID]:
+    keys = []
+    for note in notes:
+        entry = note.subject
+        if note.verb in OF_ENTRIES and isinstance(entry, Entry) and is_about_transfers(entry.register.readable):
+            keys += [entry.pk, *note.subjects]
+    return keys
+
+
+def _find_members(keys: Collection[UUID], shapes: Shapes) -> set[UUID]:
+    fields = {register.pk: shape.member for register, shape in shapes.items()}
+    rows = Entry.objects.filter(pk__in=keys, register__in=fields).values_list("register", "values")
+    return {UUID(member) for version, values in rows if (member := values.get(fields[version]))}
+
+
+def _list_entered_moves(notes: Sequence[Note]) -> defaultdict[UUID, list[Move]]:
+    """List the transfers between branches. The memberships alone do not tell them from a merger or a split."""
+    moves = defaultdict[UUID, list[Move]](list)
+    for note in notes:
+        if note.verb == TRANSFER and note.subject:
+            move = Move(note.subject.pk, UUID(note.details["left"]), note.find_organization_id(), note.details["on"])
+            moves[move.person_id].append(move)
+    return moves
+
+
+def _lock_transfers(people: Collection[UUID], shapes: Shapes, places: Places, by: Actor) -> dict[UUID, list[Transfer]]:
+    """Lock and read the entries about each of some people, the removed ones too."""
+    members = [str(key) for key in people]
+    conditions = (
+        Q(In(Cast(KeyTextTransform(shape.member, "values"), TextField()), members), register=register)
+        for register, shape in shapes.items()
+    )
+    rows = Entry.objects.filter(reduce(or_, conditions)).prefetch_related("register", "organization", "moves")
+    entries = list(rows.select_for_update().order_by("pk"))
+    transfers: dict[UUID, list[Transfer]] = {key: [] for key in people}
+    for entry, state in zip(entries, load_states(entries, by.on) if entries else (), strict=True):
+        transfer = read_transfer(replace(state, entry=entry), shapes[entry.register], places)
+        transfers[transfer.move.person_id].append(transfer)
+    return transfers

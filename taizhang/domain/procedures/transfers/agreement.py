@@ -1,0 +1,243 @@
+"""Plan what must change in the entries about a member's transfers, so that they agree with the roster."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.procedures.transfers.roster import Departure, History, Move
+from taizhang.domain.procedures.transfers.shapes import TransferShape
+from taizhang.domain.registers.calculation.endings import ELSEWHERE
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.entries.parties import locate_parties
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.kernel import trees
+
+
+class Places:
+    """The last places of all organisations, loaded when they are first needed."""
+
+    def __init__(self, on: date) -> None:
+        self._on = on
+
+    @cached_property
+    def by_id(self) -> dict[UUID, Placement]:
+        """The places by their organisations."""
+        rows = Placement.objects.filter(starts_on__lte=self._on).select_related("organization")
+        return {row.organization_id: row for row in rows.order_by("starts_on")}
+
+    @cached_property
+    def by_path(self) -> dict[str, Placement]:
+        """The places by their paths."""
+        return {row.path: row for row in self.by_id.values()}
+
+    @cached_property
+    def ids(self) -> dict[str, UUID]:
+        """The organisations by their codes."""
+        return {row.organization.code: key for key, row in self.by_id.items()}
+
+    @cached_property
+    def last_days(self) -> dict[UUID, date | None]:
+        """The last day of each organisation in its place."""
+        return {key: row.ends_on for key, row in self.by_id.items()}
+
+    @cached_property
+    def successors(self) -> dict[UUID | None, UUID]:
+        """Each organisation itself, or the one into which it was merged."""
+        return {self.ids[code]: place.organization_id for code, place in locate_parties(self._on).items()}
+
+    def is_within(self, key: UUID | None, other: UUID | None) -> bool:
+        """Check whether an organisation is another one, or stands below it."""
+        if key in self.by_id and other in self.by_id:
+            return trees.under(self.by_id[key].path, self.by_id[other].path)
+        return key == other
+
+    def is_meant(self, key: UUID | None, named: UUID | None) -> bool:
+        """Check whether an organisation is the one that an entry names, or has taken its place."""
+        return self.is_within(key, named) or self.successors.get(key) == self.successors.get(named)
+
+    def is_destination(self, move: Move, named: UUID | None) -> bool:
+        """Check whether a move led to the organisation that a letter names. A later merger does not make it so."""
+        last_day = self.last_days.get(named) if named else None
+        if last_day and last_day < move.on:
+            return self.is_meant(move.target_id, named)
+        return self.is_within(move.target_id, named)
+
+
+@dataclass(eq=False, slots=True)
+class Transfer:
+    """An entry with its move. Without the `step` that completed it, the move has the day of the letter."""
+
+    state: EntryState
+    shape: TransferShape
+    move: Move
+    step: StepTaken | None
+
+    @property
+    def entry(self) -> Entry:
+        """Its row."""
+        return self.state.entry
+
+    @property
+    def is_letter(self) -> bool:
+        """Whether it began with a letter from this district."""
+        return not self.entry.from_roster and self.move.source_id is not None
+
+
+@dataclass(slots=True)
+class Plan:
+    """The changes of the entries of many members."""
+
+    added: list[Move] = field(default_factory=list)
+    removed: list[Transfer] = field(default_factory=list)
+    restored: list[Transfer] = field(default_factory=list)
+    undone: list[Transfer] = field(default_factory=list)  # their steps no longer count
+    redated: list[Transfer] = field(default_factory=list)
+    completed: list[Transfer] = field(default_factory=list)
+    endings: dict[Transfer, tuple[str, date | None]] = field(default_factory=dict)  # without a ground, it is reopened
+
+
+def read_transfer(state: EntryState, shape: TransferShape, places: Places) -> Transfer:
+    """Read the move of an entry. In a version without arrivals, a return names its own keeper as the receiver."""
+    entry = state.entry
+    step = state.taken.get(shape.receipt.code) or state.taken.get(shape.arrived)
+    source_id: UUID | None = find_keeper(state, step.step if step else shape.letter)
+    target_id = places.ids.get(entry.values.get(shape.branch))
+    if entry.values.get(shape.origin) or (entry.from_roster and target_id == source_id):
+        target_id = source_id
+        source_id = None
+    since = state.taken.get(shape.receipt.membership.since) if shape.receipt.membership else None
+    dated = since or step or state.taken.get(shape.letter)
+    on = dated.on if dated else entry.opened_on
+    if step and (received_on := entry.values.get(shape.received_on)):
+        on = date.fromisoformat(str(received_on))
+    return Transfer(state, shape, Move(UUID(entry.values[shape.member]), source_id, target_id, on), step)
+
+
+class Comparison:
+    """Compares the entries of one member with the roster, and adds their changes to a plan."""
+
+    def __init__(self, transfers: Sequence[Transfer], history: History, places: Places, plan: Plan) -> None:
+        self._history = history
+        self._places = places
+        self._plan = plan
+        standing = [row for row in transfers if row.entry.removed_at is None]
+        self._removed = [row for row in transfers if row.entry.removed_at and row.step and not row.is_letter]
+        self._done = [row for row in standing if row.step]
+        self._unfinished = [row for row in standing if not (row.state.finished or row.entry.ended_by_hand)]
+
+    def run(self, entered: Sequence[Move], *, is_merge: bool) -> None:
+        """Plan the changes, given the transfers inside the district that the action entered."""
+        for transfer in list(self._done):
+            self._follow_correction(transfer, is_merge=is_merge)
+        self._restore()
+        moves = [self._join(move) for move in entered if not self._find_records(move)]
+        moves += () if is_merge else self._history.list_new_crossings()
+        for transfer in sorted(self._unfinished, key=lambda row: (row.move.on, row.entry.serial), reverse=True):
+            self._follow_letter(transfer, moves)
+        self._remove_doubles()
+        unrecorded = (move for move in moves if not self._find_records(move))
+        self._plan.added += [move for move in unrecorded if move.source_id != move.target_id]
+
+    def _follow_correction(self, transfer: Transfer, *, is_merge: bool) -> None:
+        """Follow a move that the roster had, and has no longer. It never had those of an old list."""
+        move = transfer.move
+        earlier = move.find_stay([*self._history.before, *self._history.of_other_records])
+        if earlier is None or move.find_stay(self._history.after):
+            return
+        day = next((move.read_day(stay) for stay in self._history.after if stay.id == earlier.id), None)
+        if day and not is_merge:
+            transfer.move = move._replace(on=day)
+            self._plan.redated.append(transfer)
+        elif transfer.is_letter:
+            self._undo(transfer)
+        else:
+            self._remove(transfer)
+
+    def _undo(self, transfer: Transfer) -> None:
+        letter = transfer.state.taken.get(transfer.shape.letter)
+        transfer.move = transfer.move._replace(on=letter.on if letter else transfer.entry.opened_on)
+        self._done.remove(transfer)
+        self._unfinished.append(transfer)
+        self._plan.undone.append(transfer)
+
+    def _remove(self, transfer: Transfer) -> None:
+        self._done.remove(transfer)
+        self._plan.removed.append(transfer)
+
+    def _restore(self) -> None:
+        """Bring back the entries of moves that the roster has again."""
+        for transfer in self._removed:
+            move = transfer.move
+            stay = move.find_stay(self._history.after)
+            if stay is None or stay.organization_id != (move.target_id or move.source_id):
+                continue
+            is_known = move.find_stay([earlier for earlier in self._history.before if earlier.id == stay.id])
+            if not is_known and not self._find_records(move):
+                self._done.append(transfer)
+                self._plan.restored.append(transfer)
+
+    def _find_records(self, move: Move) -> list[Transfer]:
+        is_meant = self._places.is_meant
+        rows = (row for row in self._done if row.move.on == move.on and is_meant(move.source_id, row.move.source_id))
+        return [row for row in rows if is_meant(move.target_id, row.move.target_id)]
+
+    def _join(self, move: Move) -> Move:
+        """Take a second transfer on the roster with the same day as the correction of the first."""
+        for transfer in self._done:
+            first = transfer.move
+            is_continued = first.source_id and (first.target_id, first.on) == (move.source_id, move.on)
+            if is_continued and transfer.step and transfer.step.found_in_roster:
+                self._undo(transfer)
+                return move._replace(source_id=first.source_id)
+        return move
+
+    def _follow_letter(self, transfer: Transfer, moves: Sequence[Move]) -> None:
+        """Complete a letter whose member went where it says, close any other that is void, or reopen it."""
+        if transfer.entry.from_roster:
+            self._plan.removed.append(transfer)
+        is_issued = transfer.shape.letter in transfer.state.taken
+        if not transfer.is_letter or not (is_issued or self._history.before != self._history.after):
+            return
+        departure = self._find_departure(transfer, moves)
+        ending: tuple[str, date | None] = ("", None)
+        if departure and self._completes(transfer, departure):
+            transfer.move = departure.move
+            self._done.append(transfer)
+            self._plan.completed.append(transfer)
+        elif departure:
+            ending = (departure.ground or ELSEWHERE, max(departure.move.on, transfer.move.on))
+        if ending != (transfer.entry.ending, transfer.entry.ended_on):
+            self._plan.endings[transfer] = ending
+
+    def _find_departure(self, letter: Transfer, moves: Sequence[Move]) -> Departure | None:
+        """Find how the member left the sender. The roster forgets a branch that was left on the day of arrival."""
+        sender_id = letter.move.source_id
+        stays = self._history.after
+        own = [stay for stay in stays if self._places.is_within(stay.organization_id, sender_id)]
+        own = own or [stay for stay in stays if self._places.is_meant(stay.organization_id, sender_id)]
+        days = [stay.starts_on for stay in own if stay.starts_on <= letter.move.on]
+        first = own[max(len(days) - 1, 0)] if own else None
+        departure = self._history.find_departure(first, self._places.last_days) if first else None
+        if first and (departure is None or departure.move.on > letter.move.on):
+            return departure
+        inside = (move for move in moves if move.source_id == sender_id and move.target_id not in (None, sender_id))
+        entered = None if letter.entry.ending else next(map(Departure, inside), None)
+        unknown = letter.move._replace(on=letter.entry.ended_on or letter.state.on)
+        return entered or departure or Departure(unknown, ELSEWHERE)
+
+    def _completes(self, letter: Transfer, departure: Departure) -> bool:
+        is_there = self._places.is_destination(departure.move, letter.move.target_id)
+        has_letter = any(row.is_letter for row in self._find_records(departure.move))
+        return departure.ground in ("", Ending.MOVED_OUT) and is_there and not has_letter
+
+    def _remove_doubles(self) -> None:
+        """Remove the roster's own entry of a move that another entry records too."""
+        for transfer in [row for row in self._done if row.entry.from_roster]:
+            if sum(row.move == transfer.move for row in self._done) > 1:
+                self._remove(transfer)

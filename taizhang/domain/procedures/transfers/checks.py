@@ -1,0 +1,81 @@
+"""The rules that every change of a transfer must keep."""
+
+from collections import Counter
+from collections.abc import Collection, Sequence
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.procedures.transfers.letters import find_letters_of_members, list_letters
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.kernel.errors import N_, Refused
+
+
+def find_transfer_faults(
+    states: Sequence[EntryState], shape: TransferShape, touched: Collection[str] | None
+) -> dict[UUID, Refused]:
+    """Return the faults of entries that are new, or in which some fields and steps have changed."""
+    faults = {state.entry.pk: fault for state in states if (fault := _find_fault(state, shape, touched))}
+    reopening = {shape.member, shape.letter, shape.refused, shape.expired, shape.withdrawn}
+    return _find_second_letters(states) | faults if touched is None or reopening.intersection(touched) else faults
+
+
+def _find_fault(state: EntryState, shape: TransferShape, touched: Collection[str] | None) -> Refused | None:
+    entry = state.entry
+    if shape.arrived in state.taken or shape.find_direction(entry.values) is Direction.IN:
+        return _find_arrival_fault(state, shape, touched or ())
+    is_chosen = not state.closed and (touched is None or shape.branch in touched)
+    if is_chosen and entry.values.get(shape.branch) == entry.organization.code:
+        return Refused(
+            N_("A letter cannot be addressed to the branch that issues it."),
+            N_("Choose another organisation."),
+            code="orgs.belongs-there",
+            field=state.definition.fields[shape.branch].label,
+        )
+    return None
+
+
+def _find_arrival_fault(state: EntryState, shape: TransferShape, touched: Collection[str]) -> Refused | None:
+    entry = state.entry
+    arrived = state.taken.get(shape.arrived)
+    if shape.letter in state.taken or not entry.values.get(shape.origin):
+        return Refused(
+            N_("An arrival from outside has a former organisation, and a letter of this branch has none."),
+            N_("Correct the entry."),
+            code="registers.arrival",
+        )
+    stays = Membership.objects.filter(person=entry.values.get(shape.member), organization=entry.organization_id)
+    is_changed = shape.arrived in touched or (arrived and shape.member in touched)
+    if is_changed and not (arrived and stays.filter(starts_on=arrived.on).exists()):
+        return Refused(
+            N_("An arrival has the day on which the membership in this branch began."),
+            N_("Correct the membership on the person's page. This entry then follows."),
+            code="registers.arrival",
+        )
+    issued_on = state.value(shape.issued_on)
+    if arrived and isinstance(issued_on, date) and issued_on > arrived.on:
+        return Refused(
+            N_("The letter cannot be dated after the arrival on {last}."),
+            N_("Correct the date that is wrong."),
+            code="registers.day",
+            last=arrived.on,
+            field=state.definition.fields[shape.issued_on].label,
+        )
+    return None
+
+
+def _find_second_letters(states: Sequence[EntryState]) -> dict[UUID, Refused]:
+    valid = [letter for letter in list_letters(states) if not letter.has_expired]
+    others = (letter for letter in find_letters_of_members(valid) if not letter.has_expired)
+    counts = Counter((letter.member, letter.state.entry.organization_id) for letter in others)
+    return {
+        letter.state.entry.pk: Refused(
+            N_("This member already has a letter of transfer that is still valid."),
+            N_("Withdraw that letter first, or correct its destination."),
+            code="registers.second-letter",
+            field=letter.state.definition.fields[letter.shape.member].label,
+        )
+        for letter in valid
+        if counts[letter.member, letter.state.entry.organization_id] > 1
+    }

@@ -1,0 +1,33 @@
+"""Read up to which month the letters of members from outside say that their dues are paid."""
+
+from collections.abc import Collection
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from taizhang.domain.procedures.transfers.shapes import ARRIVED, find_shape
+from taizhang.domain.registers.models import Entry
+
+
+class DuesStatement(NamedTuple):
+    """A member's arrival, and the first day of the last month that was paid elsewhere."""
+
+    person_id: UUID
+    arrived_on: date
+    paid_through: date
+
+
+def read_statement(entry: Entry) -> DuesStatement | None:
+    """Return what an entry states, if it is an arrival."""
+    shape = find_shape(entry.register.readable) if entry.step == ARRIVED else None
+    month = entry.values.get(shape.dues_until) if shape else None
+    if not (shape and month and entry.step_on):
+        return None
+    return DuesStatement(UUID(entry.values[shape.member]), entry.step_on, date.fromisoformat(f"{month}-01"))
+
+
+def find_statements(organizations: Collection[UUID]) -> dict[UUID, DuesStatement]:
+    """Find the latest statement about each member who arrived in some branches."""
+    entries = Entry.objects.standing().filter(organization__in=organizations, step=ARRIVED).order_by("step_on")
+    statements = map(read_statement, entries.prefetch_related("register"))
+    return {statement.person_id: statement for statement in statements if statement}

@@ -1,0 +1,56 @@
+"""Tell a branch that a letter of transfer waits for it, and its sender how it was answered."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.names import REVIEWING, reviewers_of
+from taizhang.domain.procedures.transfers.letters import Letter
+from taizhang.domain.procedures.transfers.turns import RECEIVE
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.turns.notifications import build_link, describe
+from taizhang.kernel import trees
+
+
+def notify_receivers(entries: Sequence[Entry], letters: Sequence[Letter], by: Actor) -> None:
+    """Tell the receivers of letters once, and withdraw the notices of entries that no longer wait for them."""
+    receivers = {letter.state.entry: letter.receiver.organization_id for letter in letters if letter.receiver}
+    staff = _find_staff(set(receivers.values()), by)
+    wanted = {(entry.pk, person) for entry, key in receivers.items() for person in staff[key]}
+    notices = Notice.objects.filter(kind=Kind.TO_CONFIRM, about_id__in=[entry.pk for entry in entries])
+    told = set(notices.values_list("about_id", "person_id"))
+    if outdated := {key for key, _person in told - wanted if key}:
+        withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=outdated)
+        told = set(notices.values_list("about_id", "person_id"))
+    sealed = find_sealed_versions() if receivers else {}
+    notifications = [
+        Notification(people, describe(entry, sealed), build_link(entry), {})
+        for entry, key in receivers.items()
+        if (people := [person for person in staff[key] if (entry.pk, person) not in told])
+    ]
+    if notifications:
+        notify_many(kind=Kind.TO_CONFIRM, tellings=notifications, by=by)
+
+
+def notify_answered(letter: Letter, answer: StepTaken, by: Actor) -> None:
+    """Tell the sender, and the receiving branch if an office has answered for it."""
+    sides = {answer.entry.organization_id, *([letter.receiver.organization_id] if letter.receiver else [])}
+    staffs = (staff for staff in _find_staff(sides, by).values() if by.person_id not in staff)
+    if people := {person for staff in staffs for person in staff}:
+        about = describe(answer)
+        values = {"name": by.name}
+        notify(people=people, kind=Kind.ENTRY_RECORDED, about=about, link=build_link(answer), values=values, by=by)
+
+
+def _find_staff(branches: Collection[UUID], by: Actor) -> dict[UUID, list[UUID]]:
+    """Find who keeps the members of each branch; for one without an account, the office above."""
+    if not branches:
+        return {}
+    offices = reviewers_of(branches, by.on, REVIEWING)
+    holders = holders_below(RECEIVE, path=trees.ROOT, on=by.on, among={*branches, *offices.values()})
+    return {key: holders.get(key) or holders.get(offices.get(key, key), []) for key in branches}

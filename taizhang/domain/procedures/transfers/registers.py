@@ -1,0 +1,24 @@
+"""Find the registers of transfers that a district keeps."""
+
+from collections.abc import Iterable, Mapping
+from datetime import date
+
+from taizhang.core.cache import cached
+from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import Register
+
+
+@cached(Register._meta.db_table)
+def find_transfer_versions(on: date) -> Mapping[Register, TransferShape]:
+    """Return all versions of the registers of transfers that are kept on a day, the latest of each first."""
+    kept = Register.objects.on(on).order_by().values("code")
+    versions = Register.objects.filter(code__in=kept, text__contains=Change.MOVES.value).order_by("code", "-version")
+    shapes = {register: find_shape(register.readable) for register in versions}
+    return {register: shape for register, shape in shapes.items() if shape and shape.member}
+
+
+def find_transfer_register(versions: Iterable[Register], on: date) -> Register | None:
+    """Return the one of these versions that takes new transfers."""
+    kept = (register for register in versions if register.withdrawn_at is None)
+    return next((register for register in kept if register.starts_on <= on <= register.ends_on), None)

@@ -1,0 +1,1 @@
+"""What the actions on entries, logs and steps share: checks, deadlines, turns, proposals and events."""

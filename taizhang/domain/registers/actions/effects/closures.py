@@ -1,0 +1,199 @@
+"""Close what was confirmed or accepted for the other side, and find the changes that need a second person."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.models import Account
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.step_order import can_be_returned
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields, not_yours, require_keeper
+from taizhang.domain.registers.logs.rights import find_log
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.steps.closures import (
+    Closure,
+    find_basis,
+    find_receiver,
+    is_protected,
+    list_offices,
+)
+from taizhang.domain.registers.steps.handovers import find_protections
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+
+def find_locked_fields(
+    states: Sequence[EntryState], by: Actor, account: Account | None = None
+) -> dict[UUID, dict[str, Refused]]:
+    """Return for each entry the fields that somebody cannot change, with the reason."""
+    if not any(is_protected(state.definition) for state in states):
+        return {state.entry.pk: {} for state in states}
+    closures, rights = _load_protections(states, by, account)
+    return {state.entry.pk: _lock_fields(state, closures.get(state.entry.pk, ()), rights) for state in states}
+
+
+def _load_protections(
+    states: Sequence[EntryState], by: Actor, account: Account | None = None
+) -> tuple[dict[UUID, list[Closure]], Rights]:
+    if not states:
+        return {}, Rights(operator=True)
+    closures = find_protections(states, by.on)
+    organizations = {*(state.entry.organization_id for state in states), *list_offices(closures)}
+    return closures, Rights.of(by, organizations, account)
+
+
+def _lock_fields(state: EntryState, closures: Sequence[Closure], rights: Rights) -> dict[str, Refused]:
+    refusals = {}
+    for code, field in state.definition.typed_fields.items():
+        if closure := _find_closing(_find_resting(closures, [code]), rights):
+            refusals[code] = closure.refusal(field.label)
+        elif not rights.may_enter(state.entry, field):
+            refusals[code] = not_yours(field.label, field.filled_by)
+    return refusals
+
+
+def _find_resting(closures: Sequence[Closure], changed: Collection[str]) -> list[Closure]:
+    return [closure for closure in closures if not closure.basis.isdisjoint(changed)]
+
+
+def _find_closing(closures: Sequence[Closure], rights: Rights) -> Closure | None:
+    return next((closure for closure in closures if closure.settled or not rights.acts_for(closure.office_id)), None)
+
+
+def _find_deciding(closures: Sequence[Closure], rights: Rights) -> Closure | None:
+    """Return the confirmed step whose second person must agree to a change, at the highest office concerned."""
+    confirmed = next((closure for closure in closures if closure.needs_two), None)
+    if confirmed is None or rights.operator:
+        return None
+    above = (closure for closure in closures if trees.under(confirmed.office_path, closure.office_path))
+    top = min(above, key=lambda closure: len(closure.office_path))
+    return replace(confirmed, office_id=top.office_id, office_name=top.office_name, office_path=top.office_path)
+
+
+def protect_values(entries: Sequence[Entry], changed: Mapping[UUID, Collection[str]], by: Actor) -> dict[UUID, Closure]:
+    """Refuse changes of locked fields. Return the closure for which others must wait, with these as its basis."""
+    states = load_states([entry for entry in entries if is_protected(entry.register.definition)], by.on)
+    closures, rights = _load_protections(states, by)
+    faults = {}
+    waiting = {}
+    for state in states:
+        key = state.entry.pk
+        locked = _lock_fields(state, closures.get(key, ()), rights)
+        if refusals := [locked[code] for code in changed[key] if code in locked]:
+            faults[key] = refusals[-1]
+        resting = _find_resting(closures.get(key, ()), changed[key])
+        if deciding := _find_deciding(resting, rights):
+            waiting[key] = replace(deciding, basis=_find_waiting_fields(state, resting, changed[key]))
+    if faults:
+        raise EntriesRefused(faults)
+    return waiting
+
+
+def _find_waiting_fields(state: EntryState, resting: Sequence[Closure], changed: Collection[str]) -> frozenset[str]:
+    """Return the changed fields that were confirmed, and those that a check compares with them."""
+    confirmed = {code for closure in resting if closure.needs_two for code in closure.basis.intersection(changed)}
+    compared = (state.definition.sources_of(check.refuse_if) for check in state.definition.checks)
+    return frozenset(confirmed.union(*(sources for sources in compared if sources & confirmed)).intersection(changed))
+
+
+def require_open_fields(state: EntryState, codes: Collection[str], by: Actor) -> None:
+    """Refuse to confirm the correction of a field that a higher office has built on in the meantime."""
+    closures, rights = _load_protections([state], by)
+    for code in codes:
+        if closure := _find_closing(_find_resting(closures.get(state.entry.pk, ()), [code]), rights):
+            raise closure.refusal(state.definition.fields[code].label)
+
+
+def protect_rows(rows: Sequence[LogRow], by: Actor) -> dict[LogRow, UUID]:
+    """Refuse rows on which another side's step rests; return those that an office must confirm. Later rows are free."""
+    logs = {(row.entry.register, row.log) for row in rows}
+    read = {(register, log) for register, log in logs if _is_read(register.definition, log)}
+    rows = [row for row in rows if (row.entry.register, row.log) in read]
+    closures, rights = _load_protections(load_states(list({row.entry for row in rows}), by.on) if rows else [], by)
+    offices = {}
+    for row in rows:
+        resting = [closure for closure in closures.get(row.entry_id, ()) if _rests_on(closure, row)]
+        if closing := next((closure for closure in resting if not rights.acts_for(closure.office_id)), None):
+            raise EntriesRefused({row.entry_id: closing.refusal(find_log(row).label)})
+        if deciding := _find_deciding(resting, rights):
+            offices[row] = deciding.office_id
+    return offices
+
+
+def _is_read(definition: RegisterDefinition, log: str) -> bool:
+    steps = (step for step in definition.steps.values() if can_be_returned(definition, step))
+    return any(log in find_basis(definition, step) for step in steps)
+
+
+def _rests_on(closure: Closure, row: LogRow) -> bool:
+    taken = closure.taken
+    is_imported_together = not taken.confirmed_for_id and (taken.at, taken.by_person_id) == (row.at, row.by_person_id)
+    is_covered = row.log in closure.basis and min(row.on, (row.replaces or row).on) <= taken.on
+    return is_covered and not (taken.confirmed and is_imported_together)
+
+
+def protect_entries(entries: Sequence[Entry], by: Actor) -> dict[UUID, Closure]:
+    """Refuse to remove or restore entries that only others can add, or with a step that another side has settled.
+
+    Return the confirmed steps whose second person must agree to a removal.
+    """
+    require_keeper(entries, by)
+    _require_fillers(entries, by)
+    return require_unsettled(entries, by)
+
+
+def require_unsettled(entries: Sequence[Entry], by: Actor) -> dict[UUID, Closure]:
+    """Do the same by the steps alone, which is all that the second person needs."""
+    states = load_states([entry for entry in entries if is_protected(entry.register.definition)], by.on)
+    closures, rights = _load_protections(states, by)
+    faults = {}
+    deciding = {}
+    for state in states:
+        settled = [closure for closure in closures.get(state.entry.pk, ()) if closure.was_confirmed]
+        if foreign := [closure for closure in settled if not rights.acts_for(closure.office_id)]:
+            faults[state.entry.pk] = foreign[0].refusal(state.entry.name)
+        elif (closure := _find_deciding(settled, rights)) and not find_receiver(state, closure.step):
+            deciding[state.entry.pk] = closure
+    if faults:
+        raise EntriesRefused(faults)
+    return deciding
+
+
+def find_paid_log(state: EntryState) -> LogDefinition | None:
+    """Return a log with rows that two people confirmed, unless its amounts of money add up to zero."""
+    for code, log in state.definition.logs.items():
+        if log.review and state.logs.get(code):
+            amounts = [f"{code}.{field.code}" for field in log.fields.values() if field.type is FieldType.MONEY]
+            if not amounts or any(sum(state.numbers(name)) for name in amounts):
+                return log
+    return None
+
+
+def require_unpaid(entries: Sequence[Entry], by: Actor) -> None:
+    """Refuse to remove entries with such a log, whose sums would vanish with them."""
+    reviewed = [entry for entry in entries if any(log.review for log in entry.register.definition.logs.values())]
+    faults = {
+        state.entry.pk: Refused(
+            N_("“{name}” cannot be removed, because it has approved rows in “{log}”."),
+            N_("First record the repayment, or remove these rows; a second person approves that."),
+            code="registers.paid",
+            name=state.entry.name,
+            log=log.label,
+        )
+        for state in load_states(reviewed, by.on)
+        if (log := find_paid_log(state))
+    }
+    if faults:
+        raise EntriesRefused(faults)
+
+
+def _require_fillers(entries: Sequence[Entry], by: Actor) -> None:
+    reserved = [(entry, field) for entry in entries for field in list_reserved_fields(entry.register.definition)]
+    if reserved:
+        rights = Rights.of(by, {entry.organization_id for entry in entries})
+        for entry, field in reserved:
+            rights.require(field.filled_by, entry.organization_id, field.label)

@@ -1,0 +1,75 @@
+"""Count the people of an activity, each once for the same time."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, time, timedelta
+from itertools import pairwise
+from uuid import UUID
+
+from django.db.backends.postgresql.psycopg_any import DateTimeTZRange
+from django.utils import timezone
+
+from taizhang.core.bulk import insert_many
+from taizhang.domain.registers.logs.rights import find_log
+from taizhang.domain.registers.models import Entry, LogRow, Participation
+from taizhang.kernel.errors import N_, Refused
+
+DAY = timedelta(days=1)
+
+
+def count_people(rows: Sequence[LogRow]) -> None:
+    """Count the people named in rows; refuse who was elsewhere at that time."""
+    counted = [participation for row in rows for participation in _list_participations(row)]
+    if not counted:
+        return
+    people = {participation.person_id for participation in counted}
+    days = {day for row in rows for day in (row.on - DAY, row.on, row.on + DAY)}  # a night belongs to two
+    rows_before = Participation.objects.filter(person__in=people, row__on__in=days)
+    earlier = list(rows_before.select_related("row__entry", "person"))
+    in_turn = sorted(
+        [*counted, *earlier], key=lambda participation: (participation.person_id, participation.during.lower)
+    )
+    for one, other in pairwise(in_turn):
+        if one.person_id == other.person_id and other.during.lower < one.during.upper:
+            raise _counted_twice(one if one in earlier else other)
+    insert_many(Participation, counted)
+
+
+def recount_people(entry: Entry) -> None:
+    """Count the people of an entry again that was put back into its register."""
+    logs = [code for code, log in entry.register.definition.logs.items() if log.presence]
+    count_people(list(entry.log_rows.standing().filter(log__in=logs)))
+
+
+def _list_participations(row: LogRow) -> Iterator[Participation]:
+    presence = find_log(row).presence
+    if presence is None:
+        return
+    begins, ends = (
+        timezone.make_aware(datetime.combine(row.on, time.fromisoformat(row.values[code])))
+        for code in (presence.begins, presence.ends)
+    )
+    if ends == begins:
+        raise Refused(
+            N_("It begins and ends at {time}."),
+            N_("Correct one of the times. Enter a whole day and night as two rows."),
+            code="registers.times",
+            time=row.values[presence.begins],
+        )
+    if ends < begins:
+        ends += DAY
+    for person in row.values.get(presence.people, ()):
+        yield Participation(row=row, person_id=UUID(person), during=DateTimeTZRange(begins, ends))
+
+
+def _counted_twice(participation: Participation) -> Refused:
+    lower, upper = (timezone.localtime(each) for each in (participation.during.lower, participation.during.upper))
+    return Refused(
+        N_("{person} was at “{entry}” on {day} from {begin} to {end}. The same time counts once."),
+        N_("Correct the times, or take the name out of one of the activities."),
+        code="registers.presence",
+        person=participation.person.name,
+        entry=str(participation.row.entry),
+        day=participation.row.on,
+        begin=f"{lower:%H:%M}",
+        end=f"{upper:%H:%M}",
+    )

@@ -1,0 +1,136 @@
+"""Take steps back with all that followed from them, also when a correction leaves their condition unmet."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import date
+
+from taizhang.core.actions import Note, note
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import Doubt, report_doubts
+from taizhang.core.language import in_site_language
+from taizhang.core.row_log import watch
+from taizhang.domain.duties.actions.fulfil import unfulfil
+from taizhang.domain.duties.models import Fulfilment
+from taizhang.domain.procedures.roster.actions.groups import leave_group
+from taizhang.domain.procedures.roster.actions.memberships import undo_membership
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.events import StepState, report_step
+from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.submissions import decide, remove_step
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.catalogue.sealing import label_openly
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.registers.turns.notifications import notify_undone
+from taizhang.kernel.errors import N_
+from taizhang.kernel.workflow import Move
+
+Touched = Mapping[str, date]  # the fields and logs that change, each with the first day concerned
+
+
+def undo_last_step(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
+    """Take a step back, unless a check of the register needs it."""
+    _revoke(state, taken, because, by)
+    require_checks(state.entry.register, [state.entry], by, {taken.step})
+    follow_steps(state.entry, by)
+
+
+def _revoke(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
+    """Take a step back, and tell those concerned; a revoked confirmation gives time to correct, as a return does."""
+    step = state.definition.steps[taken.step]
+    if not taken.confirmed:
+        decide(taken, Move.WITHDRAW, by)
+    was_submitted = bool(step.review) and not is_recorded_by_owner(step, taken)
+    take_back(state, taken, because, by, is_returned=taken.confirmed and was_submitted)
+    notify_undone(taken, by)
+
+
+def take_back(state: EntryState, taken: StepTaken, because: str, by: Actor, *, is_returned: bool = False) -> None:
+    """Let a step count or wait no longer."""
+    taken.entry = state.entry
+    if taken.confirmed:
+        leave_group(state.entry, state.definition.steps[taken.step], by)
+        undo_membership(state, taken, by)
+    remove_step(taken, because, by, is_returned=is_returned)
+    note(Note("registers.unstep", state.entry, by, details={"step": taken.step, "because": because}))
+    report_step(state.entry, taken, StepState.UNDONE, by)
+    reopen_duty(taken, by)
+
+
+def reopen_duty(taken: StepTaken, by: Actor) -> None:
+    """Reopen the duty that a step had met."""
+    keys = taken.entry.steps_taken.filter(step=taken.step, in_finished_round=False).values_list("pk", flat=True)
+    watch(Fulfilment.objects.filter(source_id__in=keys))
+    unfulfil(source_ids=keys, by=by)
+
+
+@contextmanager
+def reopen_unfounded(changes: Mapping[Entry, Touched], by: Actor, *, asks: bool = True) -> Iterator[None]:
+    """Take back the steps whose condition held before a change and no longer does, with the steps after them."""
+    entries = [entry for entry, touched in changes.items() if _find_readers(entry.register.definition, touched)]
+    states = load_states(entries, by.on) if entries else []
+    founded = {state.entry: _list_founded(state, changes[state.entry]) for state in states}
+    yield
+    entries = [entry for entry in entries if founded[entry]]
+    for entry, state in zip(entries, load_states(entries, by.on) if entries else (), strict=True):
+        unmet = (taken for taken in founded[entry] if not _holds(state, taken.step))
+        if unfounded := [taken for taken in unmet if _is_concerned(state, taken, changes[entry], by)]:
+            steps = _add_later_steps(state, unfounded)
+            for taken in reversed(steps):
+                because = in_site_language(N_("After a correction, a condition is no longer met."))
+                _revoke(load_state(entry, by), taken, because, by)
+            require_checks(entry.register, [entry], by, {taken.step for taken in steps})
+            follow_steps(entry, by)
+            report_doubts([_build_doubt(state, steps)] if asks else [])
+
+
+def _find_readers(definition: RegisterDefinition, touched: Touched) -> dict[str, date]:
+    """Return the steps whose condition reads something that changes, with the first day concerned."""
+    conditions = {code: step.requires for code, step in definition.steps.items() if step.requires}
+    read = {code: touched.keys() & definition.sources_of(condition) for code, condition in conditions.items()}
+    return {code: min(touched[name] for name in names) for code, names in read.items() if names}
+
+
+def _list_founded(state: EntryState, touched: Touched) -> list[StepTaken]:
+    """List the steps that a change could leave without ground; filling in the fields of a next step is progress."""
+    ahead = {code for step in state.next_steps for code in step.fields if code not in state.entry.values}
+    readers = _find_readers(state.definition, {code: day for code, day in touched.items() if code not in ahead})
+    return [taken for taken in state.steps if taken.step in readers and _holds(state, taken.step)]
+
+
+def _holds(state: EntryState, step: str) -> bool:
+    condition = state.definition.steps[step].requires
+    return condition is None or condition.holds(state)
+
+
+def _is_concerned(state: EntryState, taken: StepTaken, touched: Touched, by: Actor) -> bool:
+    """Return whether a change reopens a step. A later row of a log does only if its author could undo the step."""
+    step = state.definition.steps[taken.step]
+    if _find_readers(state.definition, touched)[step.code] <= taken.on:
+        return True
+    is_free = not step.review and taken in find_undoable(state)
+    return is_free and Rights.of(by, [state.entry.organization_id]).may_take(state.entry, step)
+
+
+def _add_later_steps(state: EntryState, unfounded: list[StepTaken]) -> list[StepTaken]:
+    steps = state.definition.steps
+    order = state.definition.order
+    places = [order.index(taken.step) for taken in unfounded if not steps[taken.step].between]
+    later = order[min(places) :] if places and not state.definition.any_order else ()
+    built = {code for code, step in steps.items() if (step.between[0] if step.between else code) in later}
+    return [taken for taken in state.steps if taken in unfounded or taken.step in built]
+
+
+def _build_doubt(state: EntryState, steps: Sequence[StepTaken]) -> Doubt:
+    labels = [state.definition.steps[taken.step].label for taken in steps]
+    return Doubt(
+        N_("With this change, “{name}” no longer meets the condition of “{step}”."),
+        N_("When it takes effect, these steps are reopened: {steps}."),
+        code="registers.reopens",
+        name=label_openly(state.entry),
+        step=labels[0],
+        steps=labels,
+    )

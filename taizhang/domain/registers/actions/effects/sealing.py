@@ -1,0 +1,60 @@
+"""Take the names of entries out of what was stored elsewhere before their register became sensitive."""
+
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import update_many
+from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.registers.catalogue.sealing import BEFORE_STEP, NUMBERED_LABEL, find_sealed_versions
+from taizhang.domain.registers.models import Deadline, Entry, LogRow, StepTaken
+from taizhang.domain.registers.turns.notifications import SEALED_REASON
+from taizhang.domain.reviews.models import Submission
+
+
+@action
+def replace_sealed_names(*, by: Actor) -> None:
+    """Call sealed entries by their numbers in duties, reviews and notices; it is safe to repeat."""
+    entries = Entry.objects.filter(register__in=list(find_sealed_versions()))
+    deadlines = Deadline.objects.filter(entry__in=entries)
+    steps = StepTaken.objects.filter(entry__in=entries)
+    duties = _relabel(Duty.objects.all(), "title", "source_id", deadlines)
+    submissions = _relabel(Submission.objects.all(), "label", "subject_id", steps)
+    for parts in (steps, LogRow.objects.filter(entry__in=entries)):
+        _relabel(Notice.objects.exclude(kind=Kind.ENTRIES_CHANGED), "about_label", "about_id", parts)
+        _hide_reasons(Notice.objects.filter(Q(about_id__in=parts.values("pk")), values__has_key="because"))
+    notices = Notice.objects.filter(about_kind="entry").exclude(about_label__regex=NUMBERED_LABEL)
+    for entry in entries.filter(pk__in=notices.values("about_id")).select_related("register"):
+        notices.filter(about_id=entry.pk).update(about_label=entry.reference.zh)
+    for duty in duties:
+        # The reason of a lapse is the entry's name, or what was typed when the entry was removed.
+        for waivers in (Waiver.objects.filter(duty=duty), Waiver.objects.filter(was_of=duty)):
+            waivers.filter(lapsed=True).update(because=duty.title)
+        Notice.objects.filter(about_id=duty.pk).update(about_label=duty.title)
+    if duties or submissions:
+        note(Note("registers.seal", None, by, details={"count": len(duties) + len(submissions)}))
+
+
+def _hide_reasons(notices: QuerySet[Notice]) -> None:
+    """Replace the typed reasons in notices, which may name people."""
+    typed = [notice for notice in notices if isinstance(notice.values["because"], str)]
+    for notice in typed:
+        notice.values["because"] = {"word": str(SEALED_REASON)}
+    update_many(Notice, typed, ["values"])
+
+
+def _relabel(rows: QuerySet[Any], label: str, key: str, parts: QuerySet[Any]) -> list[Any]:
+    """Replace the name in the `label` of the rows whose `key` refers to one of some parts of entries; return them."""
+    concerned = rows.filter(**{f"{key}__in": parts.values("pk")})
+    named = list(concerned.exclude(**{f"{label}__regex": NUMBERED_LABEL}))
+    parts_by_key = parts.select_related("entry__register").in_bulk([getattr(row, key) for row in named])
+    for row in named:
+        _name, separator, step = getattr(row, label).rpartition(BEFORE_STEP)
+        reference = parts_by_key[getattr(row, key)].entry.reference.zh
+        setattr(row, label, f"{reference}{separator}{step}" if separator else reference)
+    update_many(rows.model, named, [label])
+    return named

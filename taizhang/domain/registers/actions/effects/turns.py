@@ -1,0 +1,112 @@
+"""Keep the stored turns equal to the calculated ones."""
+
+import json
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
+from operator import attrgetter
+from uuid import UUID
+
+from taizhang.core.actions import Note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many
+from taizhang.core.statements import bind_keys
+from taizhang.core.tracking import Changes
+from taizhang.domain.orgs.waiting import READDRESS
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, follow_duties
+from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
+from taizhang.domain.registers.models import (
+    Correction,
+    Entry,
+    EntryQuerySet,
+    LogRow,
+    Register,
+    Rollover,
+    StepTaken,
+    Turn,
+)
+from taizhang.domain.registers.turns.turns import calculate_turns
+from taizhang.domain.reviews.models import Submission
+
+PARTS = (StepTaken, LogRow, Correction)  # the rows below an entry on which its turns depend
+CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if field.name not in ("id", "roles")))
+
+
+def follow_changes(changes: Changes, notes: Sequence[Note]) -> None:
+    """Update the turns of all entries that an action has touched."""
+    on = notes[-1].by.on
+    keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
+    if Rollover._meta.db_table in changes:
+        keys.update(map(str, Entry.objects.filter(opened_on__year__lt=on.year).values_list("pk", flat=True)))
+    for batch in _split(map(UUID, keys)):
+        _store(batch, _load(batch, on), on)
+
+
+def follow_turns(entries: EntryQuerySet, by: Actor) -> int:
+    """Let the turns and duties of entries follow the tree and the day; return how many entries had other turns."""
+    versions = [register.pk for register in Register.objects.all() if _can_ask(register)]
+    count = 0
+    for batch in _split(entries.standing().filter(register__in=versions).values_list("pk", flat=True)):
+        stored = _identify(Turn.objects.filter(entry__in=batch))
+        calculated = _identify(calculate_turns(_load(batch, by.on), by.on))
+        if outdated := {content[0] for content in stored ^ calculated}:
+            # An entry that is being changed gets its turns from that action.
+            free = Entry.objects.filter(pk__in=outdated).select_for_update(no_key=True, skip_locked=True)
+            keys = list(free.values_list("pk", flat=True))
+            states = _load(keys, by.on)
+            _store(keys, states, by.on)
+            follow_duties(states, by)
+            count += len(keys)
+    return count
+
+
+def _list_written(changes: Changes) -> Iterator[UUID | str]:
+    """Yield the entries whose own rows or parts were added, changed or deleted."""
+    if entries := changes.get(Entry._meta.db_table):
+        yield from entries.before
+    for model in PARTS:
+        if rows := changes.get(model._meta.db_table):
+            yield from (json.loads(row)["entry_id"] for row in rows.earlier.values())
+            for added in _split(map(UUID, rows.before.keys() - rows.earlier.keys())):
+                parts = model._base_manager.filter(pk__in=bind_keys(added)).order_by()
+                yield from parts.values_list("entry_id", flat=True).distinct()
+
+
+def _list_readdressed(notes: Sequence[Note]) -> Iterable[UUID]:
+    subjects = (note.subject for note in notes if note.verb == READDRESS)
+    steps = [row.subject_id for row in subjects if isinstance(row, Submission) and row.subject_kind == SUBJECT]
+    return StepTaken.objects.filter(pk__in=steps).values_list("entry_id", flat=True) if steps else ()
+
+
+def _split(keys: Iterable[UUID]) -> Iterator[list[UUID]]:
+    ordered = sorted(keys, key=attrgetter("int"))
+    return (ordered[start : start + BATCH] for start in range(0, len(ordered), BATCH))
+
+
+def _can_ask(register: Register) -> bool:
+    definition = register.readable
+    return bool(definition and (definition.steps or definition.logs))
+
+
+def _load(keys: list[UUID], on: date) -> list[EntryState]:
+    entries = Entry.objects.filter(pk__in=keys, opened_on__lte=on).standing().order_by().prefetch_related("register")
+    asking = [entry for entry in entries if _can_ask(entry.register)]
+    if any(entry.opened_on.year < on.year for entry in asking) and Rollover.objects.exists():
+        listed = set(entries.listed(on).values_list("pk", flat=True))
+        asking = [entry for entry in asking if entry.pk in listed]
+    return load_states(asking, on) if asking else []
+
+
+def _store(keys: list[UUID], states: Sequence[EntryState], on: date) -> None:
+    lacking = {_describe(turn): turn for turn in calculate_turns(states, on)}
+    outdated = [turn.pk for turn in Turn.objects.filter(entry__in=keys) if lacking.pop(_describe(turn), None) is None]
+    if outdated:
+        Turn.objects.filter(pk__in=outdated).delete()
+    insert_many(Turn, list(lacking.values()))
+
+
+def _identify(turns: Iterable[Turn]) -> set[tuple[UUID, object]]:
+    return {(turn.entry_id, _describe(turn)) for turn in turns}
+
+
+def _describe(turn: Turn) -> object:
+    return (CONTENT(turn), *turn.roles)

@@ -1,0 +1,1 @@
+"""Actions on entries. Begin with `entries.py`."""

@@ -1,0 +1,91 @@
+"""Certify the hours for which a person was present in the activities of a register."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+from uuid import UUID
+
+from django.db.models import Count, DurationField, ExpressionWrapper, F, Sum
+from django.utils.crypto import get_random_string
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers.calculation.states import round_money
+from taizhang.domain.registers.models import Certificate, Participation, Register
+from taizhang.kernel.errors import N_, Refused
+
+LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"  # none that is taken for another
+LONG = 12
+
+
+@dataclass(frozen=True, slots=True)
+class Hours:
+    """For how many hours a person was present, and in how many activities."""
+
+    hours: Decimal
+    activities: int
+
+
+def count_hours(person_id: UUID, until: date) -> Mapping[str, Hours]:
+    """Return the hours of a person up to a day, by the codes of the registers."""
+    length = ExpressionWrapper(F("during__endswith") - F("during__startswith"), output_field=DurationField())
+    rows = Participation.objects.filter(person=person_id, row__on__lte=until).values("row__entry__register_code")
+    found = rows.annotate(time=Sum(length), activities=Count("pk")).order_by("row__entry__register_code")
+    return {row["row__entry__register_code"]: Hours(_in_hours(row["time"]), row["activities"]) for row in found}
+
+
+def _in_hours(time: timedelta) -> Decimal:
+    return round_money(Decimal(int(time.total_seconds())) / 3600)
+
+
+@action
+def issue_certificate(*, person: Person, register: Register, by: Actor) -> Certificate:
+    """Certify the hours of a person up to today; the same hours have one certificate."""
+    counted = count_hours(person.pk, by.on).get(register.code)
+    if counted is None:
+        raise Refused(
+            N_("No hours of {person} are recorded in “{register}”."),
+            N_("The station enters who took part, and from when to when."),
+            code="registers.no-hours",
+            person=person.name,
+            register=register.definition.title,
+        )
+    earlier = Certificate.objects.filter(person=person, register_code=register.code, until=by.on)
+    same: Certificate | None = earlier.filter(hours=counted.hours, activities=counted.activities).first()
+    if same is not None:
+        return same
+    certificate: Certificate = Certificate.objects.create(
+        code=get_random_string(LONG, LETTERS),
+        person=person,
+        register_code=register.code,
+        title=register.title_zh,
+        hours=counted.hours,
+        activities=counted.activities,
+        until=by.on,
+        issued_at=by.at,
+        issued_by_name=by.name,
+    )
+    note(Note("registers.certify", certificate, by, label=register.title_zh, details={"hours": str(counted.hours)}))
+    return certificate
+
+
+def find_corrected_hours(certificate: Certificate) -> Decimal | None:
+    """Return the hours that are recorded now, if a correction has left fewer than were certified."""
+    counted = count_hours(certificate.person_id, certificate.until).get(certificate.register_code)
+    hours = counted.hours if counted else Decimal(0)
+    return hours if hours < certificate.hours else None
+
+
+def find_certificate(code: str) -> Certificate:
+    """Return the certificate with a code, however it was typed; refuse an unknown one."""
+    plain = "".join(each for each in code.upper() if each.isalnum())
+    certificate: Certificate | None = Certificate.objects.select_related("person").filter(code=plain).first()
+    if certificate is None:
+        raise Refused(
+            N_("There is no certificate with this code."),
+            N_("Compare the code with the one on the certificate. If they are the same, it was not issued here."),
+            code="registers.certificate.unknown",
+        )
+    return certificate

@@ -1,0 +1,479 @@
+"""Add, correct and remove entries."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import partial
+from itertools import chain
+from typing import Any
+from uuid import UUID
+
+from django.utils.timezone import localdate
+
+from taizhang.core.actions import Note, action, attempt, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, lock_series, next_serial, update_many
+from taizhang.core.doubts import report_doubts
+from taizhang.core.reasons import REGISTER_REASON, require_reason
+from taizhang.core.repetition import require_same
+from taizhang.core.row_log import log_rows, watch
+from taizhang.domain.notices.actions.notifications import withdraw_notices
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.procedures.admission.actions.applicants import (
+    correct_applicants,
+    delete_unused_applicants,
+    link_applicants,
+)
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.person_fields import complete_from_number, map_person_fields
+from taizhang.domain.procedures.roster.actions.floating_members import follow_floating
+from taizhang.domain.procedures.roster.actions.groups import follow_corrected_group
+from taizhang.domain.procedures.transfers.doubts import find_letter_doubts
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.closures import protect_entries, protect_values, require_unpaid
+from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, follow_deadlines, issue_first_deadlines
+from taizhang.domain.registers.actions.effects.presence import recount_people
+from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose, propose_values, read_changes
+from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
+from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.year_end import refuse_ended
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.dependants import ask_before_removal, withdraw_dependants
+from taizhang.domain.registers.entries.doubts import find_finished_doubts
+from taizhang.domain.registers.entries.duplicates import find_doubles
+from taizhang.domain.registers.entries.magnitudes import find_entry_doubts
+from taizhang.domain.registers.entries.rights import Rights, not_yours, require_keeper
+from taizhang.domain.registers.models import Correction, Entry, Participation, Register, StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.signals import entries_changed, entries_corrected, entry_restored
+from taizhang.domain.registers.turns.notifications import notify_proposed, notify_recorded, notify_removed
+from taizhang.domain.registers.values.keys import name_entries
+from taizhang.domain.registers.values.memberships import find_step_days
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.paired_texts import complete_pairs
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.domain.registers.values.validation import Place, missing, read_values
+from taizhang.domain.registers.values.written_texts import (
+    apply_changes,
+    drop_cells,
+    field_code,
+    give_out,
+    is_given,
+    is_same,
+    list_misfits,
+    restore_cells,
+)
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+
+
+@dataclass(frozen=True, slots=True)
+class EntryInput:
+    """What somebody entered: values as written, and of which organisation; the sender creates `id`."""
+
+    organization: Organization
+    values: Mapping[str, Any]
+    opened_on: date | None = None
+    id: UUID = field(default_factory=uuid7)
+    person: Person | None = None  # the record of an applicant who is known; the caller checks that it is in reach
+    is_another: bool = False  # The applicant is none of the namesakes whom no identity number tells apart.
+
+
+@action
+def add_entry(*, register: Register, entry: EntryInput, by: Actor) -> Entry:
+    """Add one entry; sending it twice is harmless."""
+    existing = Entry.objects.filter(pk=entry.id).first()
+    if existing is None:
+        added = add_entries(register=register, entries=[entry], by=by)[0]
+        report_doubts(chain(find_entry_doubts(added, {}), find_letter_doubts(added, {}, by.on)))
+        return added
+    values = read_values(
+        register.definition.typed_fields, entry.values, Place(entry.organization, by.on, day=entry.opened_on)
+    )
+    values = complete_pairs(register.definition.typed_fields, values, {}, entry.organization.pk, Names(by.on))
+    if is_about_applicants(register.definition):
+        shared = {field.code for field in map_person_fields(register.definition).values()}
+        values = {key: value for key, value in existing.values.items() if field_code(key) in shared} | values
+    sent = {"organization": entry.organization, "values": values, "opened_on": entry.opened_on or existing.opened_on}
+    return require_same(existing, sent)
+
+
+@action
+def add_entries(*, register: Register, entries: Sequence[EntryInput], by: Actor) -> list[Entry]:
+    """Add entries, all or none."""
+    fields = register.definition.typed_fields
+    read = [
+        replace(entry, values=read_values(fields, entry.values, Place(entry.organization, by.on, day=entry.opened_on)))
+        for entry in entries
+    ]
+    return insert_entries(register=register, entries=read, by=by)
+
+
+@action
+def insert_entries(*, register: Register, entries: Sequence[EntryInput], by: Actor) -> list[Entry]:
+    """Add entries with values that `read_values` or `store_cell` returned, all or none."""
+    rows = build_entries(register, entries, by)
+    refuse_doubles(register, rows, by.on)
+    insert_many(Entry, rows)
+    complete_entries(register, rows, by)
+    return rows
+
+
+def build_entries(register: Register, entries: Sequence[EntryInput], by: Actor) -> list[Entry]:
+    """Return new rows with their numbers; others who add entries wait until this action ends."""
+    _require_open(register, by.on)
+    _require_keepers(register.definition, entries, by.on)
+    _require_fillers(register.definition, entries, by)
+    complete = partial(complete_pairs, register.definition.typed_fields, names=Names(by.on))
+    entries = [replace(entry, values=complete(entry.values, {}, entry.organization.pk)) for entry in entries]
+    lock_series(f"register {register.code}")
+    year = by.on.year
+    first = next_serial(Entry.objects.of(register.code).filter(year=year))
+    names = name_entries(register.definition, [entry.values for entry in entries], by.on)
+    rows = [
+        _build_entry(register, entry_input, by, (year, number), name)
+        for number, (entry_input, name) in enumerate(zip(entries, names, strict=True), start=first)
+    ]
+    link_applicants(rows, by, {entry.id for entry in entries if entry.is_another})
+    return rows
+
+
+def complete_entries(register: Register, rows: Sequence[Entry], by: Actor) -> None:
+    """Check entries that were inserted, record it, and let deadlines and members follow."""
+    require_checks(register, rows, by)
+    issue_first_deadlines(rows, by)
+    follow_floating(rows, by)
+    if rows:
+        first = rows[0]
+        others = [entry.pk for entry in rows[1:]]
+        details = {"count": len(rows)}
+        note(Note("registers.add", first, by, details=details, subjects=others))
+    notify_recorded(rows, by)
+    entries_changed.send(sender=Entry, entries=rows, by=by)
+
+
+def _build_entry(register: Register, given: EntryInput, by: Actor, number: tuple[int, int], name: str) -> Entry:
+    known_id = given.person.pk if given.person else None
+    return Entry(
+        id=given.id,
+        register=register,
+        register_code=register.code,
+        organization=given.organization,
+        person_id=UUID(given.values[register.definition.key]) if register.definition.of_person else known_id,
+        year=number[0],
+        serial=number[1],
+        name=name,
+        values=given.values,
+        opened_on=given.opened_on or by.on,
+        added_at=by.at,
+        added_by_person_id=by.person_id,
+        added_by_name=by.name,
+    )
+
+
+def _require_open(register: Register, on: date) -> None:
+    """Refuse new entries in a register that was withdrawn, and outside its days: every list ends."""
+    refuse_withdrawn(register)
+    if on > register.ends_on:
+        raise refuse_ended(register)
+    if on < register.starts_on:
+        raise Refused(
+            N_("“{register}” is in force from {first} to {last}."),
+            N_("Add the entry once it has begun."),
+            code="registers.ended",
+            register=register.definition.title,
+            first=register.starts_on,
+            last=register.ends_on,
+        )
+
+
+def _require_keepers(definition: RegisterDefinition, entries: Sequence[EntryInput], on: date) -> None:
+    """Refuse organisations of a kind that does not keep this register."""
+    organizations = {entry.organization.pk for entry in entries}
+    places = Placement.objects.on(on).filter(organization__in=organizations).exclude(kind__in=definition.kept_by)
+    names = dict(places.values_list("organization_id", "short_name"))
+    refuse_entries({entry.id: _no_keeper(names[key]) for entry in entries if (key := entry.organization.pk) in names})
+
+
+def _require_fillers(definition: RegisterDefinition, entries: Sequence[EntryInput], by: Actor) -> None:
+    """Refuse values that others fill in."""
+    fillers = [(field, field.filled_by) for field in definition.typed_fields.values() if field.filled_by]
+    given = [
+        (entry, field, filler) for entry in entries for field, filler in fillers if is_given(entry.values, field.code)
+    ]
+    if given:
+        rights = Rights.of(by, {entry.organization.pk for entry in entries})
+        refuse_entries(
+            {
+                entry_input.id: not_yours(field.label, filler)
+                for entry_input, field, filler in given
+                if not rights.may_fill(filler, entry_input.organization.pk)
+            }
+        )
+
+
+def _no_keeper(name: str) -> Refused:
+    return Refused(
+        N_("{organization} does not maintain this register."),
+        N_("Choose an organisation that does."),
+        code="registers.keeper",
+        organization=name,
+    )
+
+
+def refuse_entries(faults: Mapping[UUID, Refused]) -> None:
+    """Refuse the entries that have a fault, if any has."""
+    if faults:
+        raise EntriesRefused(faults)
+
+
+def refuse_doubles(register: Register, rows: Sequence[Entry], on: date) -> None:
+    """Refuse a second open entry with the same key, or about the same applicant."""
+    refuse_entries(find_doubles(register, rows, on))
+
+
+@action
+def change_entry(*, entry: Entry, values: Mapping[str, Any], by: Actor) -> Entry:
+    """Correct some values, given as written; an empty one also clears the text of a cell that did not fit."""
+    found = lock_entry(entry)
+    require_keeper([found], by)
+    sent = {code: field for code, field in found.register.definition.typed_fields.items() if code in values}
+    read = read_values(sent, values, Place(found.organization, by.on, kept=[found.values], days=find_step_days(found)))
+    changes = {code: read.get(code) for code in sent}
+    change_entries(changes={found.pk: changes}, by=by)
+    before = found.values
+    found.values = apply_changes(before, changes)  # A correction that waits is questioned too.
+    report_doubts(chain(find_entry_doubts(found, before), find_letter_doubts(found, before, by.on)))
+    found.refresh_from_db()
+    report_doubts(find_finished_doubts(found, before))
+    return found
+
+
+@action
+def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> list[StepTaken]:
+    """Correct values that `read_values` or `store_cell` returned, None for an emptied one; all or none.
+
+    What a confirmed step rests on is closed for those below its office. The office's own corrections of it wait for a
+    second person, as the proposals that are returned.
+    """
+    rows = lock_entries(changes)
+    names = Names(by.on)
+    changes = {row.pk: _complete_changes(row, changes[row.pk], names) for row in rows}
+    changed = {row.pk: fields for row in rows if (fields := _find_changed(row, changes[row.pk]))}
+    rows = [row for row in rows if row.pk in changed]
+    closures = protect_values(rows, changed, by)
+    direct = {key: drop_cells(changes[key], closure.basis) for key, closure in closures.items()}
+    apply_corrections(rows, {**changes, **direct}, by)
+    held = {key: restore_cells(changes[key], sorted(closure.basis)) for key, closure in closures.items()}
+    return _propose_corrections([row for row in rows if row.pk in held], held, by) if held else []
+
+
+def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: Names) -> Mapping[str, Any]:
+    """Add the values that follow from the changed ones."""
+    definition = entry.register.definition
+    changes = complete_pairs(definition.typed_fields, changes, entry.values, entry.organization_id, names)
+    return complete_from_number(definition, changes, entry.values) if is_about_applicants(definition) else changes
+
+
+def _propose_corrections(rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], by: Actor) -> list[StepTaken]:
+    """Let corrections wait, joined to the author's own that wait already; refuse what could not be confirmed now."""
+    for own in StepTaken.objects.proposals().filter(entry__in=rows, by_person_id=by.person_id):
+        changes[own.entry_id] = read_changes(own) | changes[own.entry_id]
+    closures = protect_values(rows, {row.pk: _find_changed(row, changes[row.pk]) for row in rows}, by)
+    with attempt(), log_rows():
+        apply_corrections([copy(row) for row in rows], changes, by)
+    proposals = [propose_values(row, closures[row.pk], changes[row.pk], by) for row in rows]
+    notify_proposed(proposals, by)
+    return proposals
+
+
+def apply_corrections(
+    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], by: Actor, proposal: StepTaken | None = None
+) -> None:
+    """Let corrections of locked entries take effect. The author of a `proposal` was asked about its consequences."""
+    touched = {row: dict.fromkeys(fields, date.min) for row in rows if (fields := _find_changed(row, changes[row.pk]))}
+    _require_kept(list(touched), changes)
+    author = replace(by, person_id=proposal.by_person_id, name=proposal.by_name) if proposal else by
+    with reopen_unfounded(touched, by, asks=proposal is None):
+        _write_values(list(touched), changes, author, by)
+    for row, codes in touched.items():
+        follow_corrected_group(row, codes, by)
+
+
+def _find_changed(entry: Entry, values: Mapping[str, Any]) -> list[str]:
+    fields = entry.register.definition.typed_fields
+    return [code for code in fields if is_given(values, code) and not is_same(entry.values, values, code)]
+
+
+def _require_kept(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]]) -> None:
+    """Refuse to empty a value that a step needed."""
+    emptied = {
+        (row.pk, field.required_from): field
+        for row in rows
+        for code in _find_changed(row, changes[row.pk])
+        if changes[row.pk].get(code) is None and (field := row.register.definition.fields[code]).required_from
+    }
+    taken = StepTaken.objects.standing().filter(entry__in={key for key, _step in emptied}).values_list("entry", "step")
+    refuse_entries({key: missing(emptied[key, step]) for key, step in taken if (key, step) in emptied})
+
+
+def record_corrections(
+    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor
+) -> list[Correction]:
+    """Store corrections with the values before them; the trail has these too, personal ones excepted."""
+    corrections = []
+    for row in rows:
+        before = row.values
+        fields = _find_changed(row, changes[row.pk])
+        row.values = apply_changes(before, changes[row.pk])
+        who = {"at": by.at, "by_person_id": author.person_id, "by_name": author.name}
+        corrections.append(Correction(entry=row, before=before, fields=fields, **who))
+        earlier = {} if row.register.definition.sensitive else _describe_earlier(before, fields)
+        note(Note("registers.change", row, by, details={"fields": fields, "before": earlier}))
+    insert_many(Correction, corrections)
+    for register, entries in group_by_register(rows):
+        _rename(register.definition, entries, by.on)
+        if not is_about_applicants(register.definition):
+            refuse_doubles(register, entries, by.on)
+        update_many(Entry, entries, ("values", "name", "person"))
+    return corrections
+
+
+def _write_values(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor) -> None:
+    """Store corrections, check their results, and let people and deadlines follow."""
+    corrections = record_corrections(rows, changes, author, by)
+    correct_applicants(corrections, by)
+    touched = {code for correction in corrections for code in correction.fields}
+    for register, entries in group_by_register(rows):
+        require_checks(register, entries, by, touched)
+        if any(step.within or step.due for step in register.definition.steps.values()):
+            follow_deadlines(load_states(entries, by.on), by)
+    follow_floating(rows, by)
+    entries_corrected.send(sender=Entry, corrections=corrections, by=by)
+
+
+def _describe_earlier(values: Mapping[str, Any], codes: Collection[str]) -> dict[str, Any]:
+    """Return values for the audit trail, masked: a ciphertext there could never be encrypted with new keys."""
+    shown = give_out(values) | list_misfits(values)
+    return {code: shown.get(code) for code in codes}
+
+
+def group_by_register(rows: Iterable[Entry]) -> list[tuple[Register, list[Entry]]]:
+    """Return entries by the version of the register to which they belong."""
+    entries: dict[UUID, list[Entry]] = defaultdict(list)
+    for row in rows:
+        entries[row.register_id].append(row)
+    return [(each[0].register, each) for each in entries.values()]
+
+
+def _rename(definition: RegisterDefinition, rows: Sequence[Entry], on: date) -> None:
+    """Let entries be called what their key says now."""
+    for row, name in zip(rows, name_entries(definition, [row.values for row in rows], on), strict=True):
+        row.name = name
+        if definition.of_person:
+            row.person_id = UUID(row.values[definition.key])
+
+
+@action
+def remove_entry(*, entry: Entry, because: str, by: Actor) -> StepTaken | None:
+    """Take an entry out, with the reason; past days keep it. Return the proposal if a second person must agree."""
+    return next(iter(remove_entries(keys=[entry.pk], because=because, by=by)), None)
+
+
+@action
+def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> list[StepTaken]:
+    """Take entries out of their register, likewise."""
+    entries = lock_entries(keys)
+    because = require_reason(because, REGISTER_REASON)
+    closures = {key: closure for key, closure in protect_entries(entries, by).items() if has_second_person(closure, by)}
+    require_unpaid(entries, by)
+    for entry in entries:
+        ask_before_removal(entry)
+    take_out_entries([entry for entry in entries if entry.pk not in closures], because, by)
+    waiting = (entry for entry in entries if entry.pk in closures)
+    return [propose(entry, closures[entry.pk], Proposal.REMOVAL, by, note=because) for entry in waiting]
+
+
+def take_out_entries(entries: Sequence[Entry], because: str, by: Actor) -> None:
+    """Let the removal of locked entries take effect."""
+    withdraw_waiting_steps(entries, because, by)
+    counted = Participation.objects.filter(row__entry__in=entries)
+    watch(counted)
+    counted.delete()
+    for row in entries:
+        withdraw_dependants(row, because, by)
+        row.removed_at = by.at
+        row.removed_because = because
+        note(Note("registers.remove", row, by, details={"because": because}))
+    update_many(Entry, entries, ("removed_at", "removed_because"))
+    end_deadlines(entries, because, by)
+    notify_removed(entries, by)
+    follow_floating(entries, by)
+    delete_unused_applicants({row.person_id for row in entries if is_about_applicants(row.register.readable)})
+
+
+@action
+def restore_entry(*, entry: Entry, by: Actor) -> None:
+    """Put an entry back that was taken out by mistake."""
+    found = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
+    _require_writable([found])
+    protect_entries([found], by)
+    if found.person_id is None:
+        link_applicants([found], by)
+    refuse_doubles(found.register, [found], by.on)
+    removed_at = found.removed_at
+    found.removed_at = None
+    found.removed_because = ""
+    found.save(update_fields=["removed_at", "removed_because", "person", "values", "name"])
+    recount_people(found)
+    withdraw_notices(kind=Kind.ENTRY_REMOVED, about_ids=[found.pk])
+    follow_deadlines(load_states([found], by.on), by)
+    follow_floating([found], by)
+    note(Note("registers.restore", found, by))
+    entry_restored.send(sender=Entry, entry=found, removed_at=removed_at, by=by)
+
+
+def lock_entry(entry: Entry) -> Entry:
+    """Lock an entry until the end of the transaction; refuse one that was taken out."""
+    return lock_entries([entry.pk])[0]
+
+
+def lock_entries(keys: Iterable[UUID]) -> list[Entry]:
+    """Lock entries until the end of the transaction, always in the same order; refuse those that are read-only."""
+    rows = Entry.objects.select_for_update().prefetch_related("register", "organization")  # each definition once
+    entries: list[Entry] = list(rows.filter(pk__in=list(keys)).order_by("pk"))
+    _require_writable(entries)
+    refuse_entries({row.pk: _removed(row.name) for row in entries if row.removed_at is not None})
+    return entries
+
+
+def refuse_withdrawn(register: Register) -> None:
+    """Refuse to write to a register that was withdrawn."""
+    if register.withdrawn_at is not None:
+        raise Refused(
+            N_("“{register}” was withdrawn on {day}: {because}"),
+            N_("Its entries can only be read."),
+            code="registers.withdrawn",
+            register=register.title,
+            day=localdate(register.withdrawn_at),
+            because=register.withdrawn_because,
+        )
+
+
+def _require_writable(entries: Sequence[Entry]) -> None:
+    """Refuse expired applications, and entries of a withdrawn register unless it was published again."""
+    if cleared := [entry.pk for entry in entries if entry.cleared_on]:
+        rule = N_("The details of this applicant have expired, so the entry can no longer be changed.")
+        refuse_entries(dict.fromkeys(cleared, Refused(rule, N_("Record a new application."), code="registers.cleared")))
+    for code in {entry.register_code for entry in entries if entry.register.withdrawn_at}:
+        refuse_withdrawn(Register.objects.filter(code=code).latest("version"))
+
+
+def _removed(name: str) -> Refused:
+    return Refused(
+        N_("“{name}” was removed from the register."), N_("Restore it first."), code="registers.removed", name=name
+    )

@@ -1,0 +1,1 @@
+"""Actions on the rows of logs. Begin with `rows.py`."""

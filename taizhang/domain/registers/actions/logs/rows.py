@@ -1,0 +1,84 @@
+"""Add rows to the logs of entries, correct them, and take them out."""
+
+from collections.abc import Mapping, Sequence
+from uuid import UUID
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.core.reasons import REGISTER_REASON, require_reason
+from taizhang.domain.registers.actions.entries.entries import lock_entries, lock_entry
+from taizhang.domain.registers.actions.logs.storage import write_log_rows
+from taizhang.domain.registers.logs.changes import LogInput, RowChange
+from taizhang.domain.registers.models import Entry, LogRow, LogRowQuerySet
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.kernel.errors import N_, Refused
+
+__all__ = ["LogInput", "add_log_rows", "correct_log_row", "fill_periods", "lock_row", "remove_log_row", "require_log"]
+
+
+@action
+def add_log_rows(*, entry: Entry, log: str, rows: Sequence[LogInput], by: Actor) -> list[LogRow]:
+    """Add rows to a log; where it has one row a period, a new row replaces the one before."""
+    locked = lock_entry(entry)
+    require_log(locked, log)
+    return _write_for_entry([RowChange(locked, log, given) for given in rows], by)
+
+
+@action
+def fill_periods(*, log: str, rows: Mapping[UUID, LogInput], by: Actor) -> list[LogRow]:
+    """Fill in a period of a log for many entries, all or none; the fields that are not given stay as they are."""
+    entries = lock_entries(rows)
+    for entry in entries:
+        require_log(entry, log)
+    return write_log_rows([RowChange(entry, log, rows[entry.pk], amends=True) for entry in entries], by)
+
+
+@action
+def correct_log_row(*, row: LogRow, given: LogInput, because: str, by: Actor) -> LogRow:
+    """Correct the day or some values of a row, with the reason; past days keep the row as it was."""
+    locked = lock_row(row, LogRow.objects.standing())
+    written = _write_for_entry(
+        [RowChange(locked.entry, row.log, given, locked, require_reason(because, REGISTER_REASON), amends=True)], by
+    )
+    if not written:
+        rule = N_("This would change nothing.")
+        remedy = N_("Change the day or a value.")
+        raise Refused(rule, remedy, code="registers.row.same")
+    return written[0]
+
+
+@action
+def remove_log_row(*, row: LogRow, because: str, by: Actor) -> LogRow | None:
+    """Take a row out of a log, with the reason; return the request if it is new and waits for a second person."""
+    locked = lock_row(row, LogRow.objects.standing())
+    written = _write_for_entry(
+        [RowChange(locked.entry, row.log, None, locked, require_reason(because, REGISTER_REASON))], by
+    )
+    return next((request for request in written if not request.confirmed), None)
+
+
+def require_log(entry: Entry, log: str) -> None:
+    """Refuse a log that the version of an entry does not have."""
+    if log not in entry.register.definition.logs:
+        raise Refused(N_("This register has no such log."), N_("Open the entry again."), code="registers.log")
+
+
+def lock_row(row: LogRow, among: LogRowQuerySet) -> LogRow:
+    """Lock the entry of a row and read the row again; refuse one that is no longer among those meant."""
+    entry = lock_entry(row.entry)
+    locked: LogRow | None = among.select_related("replaces").filter(pk=row.pk).first()
+    if locked is None:
+        rule = N_("This row has been changed in the meantime.")
+        remedy = N_("Open the entry again.")
+        raise Refused(rule, remedy, code="registers.row.changed")
+    require_log(entry, locked.log)
+    locked.entry = entry
+    return locked
+
+
+def _write_for_entry(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Write rows of one entry, whose refusal may name the fields."""
+    try:
+        return write_log_rows(changes, by)
+    except EntriesRefused as refused:
+        raise next(iter(refused.faults.values())) from None

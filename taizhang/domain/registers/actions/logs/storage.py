@@ -1,0 +1,135 @@
+"""Store the rows of logs: they take effect at once, or when a second person has confirmed them."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import date
+
+from taizhang.core.actions import Note, attempt, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
+from taizhang.core.doubts import report_doubts
+from taizhang.core.row_log import log_rows, watch
+from taizhang.domain.notices.actions.notifications import Notification, notify_many
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.closures import protect_rows
+from taizhang.domain.registers.actions.effects.presence import count_people
+from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
+from taizhang.domain.registers.actions.entries.entries import group_by_register
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.entries.magnitudes import find_row_doubts
+from taizhang.domain.registers.logs.changes import RowChange, build_log_rows
+from taizhang.domain.registers.logs.rights import find_confirmers
+from taizhang.domain.registers.models import Entry, LogRow, Participation
+from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.turns.notifications import build_link, describe, notify_recorded, notify_removed
+
+REPLACED = "replaced"  # by a later row of the same period
+
+
+def write_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Change logs by their rules, all or none; the queries do not grow with the rows."""
+    rows = build_log_rows(changes, by)
+    for row, office_id in protect_rows(rows, by).items():
+        row.confirmed = False
+        row.reviewer_id = office_id
+    effective = [row for row in rows if row.confirmed]
+    with follow_log_rules(effective, by):
+        _store(rows, by)
+    for log in dict.fromkeys(row.log for row in rows):
+        report_doubts(find_row_doubts([row for row in rows if row.log == log]))
+    note_log_rows(rows, by)
+    notify_recorded([row for row in effective if not row.removes], by)
+    notify_removed([row.replaces for row in effective if row.removes and row.replaces], by)
+    return rows
+
+
+def store_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Store the rows of new entries; for those that take effect, the caller tests the checks of the register."""
+    rows = build_log_rows(changes, by)
+    _store(rows, by)
+    return rows
+
+
+def _store(rows: Sequence[LogRow], by: Actor) -> None:
+    for row in rows:
+        row.since = by.at if row.replaces else row.since
+    insert_many(LogRow, [row for row in rows if not (row.confirmed and row.removes)])
+    take_effect([row for row in rows if row.confirmed], by)
+    if waiting := [row for row in rows if not row.confirmed]:
+        _try_waiting(waiting, by)
+        _notify_confirmers(waiting, by)
+
+
+def take_effect(rows: Sequence[LogRow], by: Actor) -> None:
+    """End the rows that these replace or remove, and count their people instead."""
+    replaced = []
+    for row in rows:
+        if row.replaces is not None:
+            row.replaces.removed_at = by.at
+            row.replaces.removed_because = row.reason or REPLACED
+            replaced.append(row.replaces)
+    if replaced:
+        counted = Participation.objects.filter(row__in=replaced)
+        watch(counted)
+        counted.delete()
+        update_many(LogRow, replaced, ("removed_at", "removed_because"))
+    count_people([row for row in rows if not row.removes])
+    follow_register_facts((row.entry for row in rows), by)
+
+
+@contextmanager
+def follow_log_rules(rows: Sequence[LogRow], by: Actor, *, asks: bool = True) -> Iterator[None]:
+    """Refuse rows that take effect meanwhile if a check no longer holds, and reopen the steps that they contradict."""
+    days: defaultdict[Entry, dict[str, date]] = defaultdict(dict)
+    for row in rows:
+        days[row.entry][row.log] = min(row.on, (row.replaces or row).on, days[row.entry].get(row.log, date.max))
+    with reopen_unfounded(days, by, asks=asks):
+        yield
+        for register, entries in group_by_register(days):
+            require_checks(register, entries, by, {row.log for row in rows})
+
+
+def _try_waiting(rows: Sequence[LogRow], by: Actor) -> None:
+    """Refuse now what could not be confirmed now; nothing of the trial stays."""
+    keys = [row.pk for row in rows]
+    stored = list(LogRow.objects.filter(pk__in=keys).select_related("replaces", "entry__register"))
+    with attempt(), log_rows(), follow_log_rules(stored, by):
+        LogRow.objects.filter(pk__in=keys, removes=False).update(confirmed=True)
+        take_effect(stored, by)
+
+
+def _notify_confirmers(rows: Sequence[LogRow], by: Actor) -> None:
+    confirmers = find_confirmers(rows, by.on)
+    sealed = find_sealed_versions()
+    notifications = [Notification(confirmers[row], describe(row, sealed), build_link(row)) for row in rows]
+    notify_many(kind=Kind.TO_CONFIRM, tellings=notifications, by=by)
+
+
+def note_log_rows(rows: Sequence[LogRow], by: Actor) -> None:
+    """Record what was added to each log, and each correction and removal with its reason."""
+    added: defaultdict[tuple[Entry, str, bool], list[date]] = defaultdict(list)
+    for row in rows:
+        if not row.reason:
+            added[row.entry, row.log, row.confirmed].append(row.on)
+        elif row.confirmed:
+            note_row("registers.unlog" if row.removes else "registers.log-correct", row, row.reason, by)
+        else:
+            note_row("registers.log-propose", row, row.reason, by)
+    for (entry, log, confirmed), days in added.items():
+        details = {"log": log, "days": sorted({day.isoformat() for day in days})[:40]}
+        note(
+            Note(
+                "registers.log" if confirmed else "registers.log-propose",
+                entry,
+                by,
+                details=details,
+            )
+        )
+
+
+def note_row(verb: str, row: LogRow, reason: str, by: Actor) -> None:
+    """Record what was done with one row."""
+    details = {"log": row.log, "on": row.on.isoformat()} | ({"because": reason} if reason else {})
+    note(Note(verb, row.entry, by, details=details))

@@ -1,0 +1,1 @@
+"""Actions on steps. Begin with `take_step` in `steps.py`."""

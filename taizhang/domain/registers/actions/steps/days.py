@@ -1,0 +1,114 @@
+"""Correct the day of a step without undoing the steps after it."""
+
+from collections.abc import Sequence
+from copy import copy
+from dataclasses import replace
+from datetime import date
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.events import StepState, report_step
+from taizhang.domain.registers.actions.effects.progress import follow_steps
+from taizhang.domain.registers.actions.effects.proposals import propose
+from taizhang.domain.registers.actions.entries.entries import lock_entry
+from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rights import Rights, not_yours
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.closures import Closure, list_offices
+from taizhang.domain.registers.steps.eligibility import require_eligible
+from taizhang.domain.registers.steps.handovers import find_protections
+from taizhang.domain.registers.steps.rules import require_day
+from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | None:
+    """Give a step another day, which must fit those of the others; of a confirmed step, return the proposal."""
+    entry = lock_entry(step.entry)
+    state = load_states([entry], by.on)[0]
+    taken = next((row for row in state.steps if row == step and row.step in state.definition.steps), None)
+    if taken is None:
+        raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
+    closures = find_protections([state], by.on)
+    rights = Rights.of(by, {entry.organization_id, *list_offices(closures)})
+    if refused := find_day_lock(state, taken, closures.get(entry.pk, []), rights):
+        raise refused
+    if on == taken.day:
+        return None
+    require_day(rewind(state, taken), state.definition.steps[taken.step], on)
+    require_eligible(state, state.definition.steps[taken.step], on)
+    moved = copy(taken)
+    moved.on = on
+    moved.day_unknown = False
+    require_later_days(replace(state, steps=[moved if row is taken else row for row in state.steps]), moved)
+    own = (closure for closure in closures.get(entry.pk, ()) if closure.taken == taken and closure.needs_two)
+    if taken.day and (closure := next(own, None)):
+        return propose(entry, closure, Proposal.CORRECTION, by, on=on)
+    corrected = replace_step(taken, by, on=on, day_unknown=False)
+    require_checks(entry.register, [entry], by, {taken.step})
+    note(Note("registers.step", entry, by, details={"step": taken.step, "on": on.isoformat()}))
+    report_step(entry, corrected, StepState.TAKEN, by)
+    follow_steps(entry, by)
+    return None
+
+
+def find_day_lock(state: EntryState, taken: StepTaken, closures: Sequence[Closure], rights: Rights) -> Refused | None:
+    """Return why somebody cannot correct the day of a step."""
+    step = state.definition.steps[taken.step]
+    if not rights.may_take(state.entry, step):
+        return not_yours(step.label, step.filled_by)
+    if not taken.day_unknown and _is_day_settled(state, taken):
+        return Refused(
+            N_("The day of “{step}” belongs to an approval, a meeting or the roster."),
+            N_("Undo that step first, and take it again afterwards."),
+            code="registers.closed",
+            step=step.label,
+        )
+    closing = (closure for closure in closures if closure.step is step or precedes(state, step, closure.step))
+    return next((closure.refusal(step.label) for closure in closing if not rights.acts_for(closure.office_id)), None)
+
+
+def _is_day_settled(state: EntryState, taken: StepTaken) -> bool:
+    steps = state.definition.steps
+    recorded = [steps[row.step] for row in state.steps if row.step in steps and not row.before_start]
+    changes = (step.membership for step in recorded if step.membership and not step.membership.change.is_floating)
+    step = steps[taken.step]
+    is_decided = not taken.confirmed or taken.meeting_id is not None
+    return is_decided or any(change.since == step.code for change in changes)
+
+
+def precedes(state: EntryState, step: StepDefinition, other: StepDefinition) -> bool:
+    """Check whether a step must come before another."""
+    if step.code in (*other.between[:1], *(interval.after for interval in other.intervals)):
+        return True
+    if step.between or other.between or state.definition.any_order:
+        return other.code in step.between[1:]
+    return step.holds_up and state.definition.order.index(step.code) < state.definition.order.index(other.code)
+
+
+def rewind(state: EntryState, taken: StepTaken) -> EntryState:
+    """Return an entry with only the steps that must come before one."""
+    steps = state.definition.steps
+    known = (row for row in state.steps if row.step in steps)
+    return replace(state, steps=[row for row in known if precedes(state, steps[row.step], steps[taken.step])])
+
+
+def require_later_days(state: EntryState, corrected: StepTaken) -> None:
+    """Refuse a day with which a later step could not have been taken on its own day."""
+    steps = state.definition.steps
+    for row in state.steps:
+        if row.day and row.step in steps and precedes(state, steps[corrected.step], steps[row.step]):
+            try:
+                require_day(rewind(state, row), steps[row.step], row.day)
+            except Refused as refused:
+                raise Refused(
+                    N_("This day does not fit “{step}”, which was on {day}."),
+                    N_("Check the day, or correct the later step first."),
+                    code="registers.day",
+                    step=steps[row.step].label,
+                    day=row.day,
+                ) from refused

@@ -1,0 +1,47 @@
+"""Store the meeting at which a step is taken, and question one whose record has changed."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from taizhang.core.doubts import Doubt
+from taizhang.domain.records.false_records import is_false
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.meetings.changes import SENTENCES, load_meetings
+from taizhang.domain.registers.steps.meetings.choices import Occasion, read_choice
+from taizhang.kernel.errors import N_, Refused
+
+
+def store_occasion(state: EntryState, step: StepDefinition, when: date | Occasion) -> tuple[date, StepMeeting | None]:
+    """Return the day of a step, with the stored facts of its meeting if it names one."""
+    occasion = when if isinstance(when, Occasion) else Occasion(when)
+    if occasion.meeting is None:
+        return occasion.on, None
+    meeting = read_choice(state, step, occasion.meeting, occasion.on)
+    meeting.save()
+    return meeting.held_on, meeting
+
+
+def find_meeting_doubts(state: EntryState, *steps: StepTaken) -> Iterator[Doubt]:
+    """Doubt the confirmation of steps whose records no longer say the same."""
+    meetings = load_meetings([state], state.on)
+    remedy = N_("Compare the step with the record before you approve it.")
+    for taken in steps:
+        if (meeting := meetings.get(taken.pk)) and meeting.change:
+            differences = str(meeting.differences)
+            yield Doubt(SENTENCES[meeting.change], remedy, code="registers.meeting.changed", differences=differences)
+
+
+def refuse_false_meetings(state: EntryState, *steps: StepTaken) -> None:
+    """Refuse a confirmation if one of some steps rests on a false record."""
+    known = state.definition.steps
+    codes = {taken.meeting_id: taken.step for taken in steps if taken.meeting_id and taken.step in known}
+    if codes and (meeting := StepMeeting.objects.filter(is_false(None, "record_id"), pk__in=codes).first()):
+        raise Refused(
+            N_("“{step}” rests on a record that was found to be false."),
+            N_("Name another meeting for that step, or undo it."),
+            code="records.false",
+            step=known[codes[meeting.pk]].label,
+        )

@@ -1,0 +1,104 @@
+"""Carry out, decline or withdraw a proposal about what was confirmed."""
+
+from copy import copy
+from dataclasses import replace
+
+from taizhang.core.actions import Note, attempt, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many
+from taizhang.core.reasons import REGISTER_REASON
+from taizhang.core.row_log import log_rows
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.closures import require_open_fields, require_unpaid, require_unsettled
+from taizhang.domain.registers.actions.effects.events import StepState, report_step
+from taizhang.domain.registers.actions.effects.progress import follow_steps
+from taizhang.domain.registers.actions.effects.proposals import note_proposal, propose, read_changes, read_columns
+from taizhang.domain.registers.actions.effects.revocations import reopen_duty, undo_last_step
+from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step
+from taizhang.domain.registers.actions.entries.entries import apply_corrections, take_out_entries
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.entries.dependants import ask_before_undoing
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.closures import Closure
+from taizhang.domain.registers.steps.rules import require_undoable
+from taizhang.domain.registers.turns.notifications import notify_confirmed, notify_returned
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+
+
+def propose_revocation(state: EntryState, closure: Closure, because: str, by: Actor) -> StepTaken:
+    """Ask for a confirmed step to be undone; refuse now what could not be confirmed now."""
+    with attempt(), log_rows():
+        undo_last_step(replace(state, entry=copy(state.entry)), copy(closure.taken), because, by)
+    ask_before_undoing(state.entry, closure.step.code)
+    return propose(state.entry, closure, Proposal.REVOCATION, by, note=because)
+
+
+def accept_proposal(state: EntryState, proposal: StepTaken, by: Actor) -> None:
+    """Do what a proposal asks for, if the rules still allow it."""
+    proposal.save(update_fields=["confirmed_for", "confirmed_by_name"])
+    remove_step(proposal, "", by)
+    note(Note("registers.confirm", state.entry, by, details={"step": proposal.step}))
+    taken = state.taken[proposal.step]
+    if proposal.proposes == Proposal.REMOVAL:
+        require_unsettled([state.entry], by)
+        require_unpaid([state.entry], by)
+        take_out_entries([state.entry], proposal.note, by)
+    elif proposal.proposes == Proposal.REVOCATION:
+        require_undoable(state, taken, by)
+        undo_last_step(state, taken, proposal.note, by)
+    else:
+        _correct(state, proposal, by)
+    notify_confirmed(proposal, by)
+
+
+def _correct(state: EntryState, proposal: StepTaken, by: Actor) -> None:
+    entry = state.entry
+    require_open_fields(state, proposal.proposed_fields or (), by)
+    if columns := read_columns(proposal):
+        replace_step(state.taken[proposal.step], by, confirmed_by_name=by.name, **columns)
+        require_checks(entry.register, [entry], by, {proposal.step})
+    report_step(entry, proposal, StepState.CONFIRMED, by)
+    apply_corrections([entry], {entry.pk: read_changes(proposal)}, by, proposal)
+    follow_steps(entry, by)
+
+
+def replace_step(taken: StepTaken, by: Actor, **columns: object) -> StepTaken:
+    """Put a copy with some other columns in the place of a step; past days keep the step as it was."""
+    kept = {field.attname: getattr(taken, field.attname) for field in taken._meta.concrete_fields}
+    successor = StepTaken(**{**kept, "id": uuid7(), "since": by.at, **columns})
+    remove_step(taken, "", by)
+    reopen_duty(taken, by)
+    insert_many(StepTaken, [successor])
+    successor.files.set(taken.files.all())
+    return successor
+
+
+def decline_proposal(state: EntryState, proposal: StepTaken, because: str, by: Actor) -> None:
+    """Leave everything as it was confirmed, and tell the author why."""
+    _require_reversible(proposal)
+    remove_step(proposal, because, by, is_returned=True)
+    note_proposal("registers.decline-proposal", proposal, because, by)
+    notify_returned(state, proposal, by)
+
+
+def withdraw_proposal(proposal: StepTaken, because: str, by: Actor) -> None:
+    """Take back one's own proposal."""
+    if proposal.by_person_id != by.person_id and not Rights.of(by, ()).operator:
+        rule = N_("Only {name}, who entered this, can withdraw it.")
+        raise Refused(rule, N_("Send it back instead."), code="registers.row.author", name=proposal.by_name)
+    _require_reversible(proposal)
+    withdraw_step(proposal, REGISTER_REASON.clean(because), by)
+    note_proposal("registers.withdraw-proposal", proposal, proposal.removed_because, by)
+
+
+def _require_reversible(proposal: StepTaken) -> None:
+    """Refuse a correction without content: an earlier release stored it for log rows, which counted at once."""
+    if proposal.proposes == Proposal.CORRECTION and not (proposal.proposed_fields or read_columns(proposal)):
+        raise Refused(
+            N_("Rows were changed too, and these cannot be returned."),
+            N_("Correct the rows, then approve the step."),
+            code="registers.rows-changed",
+        )

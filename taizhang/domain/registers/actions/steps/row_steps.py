@@ -1,0 +1,49 @@
+"""Save or confirm rows of a log together with the steps that they complete, all or nothing."""
+
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.actions.effects.progress import load_state
+from taizhang.domain.registers.actions.entries.entries import lock_entry
+from taizhang.domain.registers.actions.logs.reviews import confirm_log_row
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_last_day
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+
+
+@action
+def add_rows_with_steps(
+    *, entry: Entry, log: str, rows: Sequence[LogInput], steps: Collection[str], by: Actor
+) -> tuple[list[LogRow], list[StepTaken]]:
+    """Add rows to a log, and take those of some steps that name it."""
+    added = add_log_rows(entry=entry, log=log, rows=rows, by=by)
+    return added, _take_steps(entry, log, steps, by)
+
+
+@action
+def confirm_row_with_steps(*, row: LogRow, steps: Collection[str], by: Actor) -> list[StepTaken]:
+    """Confirm a row, and take those of some steps that name its log."""
+    confirm_log_row(row=row, by=by)
+    return _take_steps(row.entry, row.log, steps, by)
+
+
+def _take_steps(entry: Entry, log: str, codes: Collection[str], by: Actor) -> list[StepTaken]:
+    taken = []
+    for step in entry.register.definition.steps.values():
+        if step.log == log and step.code in codes:
+            day = _find_day(load_state(lock_entry(entry), by), step)
+            taken.append(take_step(entry=entry, step=step.code, on=day, by=by))
+    return taken
+
+
+def _find_day(state: EntryState, step: StepDefinition) -> date:
+    """Return the day of the latest row, but none before the last step. A period names no day, so it gives today."""
+    rows = state.logs.get(step.log)
+    if not rows or state.definition.logs[step.log].every:
+        return state.on
+    return max(find_last_day(state), *(row.on for row in rows))

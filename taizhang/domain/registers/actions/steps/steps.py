@@ -1,0 +1,270 @@
+"""Take the steps of an entry, confirm them, and take them back; deadlines of later steps become duties."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import report_doubts
+from taizhang.core.inputs import Prose
+from taizhang.core.reasons import REGISTER_REASON, require_reason
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.procedures.roster.actions.groups import join_group
+from taizhang.domain.procedures.roster.actions.memberships import change_membership, require_membership
+from taizhang.domain.records.evidence import Upload, keep
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.events import StepState, report_step
+from taizhang.domain.registers.actions.effects.progress import (
+    follow_steps,
+    load_state,
+)
+from taizhang.domain.registers.actions.effects.proposals import has_second_person
+from taizhang.domain.registers.actions.effects.revocations import take_back, undo_last_step
+from taizhang.domain.registers.actions.effects.submissions import decide, get_submission, hand_in
+from taizhang.domain.registers.actions.entries.entries import lock_entry, refuse_entries
+from taizhang.domain.registers.actions.steps.occasions import find_meeting_doubts, refuse_false_meetings, store_occasion
+from taizhang.domain.registers.actions.steps.proposal_reviews import (
+    accept_proposal,
+    decline_proposal,
+    propose_revocation,
+    withdraw_proposal,
+)
+from taizhang.domain.registers.actions.steps.rounds import finish_round
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
+from taizhang.domain.registers.entries.dependants import ask_before_undoing, withdraw_dependants
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
+from taizhang.domain.registers.steps.eligibility import require_eligible
+from taizhang.domain.registers.steps.meetings.choices import Occasion
+from taizhang.domain.registers.steps.offices import find_steps_beyond
+from taizhang.domain.registers.steps.returns import list_preparations, list_returnable
+from taizhang.domain.registers.steps.rules import (
+    find_day_doubts,
+    require_day,
+    require_no_gap,
+    require_office,
+    require_papers,
+    require_possible,
+    require_second_person,
+    require_undoable,
+    require_values,
+)
+from taizhang.domain.registers.turns.notifications import is_news, notify_confirmed, notify_recorded, notify_returned
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.workflow import Move
+
+NOTE = Prose(N_("Remarks"), 1000)
+
+
+@action
+def take_step(
+    *, entry: Entry, step: str, on: date | Occasion, words: str = "", files: Sequence[Upload] = (), by: Actor
+) -> StepTaken:
+    """Take the next step of an entry on a day, with the papers for it; one that needs it waits for an office above."""
+    NOTE.check(words.strip(), "registers.note")
+    state = load_state(lock_entry(entry), by)
+    found = state.entry
+    definition = require_possible(state, step)
+    Rights.of(by, [found.organization_id]).require_step(found, definition)
+    day, meeting = store_occasion(state, definition, on)
+    state = finish_round(state, definition, day, by)
+    require_day(state, definition, day)
+    require_no_gap(state, definition, day)
+    refuse_entries(find_steps_beyond([(found, step)], by.on))
+    require_values(state, definition)
+    require_eligible(state, definition, day)
+    returned = find_returned(state, step)
+    earlier_papers = list(returned.files.all()) if returned else []
+    require_papers(definition, bool(files or earlier_papers or words.strip() or (meeting and meeting.record_id)))
+    require_membership(state, definition, day)
+    report_doubts(find_day_doubts(state, definition, day))
+    if definition.owner and definition.review:
+        refuse_false_meetings(state, *state.steps)
+        report_doubts(find_meeting_doubts(state, *state.steps))
+    taken = _add_step(state, definition, day, words, by, meeting)
+    keep_paper = partial(keep, organization=found.organization, draft_id=None, label=str(found), by=by)
+    taken.files.set([keep_paper(upload=file) for file in files] or earlier_papers)
+    if not taken.confirmed:
+        hand_in(state, taken, Reviewers([state], by.on).find(state, definition), by)
+    else:
+        _complete(found, definition, by)
+        if is_news(state, definition):
+            notify_recorded([taken], by)
+    return taken
+
+
+def _add_step(
+    state: EntryState, step: StepDefinition, on: date, words: str, by: Actor, meeting: StepMeeting | None = None
+) -> StepTaken:
+    """Store a step; past days keep the one that was undone before it."""
+    entry = state.entry
+    office_id = _find_own_office(state, step, by)
+    taken: StepTaken = StepTaken.objects.create(
+        entry=entry,
+        step=step.code,
+        place=state.definition.order.index(step.code),
+        on=on,
+        meeting=meeting,
+        since=by.at if entry.steps_taken.filter(step=step.code).exists() else None,
+        note=words.strip(),
+        confirmed=not step.review or office_id is not None,
+        confirmed_for_id=office_id,
+        at=by.at,
+        by_person_id=by.person_id,
+        by_name=by.name,
+    )
+    note(Note("registers.step", entry, by, details={"step": step.code, "on": on.isoformat()}))
+    report_step(entry, taken, StepState.TAKEN if taken.confirmed else StepState.WAITING, by)
+    return taken
+
+
+def _find_own_office(state: EntryState, step: StepDefinition, by: Actor) -> UUID | None:
+    """Return the office for which somebody records a step that it owns; a command acts for none."""
+    if step.owner is None:
+        return None
+    office_id = Reviewers([state], by.on).find(state, replace(step, review=step.review or NEAREST))
+    rights = Rights.of(by, [office_id])
+    permission = Permission.RECORDS_REVIEW if step.review else Permission.REGISTERS_WRITE
+    return None if rights.operator else rights.find_office(office_id, permission)
+
+
+@action
+def confirm_step(*, step: StepTaken, on: date | None = None, by: Actor) -> None:
+    """Confirm a step or a proposal as its office, or a transfer as the branch that receives the member on a day."""
+    state, taken = _lock_step(step, by)
+    entry = state.entry
+    definition = state.definition.steps[taken.step]
+    office_id = require_office(state, definition, get_submission(taken).reviewer_id, by)
+    decide(taken, Move.APPROVE, by)
+    require_second_person(state, taken, by)
+    if taken.proposes in ("", Proposal.CORRECTION):
+        refuse_false_meetings(state, *([taken] if taken.proposes else state.steps))
+        report_doubts(find_meeting_doubts(state, taken))
+    taken.confirmed_for_id = office_id
+    taken.confirmed_by_name = by.name
+    if taken.proposes:
+        accept_proposal(state, taken, by)
+        return
+    if on is not None:
+        require_day(state, definition, on)
+        taken.on = on
+    taken.confirmed = True
+    taken.since = by.at
+    taken.save(update_fields=["on", "confirmed", "confirmed_for", "confirmed_by_name", "since"])
+    note(Note("registers.confirm", entry, by, details={"step": taken.step}))
+    report_step(entry, taken, StepState.CONFIRMED, by)
+    _complete(entry, definition, by)
+    notify_confirmed(taken, by)
+
+
+@action
+def return_step(*, step: StepTaken, because: str, by: Actor) -> None:
+    """Send back a step or a proposal as its reviewer, or a step that counts as the owner of the next one."""
+    state, taken = _lock_step(step, by)
+    if taken.confirmed:
+        _require_receiver(state, taken, by)
+        _send_back(state, taken, because, by)
+    else:
+        _decline(state, taken, because, by)
+
+
+def _has_received(state: EntryState, taken: StepTaken, by: Actor) -> bool:
+    return taken in list_returnable(state, Rights.of(by, [state.entry.organization_id]))
+
+
+def _require_receiver(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    if not _has_received(state, taken, by):
+        raise Refused(
+            N_("You cannot return “{step}”."),
+            N_("Only the organisation that has received a step can return it, until it takes the next one."),
+            code="registers.reviewer",
+            step=state.definition.steps[taken.step].label,
+        )
+
+
+def _send_back(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
+    because = require_reason(because, REGISTER_REASON)
+    for preparation in list_preparations(state):
+        take_back(state, preparation, because, by)
+    take_back(state, taken, because, by, is_returned=True)
+    require_checks(state.entry.register, [state.entry], by, {taken.step})
+    ask_before_undoing(state.entry, taken.step)
+    notify_returned(state, taken, by)
+    follow_steps(state.entry, by)
+
+
+def _decline(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
+    definition = state.definition.steps[taken.step]
+    reviewer_id = get_submission(taken).reviewer_id
+    require_office(state, definition, reviewer_id, by)
+    decide(taken, Move.RETURN, by, because)
+    because = require_reason(because, REGISTER_REASON)
+    if taken.proposes:
+        decline_proposal(state, taken, because, by)
+        return
+    take_back(state, taken, because, by, is_returned=True)
+    notify_returned(state, taken, by)
+    if definition.if_returned and (definition.membership is None or find_receiver(state, definition)):
+        ended = _add_step(state, state.definition.steps[definition.if_returned], by.on, because, by)
+        StepTaken.objects.filter(pk=ended.pk).update(confirmed=True, confirmed_for=reviewer_id)
+    follow_steps(state.entry, by)
+
+
+@action
+def undo_step(*, step: StepTaken, because: str, with_dependants: bool = False, by: Actor) -> StepTaken | None:
+    """Take back the last step or one's own proposal, with the reason; the duties that followed from a step lapse.
+
+    Return the proposal if a second person must agree first. A receiver who undoes another side's step returns it.
+    """
+    state, taken = _lock_step(step, by)
+    if taken.proposes:
+        withdraw_proposal(taken, because, by)
+        return None
+    closure = require_undoable(state, taken, by)
+    because = require_reason(because, REGISTER_REASON)
+    if with_dependants:
+        withdraw_dependants(state.entry, because, by, taken.step)
+    if by.person_id not in (None, taken.by_person_id) and _has_received(state, taken, by):
+        _send_back(state, taken, because, by)
+        return None
+    if closure and has_second_person(closure, by):
+        return propose_revocation(state, closure, because, by)
+    undo_last_step(state, taken, because, by)
+    ask_before_undoing(state.entry, taken.step)
+    return None
+
+
+@action
+def lapse_step(*, step: StepTaken, because: str, by: Actor) -> None:
+    """Take back a waiting step that can no longer be confirmed, and notify those who keep its entry."""
+    state, taken = _lock_step(step, by)
+    if not taken.confirmed:
+        decide(taken, Move.WITHDRAW, by)
+        take_back(state, taken, because, by)
+        notify_returned(state, taken, by)
+        follow_steps(state.entry, by)
+
+
+def _lock_step(step: StepTaken, by: Actor) -> tuple[EntryState, StepTaken]:
+    """Lock the entry of a step; refuse a step that was taken back."""
+    state = load_state(lock_entry(step.entry), by)
+    taken = state.entry.steps_taken.filter(pk=step.pk, removed_at=None).first()
+    if taken is None:
+        raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
+    return state, taken
+
+
+def _complete(entry: Entry, step: StepDefinition, by: Actor) -> None:
+    """Let a step count from now on."""
+    require_checks(entry.register, [entry], by, {step.code})
+    change_membership(load_state(entry, by), step, by)
+    join_group(entry, step, by)
+    follow_steps(entry, by)

@@ -1,0 +1,156 @@
+"""Save what one form holds, all or nothing: values with their steps, or a new entry with its first steps."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import report_doubts
+from taizhang.core.repetition import build_saved_refusal
+from taizhang.domain.procedures.roster.actions.memberships import require_admitted
+from taizhang.domain.records.evidence import Upload
+from taizhang.domain.registers.actions.effects.progress import load_state
+from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entries, lock_entry
+from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
+from taizhang.domain.registers.actions.steps.rounds import finish_round
+from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.keeper_doubts import find_keeper_doubts
+from taizhang.domain.registers.entries.rights import find_own_party
+from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.steps.beginnings import find_needed_days, list_steps_before
+from taizhang.domain.registers.steps.meetings.choices import MeetingChoice, Occasion
+from taizhang.domain.registers.steps.rules import require_possible, require_values
+from taizhang.domain.registers.values.memberships import assign_step_days
+from taizhang.domain.registers.values.refusals import SeveralRefused
+from taizhang.domain.registers.values.validation import Place, Stored, ValuesRefused, read_values
+from taizhang.kernel.errors import N_, Refused
+
+
+@dataclass(frozen=True, slots=True)
+class StepInput:
+    """A step as somebody entered it."""
+
+    step: str
+    on: date
+    words: str = ""
+    files: Sequence[Upload] = ()
+    meeting: MeetingChoice | None = None
+    row: Mapping[str, Any] | None = None  # of the step's log, on the same day
+
+
+@dataclass(frozen=True, slots=True)
+class Start:
+    """The step that comes next in a matter that is half done, and the known days of those before it."""
+
+    step: str
+    days: Mapping[str, date] = field(default_factory=dict)
+
+
+class StepsRefused(SeveralRefused[str]):
+    """Steps that cannot be recorded, by their codes."""
+
+
+@action
+def record_steps(*, entry: Entry, steps: Sequence[StepInput], values: Mapping[str, Any], by: Actor) -> list[StepTaken]:
+    """Save values, given as written, and take one or more consecutive steps."""
+    if values:
+        state = load_state(lock_entry(entry), by)
+        first = require_possible(state, steps[0].step)
+        with _blame_step(first.code):
+            finish_round(state, first, steps[0].on, by)
+        _save_values(lock_entry(entry), steps, values, by)
+    return [_take(entry, step, by) for step in steps]
+
+
+@action
+def begin_entry(
+    *, register: Register, entry: EntryInput, steps: Sequence[StepInput] = (), start: Start | None = None, by: Actor
+) -> Entry:
+    """Add an entry, at its beginning or at a later step, and take some steps; sending it twice is harmless."""
+    days = {**(start.days if start else {}), **{step.step: step.on for step in steps}}
+    if days:
+        entry = _read_entry(register.definition, entry, days, by)
+    if Entry.objects.filter(pk=entry.id).exists():
+        return _require_same_days(add_entry(register=register, entry=entry, by=by), days)
+    added = _take_over(register, entry, start, by) if start else add_entry(register=register, entry=entry, by=by)
+    for step in steps:
+        _take(added, step, by)
+    report_doubts(find_keeper_doubts(added, by.on))
+    return added
+
+
+def _save_values(entry: Entry, steps: Sequence[StepInput], values: Mapping[str, Any], by: Actor) -> None:
+    """Read each value as of the day of its step. A party enters only those of the steps that it takes."""
+    definition = entry.register.definition
+    days = assign_step_days(definition, {step.step: step.on for step in steps})
+    place = Place(entry.organization, by.on, kept=[entry.values], days=days, party=find_own_party(entry, by))
+    own = days if place.party else values
+    fields = {code: field for code, field in definition.typed_fields.items() if code in values and code in own}
+    read = read_values(fields, values, place)
+    change_entries(changes={entry.pk: {code: read.get(code) for code in fields}}, by=by)
+
+
+def _read_entry(definition: RegisterDefinition, entry: EntryInput, days: Mapping[str, date], by: Actor) -> EntryInput:
+    """Read the values of a new entry as of the days of its steps; it begins with the first of these."""
+    place = Place(entry.organization, by.on, days=assign_step_days(definition, days))
+    read = read_values(definition.typed_fields, entry.values, place)
+    values = {code: Stored({code: value}) for code, value in read.items()}
+    return replace(entry, values=values, opened_on=entry.opened_on or min(by.on, *days.values()))
+
+
+def _take(entry: Entry, given: StepInput, by: Actor) -> StepTaken:
+    on = Occasion(given.on, given.meeting) if given.meeting else given.on
+    with _blame_step(given.step):
+        if given.row:
+            log = entry.register.definition.steps[given.step].log
+            add_log_rows(entry=entry, log=log, rows=[LogInput(given.on, given.row)], by=by)
+        return take_step(
+            entry=entry,
+            step=given.step,
+            on=on,
+            words=given.words,
+            files=given.files,
+            by=by,
+        )
+
+
+@contextmanager
+def _blame_step(code: str) -> Iterator[None]:
+    """Add to a refusal which step it is about, unless it names its fields."""
+    try:
+        yield
+    except ValuesRefused:
+        raise
+    except Refused as refused:
+        raise StepsRefused({code: refused}) from refused
+
+
+def _require_same_days(entry: Entry, days: Mapping[str, date]) -> Entry:
+    if not set(entry.steps_taken.values_list("step", "on")).issuperset(days.items()):
+        raise build_saved_refusal()
+    return entry
+
+
+def _take_over(register: Register, entry: EntryInput, start: Start, by: Actor) -> Entry:
+    """Add an entry whose earlier steps were taken before the start; their values and conditions must hold."""
+    earlier = {step.code: step for step in list_steps_before(register.definition, start.step)}
+    if surplus := sorted(start.days.keys() - earlier.keys()):
+        rule = N_("“{name}” is not a step before the one at which the entry begins.")
+        raise Refused(rule, N_("Available: {known}."), code="registers.start", name=surplus[0], known=list(earlier))
+    lacking = find_needed_days(register.definition, earlier) - start.days.keys()
+    if step := next((step for code, step in earlier.items() if code in lacking), None):
+        rule = N_("Later steps depend on the day of “{step}”.")
+        raise Refused(rule, N_("Enter it."), code="registers.day", step=step.label)
+    history = EntryHistory(entry, start.days, before_start=frozenset(earlier))
+    added = take_over_entries(register=register, entries=[history], by=by)[0]
+    state = load_states([added], by.on)[0]
+    for step in earlier.values():
+        require_values(state, step)
+        require_admitted(state, step)
+    return added

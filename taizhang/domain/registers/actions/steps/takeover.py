@@ -1,0 +1,333 @@
+"""Take over a list with its past: entries, the steps that were taken, and the rows of their logs."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import groupby
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.procedures.admission.milestones import (
+    list_milestones,
+    list_reached,
+    list_steps_through,
+    load_last_memberships,
+)
+from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.events import StepState, report_steps
+from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.actions.effects.submissions import remove_step
+from taizhang.domain.registers.actions.entries.entries import (
+    EntryInput,
+    build_entries,
+    complete_entries,
+    group_by_register,
+    lock_entries,
+    refuse_doubles,
+    refuse_entries,
+)
+from taizhang.domain.registers.actions.logs.storage import store_log_rows, write_log_rows
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.registers.entries.rights import Rights, not_yours
+from taizhang.domain.registers.logs.changes import LogInput, RowChange
+from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.steps.beginnings import list_implied_steps
+from taizhang.domain.registers.steps.closures import Reviewers
+from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.steps.offices import find_steps_beyond
+from taizhang.domain.registers.steps.progress import find_last_step
+from taizhang.domain.registers.steps.rules import refuse_order
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.validation import Place, list_person_keys, read_values
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+
+Rows = Mapping[str, Sequence[LogInput]]  # by the code of their log
+Days = Mapping[str, date | None]  # by the code of their step; None is a day that nobody knows
+
+
+@dataclass(frozen=True, slots=True)
+class EntryHistory:
+    """An entry of an old book: the days of its steps by their codes, and the rows of its logs.
+
+    `before_start` names the steps that were taken before the entry was kept here; their days may be unknown.
+    """
+
+    entry: EntryInput
+    steps: Mapping[str, date] = field(default_factory=dict)
+    rows: Rows = field(default_factory=dict)
+    before_start: frozenset[str] = frozenset()
+
+
+@dataclass(frozen=True, slots=True)
+class EntryProgress:
+    """What a later book says of an entry: steps that were taken since, and rows of its logs."""
+
+    steps: Mapping[str, date] = field(default_factory=dict)
+    rows: Rows = field(default_factory=dict)
+    implied: frozenset[str] = frozenset()  # the steps that must have come before, on days that it does not give
+
+
+@action
+def take_over_entries(*, register: Register, entries: Sequence[EntryHistory], by: Actor) -> list[Entry]:
+    """Add entries with their past, for whoever imports a whole book; what it says was done counts as done."""
+    fields = register.definition.typed_fields
+    keys = {key for history in entries for key in list_person_keys(fields, history.entry.values)}
+    names = Names.load(by.on, people=keys)
+    read = [
+        replace(entry, values=read_values(fields, entry.values, Place(entry.organization, by.on, names)))
+        for entry in (history.entry for history in entries)
+    ]
+    histories = [replace(history, entry=entry) for history, entry in zip(entries, read, strict=True)]
+    return insert_histories(register=register, entries=histories, by=by)
+
+
+@action
+def insert_histories(*, register: Register, entries: Sequence[EntryHistory], by: Actor) -> list[Entry]:
+    """Add entries with their past and with values that `read_values` returned, all or none.
+
+    Steps that are still ahead get their deadlines, as if the earlier ones had been taken here.
+    """
+    made = build_entries(register, [entry.entry for entry in entries], by)
+    histories = dict(zip(made, entries, strict=True))
+    days = [(row, {**dict.fromkeys(history.before_start), **history.steps}) for row, history in histories.items()]
+    steps = _build_all_steps([(row, dated, {}) for row, dated in days], by)
+    for step in steps:
+        step.before_start = step.step in histories[step.entry].before_start
+    for _key, each in groupby(steps, key=lambda step: step.entry_id):
+        if last := find_last_step(register.definition, each):
+            last.entry.step = last.step
+            last.entry.step_on = last.day
+    refuse_doubles(register, made, by.on)
+    insert_many(Entry, made)
+    insert_many(StepTaken, steps)
+    store_log_rows(_list_changes([(row, history.rows) for row, history in histories.items()]), by)
+    complete_entries(register, made, by)
+    follow_register_facts(made, by)
+    return made
+
+
+@action
+def take_over_progress(*, changes: Mapping[UUID, EntryProgress], by: Actor) -> None:
+    """Add to entries what a later book says of them; a row of a log replaces the one of the same period."""
+    entries = lock_entries(changes)
+    made = _build_further_steps(entries, changes, by)
+    undone = set(StepTaken.objects.filter(entry__in=entries).exclude(removed_at=None).values_list("entry", "step"))
+    for step_taken in made:
+        step_taken.since = by.at if (step_taken.entry_id, step_taken.step) in undone else None
+    insert_many(StepTaken, made)
+    report_steps([step for step in made if step.day], StepState.TAKEN, by)
+    write_log_rows(_list_changes([(row, changes[row.pk].rows) for row in entries]), by)
+    stepped = list(dict.fromkeys(step.entry for step in made))
+    for register, changed in group_by_register(stepped):
+        require_checks(register, changed, by, {step.step for step in made})
+    follow_entries(stepped, by)
+    _note_steps(entries, made, by)
+
+
+def _build_further_steps(entries: Sequence[Entry], changes: Mapping[UUID, EntryProgress], by: Actor) -> list[StepTaken]:
+    """Return the steps that entries lack, and take out those whose unknown day is given now."""
+    taken: dict[UUID, dict[str, date | None]] = {entry.pk: {} for entry in entries}
+    for step in StepTaken.objects.standing().filter(entry__in=entries):
+        taken[step.entry_id][step.step] = step.day
+        if step.day_unknown and step.step in changes[step.entry_id].steps:
+            remove_step(step, "", by)
+    given = []
+    for entry in entries:
+        known = taken[entry.pk]
+        passed = (step.code for step in list_implied_steps(entry.register.definition, known))
+        lacking = changes[entry.pk].implied.difference(known, passed)
+        given.append((entry, {**dict.fromkeys(lacking), **changes[entry.pk].steps}, known))
+    steps = _build_all_steps(given, by)
+    _refuse_overtaking(steps)
+    for step in steps:
+        step.before_start = step.day_unknown or step.step in taken[step.entry_id]
+        change = step.entry.register.definition.steps[step.step].membership
+        step.found_in_roster = change is not None and change.change in (Change.BEGINS, Change.CONFIRMED)
+    return steps
+
+
+def _refuse_overtaking(steps: Sequence[StepTaken]) -> None:
+    """Refuse to go on beyond a step that still waits for its confirmation."""
+    rows = StepTaken.objects.standing().filter(confirmed=False, entry__in={step.entry_id for step in steps})
+    waiting = {row.entry_id: row for row in rows}
+    faults = {}
+    for step in (step for step in steps if step.entry_id in waiting):
+        definition = step.entry.register.definition
+        if not definition.any_order and step.place > waiting[step.entry_id].place:
+            faults[step.entry_id] = Refused(
+                N_("“{step}” is waiting for review by the office above."),
+                N_("Continue when it has been approved."),
+                code="registers.waiting",
+                step=definition.steps[waiting[step.entry_id].step].label,
+            )
+    refuse_entries(faults)
+
+
+def _note_steps(entries: Sequence[Entry], steps: Sequence[StepTaken], by: Actor) -> None:
+    """Record the steps that were added to each entry."""
+    days: dict[UUID, dict[str, str]] = {}
+    for step in (step for step in steps if step.day):
+        days.setdefault(step.entry_id, {})[step.step] = step.on.isoformat()
+    for entry in entries:
+        if entry.pk in days:
+            note(Note("registers.step", entry, by, details={"steps": days[entry.pk]}))
+
+
+def _list_changes(given: Sequence[tuple[Entry, Rows]]) -> list[RowChange]:
+    return [RowChange(entry, log, row) for entry, logs in given for log, rows in logs.items() for row in rows]
+
+
+def _build_all_steps(given: Sequence[tuple[Entry, Days, Days]], by: Actor) -> list[StepTaken]:
+    """Return the new steps of entries beside those that they have; refuse all that cannot be."""
+    made = []
+    faults = {}
+    for entry, steps, taken in given:
+        try:
+            made += [step for step in _build_steps(entry, {**taken, **steps}, by) if step.step in steps]
+        except Refused as refused:
+            faults[entry.pk] = refused
+    refuse_entries(faults)
+    refuse_entries(find_steps_beyond([(step.entry, step.step) for step in made], by.on))
+    _require_takers(made, by)
+    return made
+
+
+def _require_takers(steps: Sequence[StepTaken], by: Actor) -> None:
+    """Refuse steps that others take, and those that an office confirms for which the importer does not act."""
+    asked = [(step_taken, step_taken.entry.register.definition.steps[step_taken.step]) for step_taken in steps]
+    asked = [(step_taken, step) for step_taken, step in asked if step.review or step.filled_by]
+    vouched = _find_vouched_steps({step_taken.entry for step_taken, _step in asked})
+    asked = [(step_taken, step) for step_taken, step in asked if step.code not in vouched.get(step_taken.entry_id, ())]
+    if not asked:
+        return
+    states = {
+        step_taken.entry_id: EntryState(step_taken.entry, step_taken.entry.register.definition, by.on)
+        for step_taken, _step in asked
+    }
+    reviewers = Reviewers(states.values(), by.on)
+    offices = {
+        step_taken.pk: reviewers.find(states[step_taken.entry_id], step) for step_taken, step in asked if step.review
+    }
+    rights = Rights.of(by, {*(step_taken.entry.organization_id for step_taken, _step in asked), *offices.values()})
+    faults = {}
+    for each, step in asked:
+        if step.review and not rights.find_office(offices[each.pk], Permission.RECORDS_REVIEW):
+            faults[each.entry_id] = _not_passable(step) if each.day_unknown else not_importable(step)
+        elif step.filled_by and not step.review and not rights.may_fill(step.filled_by, each.entry.organization_id):
+            faults[each.entry_id] = not_yours(step.label, step.filled_by)
+    refuse_entries(faults)
+
+
+def _find_vouched_steps(entries: Collection[Entry]) -> dict[UUID, list[str]]:
+    """Return by entry the steps whose result the roster has; entering them approves nothing."""
+    people = {
+        entry: entry.person_id for entry in entries if entry.person_id and list_milestones(entry.register.definition)
+    }
+    memberships = load_last_memberships(people.values())
+    return {
+        entry.pk: list_steps_through(entry.register.definition, reached[-1])
+        for entry, person in people.items()
+        if (reached := list_reached(entry.register.definition, memberships.get(person)))
+    }
+
+
+def _not_passable(step: StepDefinition) -> Refused:
+    return Refused(
+        N_("“{step}” comes first, and another office reviews it."),
+        N_("Enter only the steps before it, or ask that office to enter the matter."),
+        code="registers.not-imported",
+        step=step.label,
+    )
+
+
+def not_importable(step: StepDefinition) -> Refused:
+    """Return the refusal of a step that a file cannot bring."""
+    return Refused(
+        N_("“{step}” cannot be imported."),
+        N_("Take it on the page of the entry, and leave this cell empty."),
+        code="registers.not-imported",
+        step=step.label,
+    )
+
+
+def _build_steps(entry: Entry, steps: Days, by: Actor) -> Iterator[StepTaken]:
+    """Return the steps of an entry in their order; refuse what is unknown or out of order."""
+    if not steps:
+        return
+    definition = entry.register.definition
+    before = (date.min, "")
+    for code in steps.keys() - definition.steps.keys():
+        raise Refused(
+            N_("There is no step “{name}”."),
+            N_("Available: {known}."),
+            code="registers.step",
+            name=code,
+            known=list(definition.steps),
+        )
+    today = by.on
+    blank = StepTaken(entry=entry, confirmed=True, at=by.at, by_person_id=by.person_id, by_name=by.name)
+    for place, code in enumerate(definition.order):
+        if code not in steps:
+            continue
+        day = steps[code]
+        if day is None:
+            latest = _find_latest_day(definition, steps, place) or today
+            if latest >= definition.steps[code].since:
+                yield _fill_step(blank, code, place, latest, day_unknown=True)
+            continue
+        before = _require_order(definition, definition.steps[code], day, before, today)
+        yield _fill_step(blank, code, place, day, day_unknown=False)
+
+
+def _fill_step(blank: StepTaken, code: str, place: int, on: date, *, day_unknown: bool) -> StepTaken:
+    """Return a filled copy of a step. A long list has tens of thousands, and constructing each is slower."""
+    step = copy(blank)
+    step.pk = uuid7()
+    step.step = code
+    step.place = place
+    step.on = on
+    step.day_unknown = day_unknown
+    return step
+
+
+def _require_order(
+    definition: RegisterDefinition, step: StepDefinition, day: date, before: tuple[date, str], today: date
+) -> tuple[date, str]:
+    """Refuse a day out of order, and return the day and the step that later ones must follow.
+
+    A step that was taken before the rules gave it its present place may have had another.
+    """
+    first, earlier = before
+    if day > today:
+        raise _impossible_day(step, day, first, today)
+    if definition.any_order or step.between or day < step.since:
+        return before
+    if day < first:
+        raise refuse_order(definition, step, day, earlier, first)
+    return (day, step.code) if step.holds_up else before
+
+
+def _find_latest_day(definition: RegisterDefinition, steps: Days, place: int) -> date | None:
+    """Return the day by which a step of the order must have been taken: the next one that is known."""
+    later = list(definition.steps.values())[place:]
+    return next((day for step in later if step.holds_up and not step.between and (day := steps.get(step.code))), None)
+
+
+def _impossible_day(step: StepDefinition, day: date, first: date, last: date) -> Refused:
+    """Return the refusal of a day in the future."""
+    return Refused(
+        N_("“{step}” cannot have been on {day}."),
+        N_("Enter a day up to {last}.") if first == date.min else N_("Enter a day from {first} to {last}."),
+        code="registers.day",
+        step=step.label,
+        day=day,
+        first=first,
+        last=last,
+    )

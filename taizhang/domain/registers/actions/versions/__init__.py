@@ -1,0 +1,1 @@
+"""Actions on registers and their versions. Begin with `publication.py`."""

@@ -1,0 +1,127 @@
+"""Change a register on its page: each change is published as its next version, which its entries follow."""
+
+from datetime import date
+from typing import Any
+
+from taizhang.core.actions import action, lock_audit_trail
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.actions.versions.publication import publish_version
+from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
+from taizhang.domain.registers.catalogue.year_end import list_restarted_years
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, StepTaken
+from taizhang.domain.registers.values.validation import Place, missing, store_value
+from taizhang.domain.registers.versions.consequences import Consequence, count_consequences
+from taizhang.domain.registers.versions.revisions.new_deadlines import date_new_deadlines
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.stored_values import Succession, read_stored_values
+from taizhang.domain.registers.versions.value_changes import Outcome
+from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def revise_register(*, revision: Revision, by: Actor) -> Register:
+    """Publish the changes as the next version, and read stored values again; without any, return the present one."""
+    lock_audit_trail()  # neither another version nor an entry comes between
+    latest = _require_latest(revision.earlier.code, revision.earlier.version)
+    if not revision.has_changes:
+        return latest
+    _date_revision(revision, by.on)
+    succession = _plan_succession(revision, by.on)
+    return publish_version(succession.definition, succession, by)
+
+
+def preview_revision(revision: Revision, on: date) -> Outcome:
+    """Return what `revise_register` would do to stored values, without changing any."""
+    _require_latest(revision.earlier.code, revision.earlier.version)
+    return read_stored_values(_plan_succession(revision, on)) if revision.has_changes else Outcome()
+
+
+def preview_consequences(revision: Revision, on: date) -> list[tuple[Consequence, int]]:
+    """Return what `revise_register` would do to the turns and deadlines of entries."""
+    return count_consequences(_plan_succession(revision, on)) if revision.has_changes else []
+
+
+def find_kept_entries(register: Register) -> EntryQuerySet:
+    """Return the entries that were left on an earlier version."""
+    return Entry.objects.of(register.code).standing().exclude(register=register)
+
+
+@action
+def undo_revision(*, code: str, version: int, by: Actor) -> None:
+    """Let the version before count again, unless another one has followed."""
+    lock_audit_trail()
+    _require_latest(code, version)
+    if not Register.objects.filter(code=code, version__lt=version).exists():
+        raise Refused(
+            N_("This is the first version of the register."),
+            N_("Change its settings, or withdraw the register."),
+            code="registers.first-version",
+        )
+    withdraw_register(code=code, because=in_site_language(N_("The change of its settings was undone.")), by=by)
+
+
+def _date_revision(revision: Revision, on: date) -> None:
+    """Let a version begin with the running list, so that earlier lists keep their name, basis and columns.
+
+    One that stores values in another way applies to all lists, because no earlier version could read them.
+    """
+    earlier = revision.earlier
+    if not (years := list_restarted_years(earlier.code, on)):
+        return
+    definition = revision.build()
+    first_on = max(earlier.starts_on, date(years[-1] + 1, 1, 1))
+    if not earlier.storage <= definition.storage:
+        revision.begin_on(Register.objects.filter(code=earlier.code).earliest("starts_on").starts_on)
+    elif first_on <= definition.ends_on:
+        revision.begin_on(first_on)
+
+
+def _plan_succession(revision: Revision, on: date) -> Succession:
+    """Return the next version with the entries of the present one; those that keep an earlier one only if asked."""
+    definition = date_new_deadlines(revision.build(), revision.earlier, on)
+    versions = Register.objects.filter(code=revision.earlier.code).order_by("version")
+    following = versions if revision.brings_kept_entries else versions.filter(version=revision.earlier.version)
+    fills = _read_fills(definition, revision.fills, on)
+    own_fills = {entry: _read_fills(definition, texts, on) for entry, texts in revision.own_fills.items()}
+    succession = Succession(definition, list(following), on, correcting=True, fills=fills, own_fills=own_fills)
+    _refuse_taken_steps(revision.earlier, succession)
+    return succession
+
+
+def _read_fills(definition: RegisterDefinition, texts: dict[str, str], on: date) -> dict[str, Any]:
+    return {code: _read_fill(definition.fields[code], text, on) for code, text in texts.items()}
+
+
+def _read_fill(field: FieldDefinition, text: str, on: date) -> Any:
+    """Return the value that all entries get in a field, whatever their organisation."""
+    value = store_value(field, text, Place(Organization(), on))
+    if value is None:
+        raise missing(field)
+    return value
+
+
+def _require_latest(code: str, version: int) -> Register:
+    latest = Register.objects.filter(code=code).order_by("-version").first()
+    if latest is None or latest.version != version or latest.withdrawn_at is not None:
+        raise Refused(
+            N_("This register was withdrawn, or another version of it has been published."),
+            N_("Open its settings again. A version that begins later is changed by editing the definition directly."),
+            code="registers.overtaken",
+        )
+    return latest
+
+
+def _refuse_taken_steps(earlier: RegisterDefinition, succession: Succession) -> None:
+    removed = earlier.steps.keys() - succession.definition.steps.keys()
+    entries = succession.entries.standing()
+    if taken := StepTaken.objects.standing().filter(entry__in=entries.values("pk"), step__in=removed).first():
+        raise Refused(
+            N_("“{step}” has been entered for some entries, so it cannot be removed."),
+            N_("Keep the step; you can rename it."),
+            code="registers.lost-steps",
+            step=earlier.steps[taken.step].label,
+        )

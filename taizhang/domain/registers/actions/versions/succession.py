@@ -1,0 +1,88 @@
+"""Bring the entries of a register under another of its versions, with everything that is stored of them."""
+
+from collections.abc import Collection
+from itertools import groupby
+
+from taizhang.core.actions import Note, note
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, Layout, Register, StepTaken
+from taizhang.domain.registers.versions.stored_values import Succession, read_stored_values
+from taizhang.domain.registers.versions.value_changes import Outcome
+from taizhang.kernel.errors import N_, Refused
+
+NAMED = 3  # values in a sentence; pages list more
+REREAD = "registers.reread"
+
+
+class StoredValuesRefused(Refused):
+    """A version that cannot hold what is stored, with the first of these values and their entries."""
+
+    def __init__(self, definition: RegisterDefinition, outcome: Outcome) -> None:
+        super().__init__(
+            N_("Version {version} cannot hold {count} values that are stored: {examples}."),
+            N_("Correct these entries first, or keep the type and the options of the field."),
+            code="registers.misfits",
+            version=definition.version,
+            count=outcome.count,
+            examples=[str(misfit) for misfit in outcome.misfits[:NAMED]],
+        )
+        self.misfits = tuple(outcome.misfits)
+
+
+def bring_entries(register: Register, succession: Succession, by: Actor) -> None:
+    """Let the entries of some versions follow one; refuse, before anything is kept, if it cannot hold their values."""
+    definition = register.definition
+    outcome = read_stored_values(succession, write=True)
+    if outcome.count:
+        raise StoredValuesRefused(definition, outcome)
+    _refuse_collisions(outcome)
+    rows = succession.entries.exclude(pk__in=outcome.left)
+    earlier = Register.objects.filter(pk__in=rows.values("register"))
+    is_rescheduled = any(_list_times(version.readable) != _list_times(definition) for version in earlier)
+    rows.update(register=register)
+    for place, step in enumerate(definition.order):
+        StepTaken.objects.filter(entry__register=register, step=step).exclude(place=place).update(place=place)
+    _note_changes(register, outcome, by)
+    _forget_sizes(register.code, outcome.fields)
+    if is_rescheduled:
+        entries = Entry.objects.filter(register=register).standing().select_related("register")
+        follow_entries(list(entries), by)
+
+
+def _refuse_collisions(outcome: Outcome) -> None:
+    if collisions := outcome.collisions:
+        raise Refused(
+            N_("This key cannot tell some entries apart: {examples}."),
+            N_("Add a column to the key, or keep the list as a journal."),
+            code="registers.collisions",
+            examples=[" = ".join(entry.number for entry in entries[:NAMED]) for entries in collisions[:NAMED]],
+        )
+
+
+def _note_changes(register: Register, outcome: Outcome, by: Actor) -> None:
+    """Tell in the history of each entry which of its cells read differently now; personal details by label only."""
+    for entry, cells in groupby(outcome.changes, lambda change: change.entry):
+        changes = {change.code: [change.before, change.after] for change in cells}
+        details = {"fields": list(changes), "texts": {} if register.definition.sensitive else changes}
+        entry.register = register
+        note(Note(REREAD, entry, by, details=details))
+
+
+def _forget_sizes(code: str, fields: Collection[str]) -> None:
+    """Remove from the offices' layouts the divisors of fields whose type or unit has changed."""
+    for layout in Layout.objects.filter(register_code=code) if fields else ():
+        layout.columns = [[title, key, *(() if key in fields else size)] for title, key, *size in layout.columns]
+        layout.save(update_fields=["columns"])
+
+
+def _list_times(definition: RegisterDefinition | None) -> list[tuple[object, ...]]:
+    """Return all that decides which duties the steps give, who owes them, and what they are called."""
+    steps = definition.steps.values() if definition else ()
+    fields = definition.fields.values() if definition else ()
+    return [
+        *((step.code, step.label, step.within, step.due, step.between, step.closes) for step in steps),
+        *((step.filled_by, step.owner, step.party, step.holds_up) for step in steps),
+        *((field.required_from, field.filled_by) for field in fields if field.required_from and field.filled_by),
+    ]

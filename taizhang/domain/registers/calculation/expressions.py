@@ -1,0 +1,295 @@
+"""Turn the formulas of a register into expressions of the database, for lists too long to calculate one by one."""
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from functools import cache
+from typing import Any
+
+from django.db.models import Case, Count, Exists, F, JSONField, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
+from django.db.models.fields.json import KeyTextTransform, KeyTransform
+from django.db.models.functions import Cast, Coalesce, Least, NullIf, Round
+from django.db.models.lookups import GreaterThanOrEqual, In, IsNull, LessThan, Regex
+from django.utils.functional import cached_property
+
+from taizhang.domain.registers.calculation.operators import (
+    COLUMNS,
+    SUMMED_PLACES,
+    ZERO,
+    Built,
+    as_flag,
+    build_literal,
+    build_operation,
+    build_sql,
+    is_true,
+    limit_result,
+)
+from taizhang.domain.registers.calculation.past_values import select_values
+from taizhang.domain.registers.calculation.step_order import can_be_returned
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
+from taizhang.domain.registers.definitions.people import is_due_out_of_turn
+from taizhang.domain.registers.definitions.register import TODAY, Rates, RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Interval, StepDefinition
+from taizhang.domain.registers.models import LogRow, StepTaken, has_ended
+from taizhang.domain.registers.values.stored_forms import any_of, find_readable_form
+from taizhang.domain.registers.values.written_texts import is_misfit
+from taizhang.domain.reviews.corrections import select_correction_end, select_decisive_day
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula
+from taizhang.kernel.periods import add_months
+from taizhang.kernel.terms import CALL, LITERAL, NAME, SUMS, Term
+
+LENGTH = "(CASE jsonb_typeof({}) WHEN 'array' THEN jsonb_array_length({}) ELSE 0 END)::numeric"
+HOURS = "(EXTRACT(EPOCH FROM {}::interval)::numeric(60, 24) / 3600)"
+
+
+class OnlyOneByOne(Exception):
+    """A formula names what the database does not know, or is too large for it; it is calculated entry by entry."""
+
+
+@dataclass(frozen=True)
+class EntryExpressions:
+    """The expressions of one register, as known at the end of a day; unknown is NULL, and no test holds for it.
+
+    A stored value that has not the form of its field stops the query; `guarded` takes it for unknown, more slowly.
+    """
+
+    definition: RegisterDefinition
+    on: date
+    guarded: bool = False
+
+    @cached_property
+    def values(self) -> Built:
+        """All values of an entry."""
+        return select_values(self.on)
+
+    def number(self, formula: Formula) -> Built:
+        """Return what a formula gives."""
+        if self.definition.is_large:
+            raise OnlyOneByOne
+        result = self.build(formula.term)
+        return limit_result(result) if formula.term.kind is NUMBER and formula.term.operator != NAME else result
+
+    def test(self, formula: Formula) -> Q:
+        """Return the condition that a formula holds."""
+        return is_true(self.number(formula))
+
+    def build(self, term: Term) -> Built:
+        """Return the expression for a part of a formula."""
+        if term.operator == LITERAL:
+            return build_literal(term.value, term.kind)
+        if term.operator == NAME:
+            return KeyTransform(term.value, self.values) if term.kind is SEVERAL else self.value(term.value)
+        if term.operator == CALL:
+            table = self.definition.rates.get(term.value)
+            return _find_rate(self, table, term) if table else _function_builders()[term.value](self, term)
+        build = self._build_summand if term.operator in SUMS else self.build
+        return build_operation(term, [build(operand) for operand in term.operands])
+
+    def _build_summand(self, term: Term) -> Built:
+        """Return what is added or subtracted: a number that nobody filled in counts as zero, a text not."""
+        is_typed = term.operator == NAME and term.kind is NUMBER and self.definition.fields[term.value].typed
+        return Coalesce(self.build(term), self.unless_misfit([term.value], ZERO)) if is_typed else self.build(term)
+
+    def unless_misfit(self, names: Iterable[str], number: Built) -> Built:
+        """Return a number; NULL where one of some fields has a text in the place of its value."""
+        return Case(When(self.has_misfits(names), then=None), default=number, output_field=COLUMNS[NUMBER])
+
+    def has_misfit(self, code: str) -> Q:
+        """Return the condition that a field has a text in the place of its value, or is calculated from such a one."""
+        formula = self.definition.fields[code].formula
+        return self.has_misfits(self.definition.list_read_cells(formula) if formula else [code])
+
+    def has_misfits(self, names: Iterable[str]) -> Q:
+        """Return the condition that one of some fields has such a text; of “log.field”, that some row has."""
+        conditions = []
+        for name in names:
+            log, _dot, column = name.partition(".")
+            rows = Exists(self.find_rows(log).filter(is_misfit(column))) if column else None
+            conditions.append(is_misfit(name, self.values) if rows is None else Q(rows))
+        return any_of(conditions)
+
+    def value(self, name: str) -> Built:
+        """Return the value of a field; an amount is rounded to the cent."""
+        field = self.definition.fields[name]
+        if field.known or field.sum_of:
+            raise OnlyOneByOne
+        if field.formula is not None:
+            value = self.number(field.formula)
+            return Round(value, 2, output_field=COLUMNS[NUMBER]) if field.type is FieldType.MONEY else value
+        return self.read(field, self.values)
+
+    def read(self, field: FieldDefinition, values: Built) -> Built:
+        """Return what the values of an entry or of a row have for a field, in its type."""
+        stored = KeyTextTransform(field.code, values)
+        kind = OF_FORMULAS.get(field.type, TEXT)
+        if kind is TEXT:
+            return NullIf(stored, Value(""), output_field=COLUMNS[TEXT])
+        is_clock = field.type is FieldType.DURATION and field.typed
+        value = build_sql(HOURS, NUMBER, stored) if is_clock else Cast(stored, COLUMNS[kind])
+        return Case(When(Regex(stored, find_readable_form(field)), then=value)) if self.guarded else value
+
+    def day(self, name: str, order: str = "-on") -> Built:
+        """Return the day of a step, the day in a field, or that of the last row of a log."""
+        if name in self.definition.steps:
+            return Subquery(self.find_taken(name).filter(day_unknown=False).values("on")[:1])
+        if self.definition.dependencies.is_day(name):
+            return self.value(name)
+        return Subquery(self.find_rows(name).order_by(order).values("on")[:1])
+
+    def find_taken(self, *codes: str, confirmed: bool = True) -> Any:
+        """Return those of some steps that an entry has taken."""
+        return StepTaken.objects.standing(self.on).filter(entry=OuterRef("pk"), confirmed=confirmed, step__in=codes)
+
+    def find_rows(self, log: str) -> Any:
+        """Return the rows of a log of an entry."""
+        return LogRow.objects.standing(self.on).filter(entry=OuterRef("pk"), log=log)
+
+    def find_numbers(self, name: str) -> Any:
+        """Return the rows of a log with the number that “log.field” names."""
+        log, _dot, column = name.partition(".")
+        return self.find_rows(log).annotate(number=self.read(self.definition.logs[log].fields[column], F("values")))
+
+
+def _find_rate(entry: EntryExpressions, table: Rates, term: Term) -> Built:
+    """Return the number that a dated table has for a code, on the day as of which it is read."""
+    if not term.operands:
+        return build_literal(None, NUMBER)
+
+    def numbers(settled_on: date | None) -> Built:
+        return Value({code: str(rate) for code, rate in table.find_all(entry.on, settled_on).items()}, JSONField())
+
+    rates = numbers(None)
+    if table.on and (table.named or len(table.since) > 1):
+        days = [entry.day(name, "on") for name in table.on]
+        day = Least(*days) if len(days) > 1 else days[0]
+        firsts = [*(first for first, _numbers in reversed(table.since)), date.min]
+        rates = Case(*(When(GreaterThanOrEqual(day, first), then=numbers(first)) for first in firsts), default=rates)
+    code = "trim_scale({})" if term.operands[0].kind is NUMBER else "({})"
+    return build_sql(f"({{}} ->> {code}::text)::numeric", NUMBER, rates, entry.build(term.operands[0]))
+
+
+def _is_empty(entry: EntryExpressions, term: Term) -> Built:
+    if not entry.definition.fields[term.target].typed:
+        return as_flag(Q(IsNull(entry.value(term.target), True)))
+    stored = Coalesce(KeyTextTransform(term.target, entry.values), Value(""), output_field=COLUMNS[TEXT])
+    return as_flag(Q(In(stored, ["", "[]"])) & ~entry.has_misfit(term.target))
+
+
+def _count(entry: EntryExpressions, term: Term) -> Built:
+    if term.target not in entry.definition.logs:
+        chosen = KeyTransform(term.target, entry.values)
+        return entry.unless_misfit([term.target], build_sql(LENGTH, NUMBER, chosen, chosen))
+    counted = entry.find_rows(term.target).order_by().values("entry").annotate(count=Count("pk")).values("count")
+    return Coalesce(Cast(Subquery(counted), COLUMNS[NUMBER]), ZERO)
+
+
+def _total(entry: EntryExpressions, name: str, **conditions: int) -> Built:
+    summed = entry.find_numbers(name).filter(**conditions).order_by().values("entry").annotate(sum=Sum("number"))
+    return Round(Coalesce(Subquery(summed.values("sum")), ZERO), SUMMED_PLACES, output_field=COLUMNS[NUMBER])
+
+
+def _latest(entry: EntryExpressions, term: Term) -> Built:
+    numbers = entry.find_numbers(term.target).exclude(number=None)
+    return Subquery(numbers.order_by("-on", "-id").values("number")[:1], output_field=COLUMNS[term.kind])
+
+
+def _lag(entry: EntryExpressions, term: Term) -> Built:
+    names = [f"{term.target}.planned", f"{term.target}.actual"]
+    planned, actual = (_total(entry, name) for name in names)
+    behind = build_sql("(({} - {}) * 100 / NULLIF({}, 0))", NUMBER, planned, actual, planned)
+    return entry.unless_misfit(names, build_operation(Term("max", NUMBER), [ZERO, behind]))
+
+
+def _days_since(entry: EntryExpressions, term: Term) -> Built:
+    return build_operation(Term("days", NUMBER), [entry.day(term.target), build_literal(entry.on, DAY)])
+
+
+def _late(entry: EntryExpressions, term: Term) -> Built:
+    """Return whether a step should have been more than so many days ago."""
+    day = entry.on - timedelta(days=term.options.get("days", 0))
+    steps = entry.definition.steps
+    timed = [step for step in steps.values() if step.due or step.within]
+    if not timed:
+        return build_literal(False, FLAG)
+    late = any_of(_is_owed(entry, step) & _is_due(entry, step, day) for step in timed)
+    late &= ~has_ended(entry.on)
+    closing = [code for code, step in steps.items() if step.closes]
+    return as_flag(late & ~Exists(entry.find_taken(*steps, confirmed=False)) & ~Exists(entry.find_taken(*closing)))
+
+
+def _is_owed(entry: EntryExpressions, step: StepDefinition) -> Q:
+    """Return whether the last day of a step counts, as `EntryState.deadlines` says it."""
+    if entry.definition.any_order and step.requires and not step.due:
+        raise OnlyOneByOne
+    line = [code for code, other in entry.definition.steps.items() if not other.between]
+    if step.between or entry.definition.any_order:
+        before = list(step.between[:1])
+        later = [step.code, *step.between[1:]]
+    else:
+        place = line.index(step.code)
+        holding = [code for code in line[:place] if entry.definition.steps[code].holds_up]
+        before = [] if is_due_out_of_turn(entry.definition, step) else holding[-1:]
+        later = line[place:] if step.holds_up else [step.code]
+    return Q(*(Exists(entry.find_taken(code)) for code in before), ~Exists(entry.find_taken(*later)))
+
+
+def _is_due(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
+    """Return whether a step was due before a day: by the day in its field, else by the end of its time."""
+    limit = step.within
+    due = entry.value(step.due) if step.due else None
+    if limit is not None and (limit.working_days or limit.extended_by):
+        raise OnlyOneByOne
+    begun = (
+        entry.find_taken(limit.after).filter(day_unknown=False, on__gte=limit.since, on__lt=_find_start(limit, day))
+        if limit
+        else None
+    )
+    ended = Value(False) if begun is None else Exists(begun)
+    is_due = Q(ended if due is None else Coalesce(LessThan(due, day), ended))
+    return is_due & ~_is_being_corrected(entry, step, day) if can_be_returned(entry.definition, step) else is_due
+
+
+def _is_being_corrected(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
+    """Return whether a step came in time and was sent back, so that it has time until a day at least."""
+    days = [entry.value(step.due)] if step.due else []
+    if limit := step.within:
+        end = f"({{}} + interval '{limit.months:d} months {limit.days:d} days')::date"
+        days.append(build_sql(end, DAY, entry.day(limit.after)))
+    due = Coalesce(*days) if len(days) > 1 else days[0]
+    return Q(Coalesce(GreaterThanOrEqual(due, _select_submission_day(step.code, entry.on, day)), Value(False)))
+
+
+def _select_submission_day(step: str, on: date, until: date) -> Subquery:
+    """Select the day that must have been in time for an entry's returned step to have time `until` a day."""
+    returns: QuerySet[Any] = StepTaken.objects.returned(on).filter(step=step, proposes="")
+    same = returns.filter(entry=OuterRef("entry"))
+    decisive = select_decisive_day(same.filter(at__lte=OuterRef("at")), same, "returned_at")
+    recent = returns.alias(end=select_correction_end("returned_at")).filter(entry=OuterRef("pk"), end__gte=until)
+    return Subquery(recent.order_by("returned_at").values(submitted_on=decisive)[:1])
+
+
+def _find_start(limit: Interval, end: date) -> date:
+    """Return the first day from which a time ends on a day or later."""
+    start = add_months(end, -limit.months) - timedelta(days=limit.days + 4)  # months differ by up to three days
+    while limit.end(start) < end:
+        start += timedelta(days=1)
+    return start
+
+
+@cache
+def _function_builders() -> Mapping[str, Callable[[EntryExpressions, Term], Built]]:
+    """Return what builds the expression of each function, by name."""
+    return {
+        TODAY: lambda entry, _term: build_literal(entry.on, DAY),
+        "done": lambda entry, term: Exists(entry.find_taken(term.target)),
+        "day": lambda entry, term: entry.day(term.target),
+        "days_since": _days_since,
+        "empty": _is_empty,
+        "total": lambda entry, term: _total(entry, term.target),
+        "year_total": lambda entry, term: _total(entry, term.target, on__year=entry.on.year),
+        "latest": _latest,
+        "count": _count,
+        "lag": _lag,
+        "late": _late,
+    }

@@ -1,0 +1,102 @@
+"""The values of entries as they were at the end of a day: those that the first correction after it replaced."""
+
+from collections.abc import Sequence
+from copy import copy
+from datetime import date, timedelta
+from typing import Any
+
+from django.conf import settings
+from django.db.models import Case, Exists, F, JSONField, OuterRef, QuerySet, Subquery, TextField, Value, When
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Coalesce
+from django.utils import timezone
+
+from taizhang.core.cache import cached
+from taizhang.core.days import end_of_day
+from taizhang.domain.registers.calculation.endings import ENDED
+from taizhang.domain.registers.definitions.fields import REFERENCES
+from taizhang.domain.registers.definitions.people import can_end
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Correction, Entry, EntryQuerySet, StepTaken, has_ended, is_left_behind
+from taizhang.domain.registers.values.keys import is_named_by_text, name_entry
+from taizhang.domain.registers.values.written_texts import is_given, is_same
+
+VALUES_THEN = "values_then"
+
+
+def has_later_corrections(on: date) -> bool:
+    """Return whether any entry was corrected after a day; today none was, so its pages and actions need not ask."""
+    return on != (settings.TODAY or timezone.localdate()) and _has_later(on)
+
+
+@cached
+def _has_later(on: date) -> bool:
+    return _find_later(on).exists()
+
+
+def _find_later(on: date) -> QuerySet[Correction]:
+    """Return the corrections that a day does not show; the last list that has an entry shows all of its own."""
+    later = Correction.objects.filter(at__gte=end_of_day(on))
+    if (on.month, on.day) != (12, 31) or on == date.max:
+        return later
+    left_behind = Entry.objects.filter(is_left_behind(on + timedelta(days=1)), pk=OuterRef("entry"))
+    return later.filter(~Exists(left_behind))
+
+
+def select_values(on: date) -> Any:
+    """Return the expression for the values of an entry at the end of a day."""
+    if not has_later_corrections(on):
+        return F("values")
+    first = _find_later(on).filter(entry=OuterRef("pk")).order_by("at", "id")
+    return Coalesce(Subquery(first.values("before")[:1]), F("values"), output_field=JSONField())
+
+
+def annotate_past(entries: EntryQuerySet, definition: RegisterDefinition, on: date, today: date) -> EntryQuerySet:
+    """Let entries be filtered, counted and sorted as they were at the end of a day.
+
+    `values_then`, `name_then` and `step_then` stand for the columns; today they are these.
+    """
+    values = select_values(on)
+    past: dict[str, Any] = {f"{column}_then": F(column) for column in ("name", "step")}
+    if has_later_corrections(on) and is_named_by_text(definition):
+        past["name_then"] = Coalesce(KeyTextTransform(definition.key, values), F("name"), output_field=TextField())
+    if on < today and definition.steps:
+        last = _find_last_steps(definition, on)
+        past["step_then"] = Coalesce(Subquery(last.values("step")[:1]), Value(""))
+    if can_end(definition):
+        past["step_then"] = Case(When(has_ended(on), then=Value(ENDED)), default=past["step_then"])
+    return entries.alias(**{VALUES_THEN: values}).annotate(**past)
+
+
+def _find_last_steps(definition: RegisterDefinition, on: date) -> QuerySet[StepTaken]:
+    """Return the steps of an entry, first the one at which it stood, as `find_last_step` chooses it."""
+    counted = [code for code, step in definition.steps.items() if step.closes or not step.between]
+    closing = [code for code, step in definition.steps.items() if step.closes]
+    taken = StepTaken.objects.standing(on).filter(entry=OuterRef("pk"), confirmed=True, step__in=counted)
+    return taken.order_by(Case(When(step__in=closing, then=0), default=1), "-place")
+
+
+def recall_entries(entries: Sequence[Entry], on: date) -> list[Entry]:
+    """Return the entries as they were at the end of a day: copies of those that were corrected since."""
+    if not entries or not has_later_corrections(on):
+        return list(entries)
+    first = _find_later(on).filter(entry__in=[entry.pk for entry in entries]).order_by("entry_id", "at", "id")
+    earlier = dict(first.distinct("entry_id").values_list("entry_id", "before"))
+    return [_recall(entry, earlier[entry.pk]) if entry.pk in earlier else entry for entry in entries]
+
+
+def _recall(entry: Entry, values: dict[str, Any]) -> Entry:
+    recalled = copy(entry)
+    definition = entry.register.readable
+    recalled.values = values
+    if definition is not None and _is_renamed(definition, values, entry.values):
+        recalled.name = name_entry(definition, values)
+    return recalled
+
+
+def _is_renamed(definition: RegisterDefinition, then: dict[str, Any], now: dict[str, Any]) -> bool:
+    """Return whether earlier values give an entry another name; people and organisations have their present one."""
+    parts = definition.named_by
+    if any(definition.fields[code].type in REFERENCES for code in parts):
+        return False
+    return any(is_given(then, code) for code in parts) and not all(is_same(then, now, code) for code in parts)

@@ -1,0 +1,471 @@
+"""Calculate the formulas, lights and measures of entries from their values, steps and log rows, as of a day."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime, time
+from decimal import ROUND_HALF_UP, Decimal
+from functools import cache
+from operator import attrgetter
+from typing import Any, TypeAlias
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils.functional import cached_property
+
+from taizhang.core.days import end_of_day
+from taizhang.core.statements import Keys, bind_keys, prepare
+from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.domain.registers.calculation.operators import SUMMED_PLACES, round_places
+from taizhang.domain.registers.calculation.past_values import recall_entries
+from taizhang.domain.registers.calculation.step_order import (
+    find_due_day,
+    find_next_steps,
+    find_steps_ahead,
+)
+from taizhang.domain.registers.calculation.sums import load_sums
+from taizhang.domain.registers.definitions.dependencies import Dependencies
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
+from taizhang.domain.registers.definitions.people import is_due_out_of_turn
+from taizhang.domain.registers.definitions.register import (
+    DURATION,
+    TODAY,
+    LogDefinition,
+    RegisterDefinition,
+    list_round_fields,
+)
+from taizhang.domain.registers.definitions.steps import WEEK, StepDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
+from taizhang.domain.registers.values.queries import load_known
+from taizhang.domain.registers.values.written_texts import find_misfit
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.formulas import NUMBER
+from taizhang.kernel.tables.moments import count_hours, read_duration
+from taizhang.kernel.terms import TOO_LARGE, Scope, Value
+from taizhang.kernel.workdays import Calendar
+
+Number: TypeAlias = Decimal | None
+BATCH = 2000
+CENT = Decimal("0.01")
+ZERO = Decimal(0)
+UNREADABLE = (ArithmeticError, ValueError)  # what a stored value raises that has not the form of its field
+STORED_PLACES = 18  # decimals of a calculated number in a row
+
+
+def typed_value(definition: FieldDefinition, stored: Any) -> Value | None:
+    """Return a stored value as formulas calculate with it."""
+    if stored is None or stored == "":
+        return None
+    if definition.type is FieldType.DURATION and definition.typed:
+        return count_hours(read_duration(stored))
+    if OF_FORMULAS.get(definition.type) is NUMBER:
+        return Decimal(str(stored))
+    if definition.type is FieldType.MOMENT:
+        return datetime.fromisoformat(stored).date()
+    value: Value = date.fromisoformat(stored) if definition.type is FieldType.DAY else stored
+    return value
+
+
+def round_money(amount: Decimal) -> Decimal:
+    """Round an amount to the cent, half a cent up, as accounts do."""
+    return amount.quantize(CENT, ROUND_HALF_UP)
+
+
+def add_up(numbers: Iterable[Decimal]) -> Decimal:
+    """Add numbers that were not rounded, and drop what the divisions behind them left over."""
+    return round_places(sum(numbers, ZERO), SUMMED_PLACES)
+
+
+def _count_in_sum(field: FieldDefinition | None, value: Value | None, values: Mapping[str, Any]) -> Value | None:
+    if value is not None or field is None:
+        return ZERO if value is None else value
+    is_number = field.typed and OF_FORMULAS.get(field.type) is NUMBER
+    return ZERO if is_number and find_misfit(values, field.code) is None else None
+
+
+class _Results:
+    """The calculated fields of an entry or of a row, each calculated once."""
+
+    def __init__(self, dependencies: Dependencies, scope: Scope, *, round_amounts: bool) -> None:
+        self._dependencies = dependencies
+        self._scope = scope
+        self._round_amounts = round_amounts
+        self._values: dict[str, Value | None] = {}
+        self._too_large: set[str] = set()
+
+    def get(self, code: str) -> Value | None:
+        """Return the value of a field; those that it names come first, so that a long chain needs no deep stack."""
+        if code not in self._values:
+            for named in self._dependencies.read_by[code]:
+                self.get(named)
+            self._values[code] = value = self._calculate(self._dependencies.fields[code])
+            if value is None and self._too_large & self._dependencies.read_by[code]:
+                self._too_large.add(code)
+        return self._values[code]
+
+    def is_too_large(self, code: str) -> bool:
+        """Return whether a field has no value because it is too large, or one that it needs is."""
+        return code in self._dependencies.read_by and self.get(code) is None and code in self._too_large
+
+    def _calculate(self, field: FieldDefinition) -> Value | None:
+        try:
+            value = field.formula.term.find_result(self._scope) if field.formula else None
+        except TOO_LARGE:
+            self._too_large.add(field.code)
+            return None
+        is_amount = self._round_amounts and field.type is FieldType.MONEY
+        return round_money(value) if is_amount and isinstance(value, Decimal) else value
+
+
+@dataclass
+class EntryState:
+    """An entry with its steps and log rows, as known at the end of a day.
+
+    What is stored in another form than the field has is unknown.
+    """
+
+    entry: Entry
+    definition: RegisterDefinition
+    on: date
+    steps: Sequence[StepTaken] = ()
+    logs: Mapping[str, Sequence[LogRow]] = field(default_factory=dict)
+    known: Mapping[str, Any] = field(default_factory=dict)  # facts about the organisation
+    calendar: Calendar = WEEK
+    sums: Mapping[tuple[UUID, str], Decimal] = field(default_factory=dict)  # by entry and field
+    returned: Sequence[StepTaken] = ()  # the steps that were sent back, in the order of their returns
+    correction: StepTaken | None = None  # the proposal that waits for a second person
+    _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
+
+    @cached_property
+    def taken(self) -> Mapping[str, StepTaken]:
+        """The confirmed steps by their codes."""
+        return {step_taken.step: step_taken for step_taken in self.steps if step_taken.confirmed}
+
+    @property
+    def waiting(self) -> StepTaken | None:
+        """A step that the office above has not confirmed yet."""
+        return next((step_taken for step_taken in self.steps if not step_taken.confirmed), None)
+
+    @property
+    def ending(self) -> str:
+        """The ground on which it was closed without a step, as when its person moved away."""
+        return self.entry.find_ending(self.on)
+
+    @property
+    def closed(self) -> bool:
+        """Whether nothing is left to do."""
+        return bool(self.ending) or self.finished
+
+    @property
+    def finished(self) -> bool:
+        """Whether a step has closed it."""
+        return any(self.definition.steps[code].closes for code in self.taken if code in self.definition.steps)
+
+    @cached_property
+    def former_fields(self) -> set[str]:
+        """The fields whose values belong to a round that has ended."""
+        steps = self.definition.steps
+        ended = (step.again for step in steps.values() if step.again and step.again.after in self.taken)
+        return {code for last in ended for code in list_round_fields(self.definition, last)}
+
+    @property
+    def next_steps(self) -> list[StepDefinition]:
+        """The steps that can be taken now."""
+        return find_next_steps(self)
+
+    def due_on(self, step: StepDefinition) -> date | None:
+        """Return the last day for a step, if it has one and what it follows has been done."""
+        return find_due_day(self, step)
+
+    @property
+    def deadlines(self) -> list[date]:
+        """The last days for the next steps, and for later ones that are due out of turn."""
+        ahead = [] if self.waiting else find_steps_ahead(self)
+        later = [step for step in ahead if is_due_out_of_turn(self.definition, step)]
+        return [due for step in (*self.next_steps, *later) if (due := self.due_on(step))]
+
+    @property
+    def light(self) -> str:
+        """The colour of the entry: the first of red and yellow whose condition holds, else green; "" without rules."""
+        lights = self.definition.lights
+        warnings = (colour for colour, rule in lights.items() if not self.ending and rule.holds(self))
+        return next(warnings, "green" if lights else "")
+
+    def value(self, name: str) -> Value | None:
+        """Return the value of a field, calculated if it has a formula; amounts of money are rounded to the cent."""
+        field = self.definition.fields.get(name)
+        if field is None:  # of a later version than that of the entry
+            return None
+        if field.sum_of:
+            return self.sums.get((self.entry.pk, name))
+        if field.known:
+            return typed_value(field, self.known.get(field.known))
+        return self._results.get(name) if field.formula else self._read(field, self.entry.values.get(name))
+
+    @cached_property
+    def _results(self) -> _Results:
+        return _Results(self.definition.dependencies, self, round_amounts=True)
+
+    def is_too_large(self, name: str) -> bool:
+        """Return whether a calculated field has no value because it is too large, or one that it needs is."""
+        return self._results.is_too_large(name)
+
+    def value_in_sum(self, name: str) -> Value | None:
+        """Return a value that is added or subtracted: a number that nobody filled in counts as zero, a text not."""
+        return _count_in_sum(self.definition.fields.get(name), self.value(name), self.entry.values)
+
+    def _read(self, field: FieldDefinition, stored: Any) -> Value | None:
+        try:
+            return typed_value(field, stored)
+        except UNREADABLE:
+            return None
+
+    def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
+        """Return what a function of the formulas gives for this entry."""
+        if name in self.definition.rates:
+            table = self.definition.rates[name]
+            settled_on = min((day for code in table.on for day in _list_days(self, code)), default=None)
+            return table.find(arguments[0] if arguments else None, self.on, settled_on)
+        if name == "late":
+            return any(days > options.get("days", 0) for days in self._list_days_late())
+        return self.on if name == TODAY else _functions_of_entries()[name](self, str(arguments[0]))
+
+    def _list_days_late(self) -> list[int]:
+        if self._days_late is None:
+            self._days_late = []  # for a condition of a step that asks whether that step is late
+            self._days_late = [(self.on - due).days for due in self.deadlines]
+        return self._days_late
+
+    def numbers(self, name: str, since: date = date.min) -> list[Decimal]:
+        """Return the numbers of a field of a log, "progress.actual", from a day on in the order of their days."""
+        log, _dot, column = name.partition(".")
+        definition = self.definition.logs.get(log)
+        if definition is None or column not in definition.fields:
+            return []
+        rows = (row for row in self.logs.get(log, ()) if row.on >= since)
+        values = (self._read(definition.fields[column], row.values.get(column)) for row in rows)
+        return [each for each in values if isinstance(each, Decimal)]
+
+    def has_misfit(self, name: str) -> bool:
+        """Return whether a field has a text in the place of its value; of "progress.actual", whether some row has."""
+        log, _dot, column = name.partition(".")
+        rows = [row.values for row in self.logs.get(log, ())] if column else [self.entry.values]
+        return any(find_misfit(values, column or name) is not None for values in rows)
+
+
+@dataclass(frozen=True)
+class RowState:
+    """A row of a log, as its own formulas read it."""
+
+    definition: LogDefinition
+    values: Mapping[str, Any]
+
+    @cached_property
+    def results(self) -> _Results:
+        """The values of its calculated fields."""
+        return _Results(self.definition.dependencies, self, round_amounts=False)
+
+    def value(self, name: str) -> Value | None:
+        """Return a value of the row, or the hours that it lasted; an end before the beginning is on the next day."""
+        presence = self.definition.presence
+        if presence is None or name != DURATION:
+            field = self.definition.fields[name]
+            return self.results.get(name) if field.formula else typed_value(field, self.values.get(name))
+        begins, ends = (time.fromisoformat(self.values[code]) for code in (presence.begins, presence.ends))
+        return Decimal((60 * (ends.hour - begins.hour) + ends.minute - begins.minute) % (24 * 60)) / 60
+
+    def value_in_sum(self, name: str) -> Value | None:
+        """Return a value that is added or subtracted: a number that nobody filled in counts as zero, a text not."""
+        return _count_in_sum(self.definition.fields.get(name), self.value(name), self.values)
+
+    def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
+        """Return what a function of the formulas gives for this row."""
+        return _functions_of_fields()[name](self, self.definition.fields[arguments[0]], self.values)
+
+
+def calculate_row(definition: LogDefinition, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the calculated values of a row, as they are stored; refuse one that is too large.
+
+    An amount of money is paid in cents. Other numbers are added up later, so they are rounded only for display.
+    """
+    row = RowState(definition, values)
+    stored = dict[str, Any]()
+    for code in definition.dependencies.read_by:
+        if row.results.is_too_large(code):
+            raise explain_too_large(definition.fields[code])
+        value = row.value(code)
+        if isinstance(value, Decimal):
+            is_amount = definition.fields[code].type is FieldType.MONEY
+            stored[code] = f"{(round_money(value) if is_amount else round_places(value, STORED_PLACES)).normalize():f}"
+        elif value is not None:
+            stored[code] = value.isoformat() if isinstance(value, date) else value
+    return stored
+
+
+def explain_too_large(field: FieldDefinition) -> Refused:
+    """Build the refusal of values from which a field cannot be calculated."""
+    return Refused(
+        N_("“{field}” would be too large to calculate."),
+        N_("Check the numbers from which it is calculated, and their units."),
+        code="registers.too_large",
+        field=field.label,
+    )
+
+
+def _lag(state: EntryState, log: str) -> Number:
+    """Return by how many percent of the plan the actual numbers of a log are behind it."""
+    if state.has_misfit(f"{log}.planned") or state.has_misfit(f"{log}.actual"):
+        return None
+    planned = add_up(state.numbers(f"{log}.planned"))
+    actual = add_up(state.numbers(f"{log}.actual"))
+    return max(Decimal(0), (planned - actual) * 100 / planned) if planned else None
+
+
+def _latest(state: EntryState, name: str) -> Value | None:
+    """Return the last number or option that a field of a log has."""
+    log, _dot, column = name.partition(".")
+    field = state.definition.logs[log].fields.get(column) if log in state.definition.logs else None
+    if field is None or field.type is not FieldType.CHOICE:
+        return next(reversed(state.numbers(name)), None)
+    return next((str(row.values[column]) for row in reversed(state.logs.get(log, ())) if row.values.get(column)), None)
+
+
+def _list_days(state: EntryState, name: str) -> list[date]:
+    """Return the day of a step or in a field, if there is one, or the days of the rows of a log."""
+    if name in state.definition.steps:
+        return [taken.on] if (taken := state.taken.get(name)) and taken.day else []
+    if state.definition.dependencies.is_day(name):
+        return [day] if isinstance(day := state.value(name), date) else []
+    return [row.on for row in state.logs.get(name, ())]
+
+
+def _days_since(state: EntryState, name: str) -> Number:
+    """Return the days since a step, since a day that was entered, or since the last row of a log."""
+    days = _list_days(state, name)
+    return Decimal((state.on - max(days)).days) if days else None
+
+
+def _is_empty(scope: Scope, field: FieldDefinition, values: Mapping[str, Any]) -> bool:
+    if not field.typed:
+        return scope.value(field.code) in (None, "")
+    return values.get(field.code) in (None, "", []) and find_misfit(values, field.code) is None
+
+
+def _count_chosen(_scope: Scope, field: FieldDefinition, values: Mapping[str, Any]) -> Number:
+    if find_misfit(values, field.code) is not None:
+        return None
+    chosen = values.get(field.code)
+    return Decimal(len(chosen) if isinstance(chosen, list) else 0)
+
+
+def _count(state: EntryState, name: str) -> Number:
+    """Return the number of the rows of a log, or of the people or options in a field."""
+    if name in state.definition.logs:
+        return Decimal(len(state.logs.get(name, ())))
+    return _count_chosen(state, state.definition.fields[name], state.entry.values)
+
+
+@cache
+def _functions_of_fields() -> Mapping[str, Callable[..., Value | None]]:
+    """Return the functions that take the value of a field, by name."""
+    return {"empty": _is_empty, "count": _count_chosen}
+
+
+@cache
+def _functions_of_entries() -> Mapping[str, Callable[[EntryState, str], Value | None]]:
+    """Return the functions that read an entry, by name."""
+    return {
+        "done": lambda state, step: step in state.taken,
+        "days_since": _days_since,
+        "total": lambda state, name: add_up(state.numbers(name)),
+        "year_total": lambda state, name: add_up(state.numbers(name, date(state.on.year, 1, 1))),
+        "latest": _latest,
+        "count": _count,
+        "day": lambda state, name: max(_list_days(state, name), default=None),
+        "empty": lambda state, name: _is_empty(state, state.definition.fields[name], state.entry.values),
+        "lag": _lag,
+    }
+
+
+def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
+    """Load the steps and log rows of entries, two queries for all, and what is known of their organisations.
+
+    The state of an entry that was corrected after the day has a copy of it, with the values of that day.
+    """
+    keys = bind_keys([entry.pk for entry in entries])
+    steps: dict[UUID, list[StepTaken]] = defaultdict(list)
+    logs: dict[UUID, dict[str, list[LogRow]]] = defaultdict(lambda: defaultdict(list))
+    returned: dict[UUID, list[StepTaken]] = defaultdict(list)
+    proposals: dict[UUID, StepTaken] = {}
+    for step in prepare(_select_steps, keys, on).fetch():
+        if step.returned_at is not None and step.returned_at < end_of_day(on):
+            returned[step.entry_id].append(step)
+        elif step.proposes:
+            proposals[step.entry_id] = step
+        else:
+            steps[step.entry_id].append(step)
+    for row in prepare(_select_log_rows, keys, on).fetch():
+        logs[row.entry_id][row.log].append(row)
+    known = _load_known(entries, on)
+    calendar = load_working_days(map(_find_definition, {entry.register for entry in entries}))
+    recalled = [(entry, _find_definition(entry.register)) for entry in recall_entries(entries, on)]
+    sums = load_sums(recalled, on)
+    return [
+        EntryState(
+            entry,
+            definition,
+            on,
+            steps[entry.pk],
+            logs[entry.pk],
+            known.get(entry.organization_id, {}),
+            calendar,
+            sums,
+            sorted(returned[entry.pk], key=attrgetter("removed_at", "pk")),
+            proposals.get(entry.pk),
+        )
+        for entry, definition in recalled
+    ]
+
+
+def _select_steps(keys: Keys, on: date) -> QuerySet[StepTaken]:
+    rows = StepTaken.objects.standing(on) | StepTaken.objects.proposals(on) | StepTaken.objects.returned(on)
+    return rows.filter(entry__in=keys)
+
+
+def _select_log_rows(keys: Keys, on: date) -> QuerySet[LogRow]:
+    return LogRow.objects.standing(on).filter(entry__in=keys)
+
+
+def _find_definition(register: Register) -> RegisterDefinition:
+    """Return the definition of a version, or of the latest that can be read."""
+    if (definition := register.readable) is not None:
+        return definition
+    versions = Register.objects.filter(code=register.code).order_by("-version")
+    return next(filter(None, (version.readable for version in versions)), None) or register.definition
+
+
+def _load_known(entries: Sequence[Entry], on: date) -> Mapping[UUID, Mapping[str, Any]]:
+    definitions = {entry.register_id: _find_definition(entry.register) for entry in entries}.values()
+    codes = {field.known for definition in definitions for field in definition.fields.values() if field.known}
+    return load_known(codes, {entry.organization_id for entry in entries}, on) if codes else {}
+
+
+def iterate_states(entries: EntryQuerySet, on: date) -> Iterator[EntryState]:
+    """Load many entries a part at a time."""
+    part: list[Entry] = []
+    for entry in entries.select_related("register").iterator(BATCH):
+        part.append(entry)
+        if len(part) == BATCH:
+            yield from load_states(part, on)
+            part = []
+    yield from load_states(part, on)
+
+
+def load_working_days(definitions: Iterable[RegisterDefinition]) -> Calendar:
+    """Load the holidays, if one of these registers counts working days."""
+    steps = (step for definition in definitions for step in definition.steps.values())
+    times = (interval for step in steps for interval in (*step.intervals, step.listed_from) if interval)
+    return load_calendar(date.min, date.max) if any(interval.working_days for interval in times) else WEEK

@@ -1,0 +1,98 @@
+"""Read the fields that add up a measure of another register for the year of their entry from its indicator."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Exists
+
+from taizhang.core.cache import cached
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.registers.calculation.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.calculation.list_calculation import ListCalculation
+from taizhang.domain.registers.calculation.scales import find_measure_scale
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.fields import SumOf
+from taizhang.domain.registers.definitions.register import Aggregate, RegisterDefinition
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.values.queries import find_version
+from taizhang.kernel.periods import Span
+
+
+class WantedSum(NamedTuple):
+    """The sum that a field asks for, in the year and at the place of its entry."""
+
+    sum_of: SumOf
+    year: int
+    path: str
+
+
+def load_sums(entries: Iterable[tuple[Entry, RegisterDefinition]], on: date) -> dict[tuple[UUID, str], Decimal]:
+    """Load the sums by entry and field, with one query for each field and year."""
+    fields = [
+        (entry, field.code, field.sum_of, int(year))
+        for entry, definition in entries
+        for field in definition.fields.values()
+        if field.sum_of and (year := str(entry.values.get(definition.period))).isdecimal()
+    ]
+    if not fields:
+        return {}
+    places = find_last_places({entry.organization_id for entry, *_rest in fields}, on)
+    wanted = {
+        (entry.pk, code): WantedSum(sum_of, year, places[entry.organization_id].path)
+        for entry, code, sum_of, year in fields
+        if entry.organization_id in places
+    }
+    sums = _read_sums(tuple(dict.fromkeys(wanted.values())), on)
+    return {key: sums[asked] for key, asked in wanted.items() if asked in sums}
+
+
+@cached
+def _read_sums(wanted: tuple[WantedSum, ...], on: date) -> dict[WantedSum, Decimal]:
+    """Read those of some sums that have a value."""
+    catalogue = Catalogue(on)
+    groups = defaultdict[tuple[SumOf, int], list[WantedSum]](list)
+    for asked in wanted:
+        groups[asked.sum_of, asked.year].append(asked)
+    sums = {}
+    for (sum_of, year), alike in groups.items():
+        definition = _find_source(sum_of, on)
+        if definition is None:
+            continue
+        term = catalogue.parse(f"register.{sum_of.register}.{sum_of.measure}")
+        scale = find_measure_scale(definition.measures[sum_of.measure], definition)
+        calculation = _build_calculation(definition, sum_of.year_of, year, on)
+        for asked in alike:
+            if (value := calculation.read(term, Span(on, on), Area.of(asked.path)).value) is not None:
+                sums[asked] = scale.restore(value)
+    return sums
+
+
+def _build_calculation(definition: RegisterDefinition, step: str, year: int, on: date) -> ListCalculation:
+    """Build the calculation of the entries that took a step in a year, whichever year's list has them."""
+    taken = EntryExpressions(definition, on).find_taken(step).filter(day_unknown=False)
+    taken = taken.filter(on__year__in=[year])  # `in` takes any number.
+    rows = Entry.objects.of(definition.code).standing(on).filter(Exists(taken))
+    return ListCalculation(rows.placed_last(date.min, on), on)
+
+
+def _find_source(sum_of: SumOf, on: date) -> RegisterDefinition | None:
+    """Find the definition of the other register; None if it is missing or sensitive, or has no such sum."""
+    register = find_version(sum_of.register, on, ended=True)
+    definition = register.readable if register and not is_sealed(register.pk) else None
+    measure = definition.measures.get(sum_of.measure) if definition and sum_of.year_of in definition.steps else None
+    if definition is None or measure is None or measure.aggregate not in (Aggregate.SUM, Aggregate.COUNT):
+        return None
+    if measure.distinct:  # Such counts cannot be added up over organisations.
+        return None
+    try:
+        for formula in filter(None, (measure.of, measure.where)):
+            EntryExpressions(definition, on).number(formula)
+    except OnlyOneByOne:  # Among others, a sum of sums, which could lead in a circle.
+        return None
+    return definition

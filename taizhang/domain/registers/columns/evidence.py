@@ -1,0 +1,199 @@
+"""Propose a type for a column. It must give the cells back; among those that do, the heading decides."""
+
+from collections.abc import Callable, Iterator
+from datetime import date, time, timedelta
+from itertools import pairwise
+from typing import Any
+
+from taizhang.domain.registers.columns.columns import Column, has_identity_number
+from taizhang.domain.registers.columns.headings import ends_with, is_called, pattern, speaks_of
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.values.validation import TEN_YEARS
+from taizhang.kernel.characters import normalize_code
+from taizhang.kernel.tables.cells import readable_text, shown_text
+from taizhang.kernel.tables.units import find_factor, find_unit
+from taizhang.kernel.tables.values import is_percentage, names_unit
+from taizhang.kernel.tables.vocabulary import plain_heading
+
+# Words of a proposed choice, and the characters of each.
+FEW_OPTIONS = 12
+LONGEST_OPTION = 20
+ROWS_AN_OPTION = 3  # in which a word stands on average, or it is no option
+TICKS = frozenset("√✓✔☑")
+
+
+def guess_kind(column: Column) -> ColumnKind:
+    """Return the type that gives most cells back, of those for which the heading or the cells speak; else text."""
+    if not column.cells:
+        return _guess_by_heading(column.heading)
+    if is_numbering(column) and only_counts(column):
+        return ColumnKind.NONE
+    if _is_identity(column):  # even with many mistakes: as text all numbers would be stored in clear
+        return ColumnKind.IDENTITY
+    if ends_with("phone", column.heading) and _is_mostly(_has_mobile_number, column):  # likewise
+        return ColumnKind.PHONE
+    if _is_flag(column):
+        return ColumnKind.FLAG
+    rates = {kind: column.rate(kind, is_stated=_is_stated(kind, column)) for kind in _list_candidates(column)}
+    if any(rates.values()):
+        return max(rates, key=rates.__getitem__)
+    return ColumnKind.CHOICE if _is_choice(column) else ColumnKind.TEXT
+
+
+def is_numbering(column: Column) -> bool:
+    """Return whether a column numbers the rows; such a number changes from file to file."""
+    return is_called("numbering", plain_heading(column.heading))
+
+
+def is_summed(column: Column) -> bool:
+    """Return whether the sum of a column's numbers means anything."""
+    return not any(ends_with(words, column.heading) for words in ("unsummed", "code", "day"))
+
+
+def is_counted(column: Column) -> bool:
+    """Return whether a heading says that its numbers count or measure something else than money."""
+    return ends_with("count", column.heading) or bool(pattern("measure").search(column.heading))
+
+
+def _guess_by_heading(heading: str) -> ColumnKind:
+    """Return the kind of an empty column: numbers that come later are protected from the first one on."""
+    if is_called("numbering", plain_heading(heading)):
+        return ColumnKind.NONE
+    if ends_with("identity", heading):
+        return ColumnKind.IDENTITY
+    return ColumnKind.PHONE if _is_personal_phone(heading) else ColumnKind.TEXT
+
+
+def _list_candidates(column: Column) -> Iterator[ColumnKind]:
+    """Yield the types to try; of those that give equally many cells back, the first is proposed."""
+    if _is_phone(column):
+        yield ColumnKind.PHONE
+    if not _would_lie_ahead(column):
+        yield from _list_times(column)
+    if _is_mostly(is_percentage, column) or column.unit == "%":
+        yield ColumnKind.PERCENT
+    elif _is_mostly(lambda cell: names_unit(shown_text(cell)), column):
+        yield ColumnKind.MONEY
+    elif _may_be_number(column):
+        yield ColumnKind.MONEY if _is_money(column) else ColumnKind.NUMBER
+
+
+def _is_stated(kind: ColumnKind, column: Column) -> bool:
+    """Return whether a heading names the unit of its numbers: 金额（元）, 面积（亩）."""
+    is_number = kind in (ColumnKind.MONEY, ColumnKind.NUMBER, ColumnKind.PERCENT)
+    return is_number and bool(find_unit(column.heading) or pattern("measure").search(column.heading))
+
+
+def _list_times(column: Column) -> Iterator[ColumnKind]:
+    """Yield the types of days and times; bare numbers are such only below a heading that says so."""
+    is_headed = ends_with("day", column.heading)
+    is_dated = _is_mostly(_is_dated, column)
+    if is_headed or is_dated:
+        yield from (ColumnKind.DAY, ColumnKind.MOMENT)
+    if is_dated or ends_with("month", column.heading) or (is_headed and _is_mostly(_has_year, column)):
+        yield ColumnKind.MONTH
+    if _is_mostly(_is_clock, column):
+        is_length = ends_with("duration", column.heading) or any(isinstance(cell, timedelta) for cell in column.sample)
+        if not is_length and (is_headed or isinstance(column.cells[0], time)):
+            yield ColumnKind.TIME
+        elif is_length:
+            yield ColumnKind.DURATION
+
+
+def _would_lie_ahead(column: Column) -> bool:
+    """Return whether a year of two digits would be read as one to come, although the heading speaks of the past."""
+    if not speaks_of("past", column.heading):
+        return False
+    years = (int(match[1]) for text in column.words if (match := pattern("short_year").match(text)))
+    return any(0 < (year - column.today.year) % 100 <= TEN_YEARS.days // 365 for year in years)
+
+
+def _is_mostly(holds: Callable[[Any], bool], column: Column) -> bool:
+    return 2 * sum(map(holds, column.sample)) > len(column.sample)
+
+
+def _is_dated(cell: Any) -> bool:
+    return isinstance(cell, date) or (
+        isinstance(cell, str) and _has_year(cell) and not pattern("number").fullmatch(cell.strip())
+    )
+
+
+def _has_year(cell: Any) -> bool:
+    return bool(pattern("year").search(shown_text(cell)))
+
+
+def _is_clock(cell: Any) -> bool:
+    return isinstance(cell, time | timedelta) or bool(pattern("clock").search(shown_text(cell)))
+
+
+def only_counts(column: Column) -> bool:
+    """Return whether a column has nothing but running numbers, which may begin again in each part of the list."""
+    texts = [readable_text(cell).strip() for cell in column.cells]
+    if not all(map(pattern("count").fullmatch, texts)):
+        return False
+    numbers = list(map(int, texts))
+    return all(number in (1, before + 1) for before, number in pairwise(numbers))
+
+
+def _is_identity(column: Column) -> bool:
+    """Return whether most cells are identity numbers; codes of eighteen digits are none, unless the heading says so."""
+    is_number = pattern("identity").fullmatch if speaks_of("identity", column.heading) else _is_identity_number
+    return _is_mostly(lambda cell: bool(is_number(normalize_code(shown_text(cell)))), column)
+
+
+def _is_identity_number(text: str) -> bool:
+    return bool(pattern("identity").fullmatch(text)) and has_identity_number(text)
+
+
+def _is_phone(column: Column) -> bool:
+    """Return whether a column may have people's telephones; landlines below the heading of an office are no secret."""
+    if _is_mostly(_has_mobile_number, column):
+        return not ends_with("code", column.heading)
+    return _is_personal_phone(column.heading)
+
+
+def _has_mobile_number(cell: Any) -> bool:
+    return bool(pattern("mobile").search(shown_text(cell)))
+
+
+def _is_personal_phone(heading: str) -> bool:
+    return ends_with("personal_phone", heading) and not speaks_of("office", heading)
+
+
+def _is_flag(column: Column) -> bool:
+    """Return whether every cell says yes or no; with a third word, the column is a choice."""
+    words = column.words.keys()
+    is_asked = speaks_of("asked", column.heading) or len(words) > 1 or words <= TICKS
+    if not is_asked or len(words) > FEW_OPTIONS or any(map(str.isdecimal, words)):
+        return False
+    rate = column.rate(ColumnKind.FLAG)
+    return rate == 1 or (rate > 0 and speaks_of("asked", column.heading))
+
+
+def _may_be_number(column: Column) -> bool:
+    """Return whether anybody would calculate with a column: not with codes, and not with 3.30 below 日期."""
+    if is_numbering(column) or ends_with("code", column.heading) or ends_with("phone", column.heading):
+        return False
+    is_year = ends_with("year", column.heading) and all(map(pattern("only_year").fullmatch, column.words))
+    if is_year or ends_with("date", column.heading):
+        return False
+    is_time = ends_with("day", column.heading) and not pattern("brackets").search(column.heading)
+    unlikely = pattern("point" if is_time else "long_number")
+    return not _is_mostly(lambda cell: bool(unlikely.search(shown_text(cell))), column)
+
+
+def _is_money(column: Column) -> bool:
+    """Return whether the numbers of a column are amounts; the unit of a sheet counts no people."""
+    if find_unit(column.heading) or (column.unit and find_factor(column.unit) is None):
+        return find_factor(column.unit) is not None
+    is_other = is_counted(column) or speaks_of("change", column.heading)
+    return not is_other and (speaks_of("money", column.heading) or find_factor(column.unit) is not None)
+
+
+def _is_choice(column: Column) -> bool:
+    """Return whether a few short words repeat. People, places, spans, years and sizes change, and are no options."""
+    words = column.words
+    if not 1 < len(words) <= FEW_OPTIONS or len(column.cells) < ROWS_AN_OPTION * len(words):
+        return False
+    is_word = all(len(word) <= LONGEST_OPTION and not pattern("digit").search(word) for word in words)
+    return is_word and not any(ends_with(kind, column.heading) for kind in ("somebody", "name", "open", "day"))

@@ -1,0 +1,69 @@
+"""Write the fields that columns become: their codes, labels and types."""
+
+from collections.abc import Iterable, Mapping
+from itertools import chain, count
+from typing import Any
+
+import yaml
+
+from taizhang.domain.orgs.spelling import syllables
+from taizhang.domain.registers.columns.columns import DraftColumn
+from taizhang.domain.registers.columns.evidence import is_summed
+from taizhang.domain.registers.columns.headings import pattern
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.reader.limits import RESERVED, RESERVED_IN_LOGS
+from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.units import find_factor
+from taizhang.kernel.tables.vocabulary import plain_heading
+
+LONGEST_CODE = 30
+LONGEST_LABEL = 200
+LITERALS = ("true", "false", "null")  # as codes they would be read as values
+
+
+def dump_definition(content: Mapping[str, Any]) -> str:
+    """Return the content of a definition as the text of its file."""
+    return yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120, default_flow_style=False, indent=2)
+
+
+def write_type(drafted: DraftColumn, *, is_key: bool = False) -> dict[str, Any]:
+    """Write the type of a field with its unit or options; the one field by which entries are known is required."""
+    field_type = drafted.column.find_type(drafted.kind)
+    written: dict[str, Any] = {"type": field_type.value}
+    is_money = drafted.kind is ColumnKind.MONEY and find_factor(drafted.column.unit)
+    if unit := drafted.unit or (drafted.column.unit if is_money else ""):
+        written["unit"] = unit
+    if field_type in (FieldType.DECIMAL, FieldType.MONEY) and not is_summed(drafted.column):
+        written["summed"] = False
+    if drafted.kind is ColumnKind.CHOICE:
+        written["options"] = {code: {"zh": text} for code, text in drafted.column.options.items()}
+    return {**written, "required": True} if is_key else written
+
+
+def make_codes(headings: Iterable[str], taken: Iterable[str] = ()) -> list[str]:
+    """Return a free name for each column that formulas can use."""
+    codes: list[str] = []
+    used = {*taken, *RESERVED, *RESERVED_IN_LOGS, *LITERALS}
+    for heading in headings:
+        letters = "_".join(syllables(plain_heading(heading)))
+        code = "".join(letter for letter in letters if letter.isascii() and (letter.isalnum() or letter == "_"))[
+            :LONGEST_CODE
+        ]
+        code = code.strip("_").lower() if code[:1].isalpha() else f"field_{len(codes) + 1}"
+        numbered = (f"{code}_{number}" for number in count(len(codes) + 1))
+        codes.append(next(name for name in chain([code], numbered) if name not in used))
+        used.add(codes[-1])
+    return codes
+
+
+def make_labels(columns: Iterable[DraftColumn]) -> list[str]:
+    """Return the headings, without the unit that a field of money has itself; those that read alike are numbered."""
+    labels: dict[str, str] = {}  # by their plain form
+    for drafted in columns:
+        heading = mask_numbers(drafted.column.heading)[:LONGEST_LABEL]
+        label = (pattern("money_unit").sub("", heading) if drafted.kind is ColumnKind.MONEY else "") or heading
+        numbered = (f"{label[: LONGEST_LABEL - 3]}{number}" for number in count(2))
+        label = next(name for name in chain([label], numbered) if plain_heading(name) not in labels)
+        labels[plain_heading(label)] = label
+    return list(labels.values())

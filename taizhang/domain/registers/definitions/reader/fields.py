@@ -1,0 +1,177 @@
+"""Read the fields of entries and logs with their formulas, the logs, and the dated tables of a definition file."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
+
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.domain.duties.packfile.sections import read_day
+from taizhang.domain.registers.definitions.dependencies import Dependencies
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, REFERENCES, FieldDefinition
+from taizhang.domain.registers.definitions.fillers import read_filler
+from taizhang.domain.registers.definitions.reader.parts import (
+    list_entries,
+    read_decimal,
+    read_flag,
+    read_label,
+    read_optional_label,
+)
+from taizhang.domain.registers.definitions.reader.values import read_fields
+from taizhang.domain.registers.definitions.register import DURATION, TODAY, Check, LogDefinition, Presence, Rates
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.kernel.errors import N_
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula, Function, Variable
+from taizhang.kernel.period_kind import Kind
+
+EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
+LISTS = (FieldType.PEOPLE, FieldType.CHOICES)
+TEXTS = (FieldType.TEXT, FieldType.LONG_TEXT, FieldType.MONTH, FieldType.TIME, *REFERENCES)
+KINDS = {**dict.fromkeys(TEXTS, TEXT), **dict.fromkeys(LISTS, SEVERAL), **OF_FORMULAS}  # of what formulas can name
+
+
+@dataclass(frozen=True)
+class FormulaNames:
+    """What the formulas of a register may name and call."""
+
+    names: Mapping[str, Variable]
+    functions: Mapping[str, Function]
+
+    @classmethod
+    def of(
+        cls,
+        fields: Mapping[str, FieldDefinition],
+        steps: Mapping[str, StepDefinition],
+        logs: Mapping[str, LogDefinition],
+        rates: Mapping[str, Rates],
+    ) -> FormulaNames:
+        """Collect them."""
+        numbers = [
+            f"{log.code}.{code}"
+            for log in logs.values()
+            for code, definition in log.fields.items()
+            if OF_FORMULAS.get(definition.type) is NUMBER
+        ]
+        dated = [*steps, *(code for code, field in fields.items() if OF_FORMULAS.get(field.type) is DAY), *logs]
+        functions = _list_field_functions(fields, logs) | ({"day": Function(DAY, dated)} if dated else {})
+        functions |= {TODAY: Function(DAY, ())} | {code: Function(NUMBER) for code in rates}
+        if dated:
+            functions |= {"days_since": Function(NUMBER, dated)}
+        if steps:
+            functions |= {"done": Function(FLAG, tuple(steps)), "late": Function(FLAG, (), ("days",))}
+        if logs:
+            functions |= {name: Function(NUMBER, numbers) for name in ("total", "year_total")}
+            choices = _name_logged_choices(logs)
+            functions |= {"latest": Function(NUMBER, [*numbers, *choices], results=choices)}
+        if planned := [code for code, log in logs.items() if {"planned", "actual"} <= log.fields.keys()]:
+            functions |= {"lag": Function(NUMBER, planned)}
+        return cls(_name_fields(fields), functions)
+
+    def read(self, place: Cursor, wanted: type, codes: Collection[str] = ()) -> Formula | None:
+        """Read a formula; note why it cannot be used."""
+        text = place.text(500)
+        return place.by(lambda: Formula.parse(text, self.names, self.functions, wanted, codes)) if text else None
+
+
+def _list_field_functions(fields: Mapping[str, FieldDefinition], logs: Collection[str] = ()) -> dict[str, Function]:
+    countable = [*logs, *(code for code, field in fields.items() if field.type in LISTS)]
+    return {"empty": Function(FLAG, tuple(fields))} | ({"count": Function(NUMBER, countable)} if countable else {})
+
+
+def _name_logged_choices(logs: Mapping[str, LogDefinition]) -> dict[str, Variable]:
+    return {
+        f"{log.code}.{code}": Variable(TEXT, tuple(field.options))
+        for log in logs.values()
+        for code, field in log.fields.items()
+        if field.type is FieldType.CHOICE
+    }
+
+
+def _name_fields(fields: Mapping[str, FieldDefinition]) -> dict[str, Variable]:
+    named = ((code, field) for code, field in fields.items() if field.type in KINDS)
+    return {code: Variable(KINDS[field.type], tuple(field.options), field.label.zh) for code, field in named}
+
+
+def read_formulas(place: Cursor, fields: dict[str, FieldDefinition], known: FormulaNames) -> dict[str, FieldDefinition]:
+    """Read the formulas of fields, which may name each other."""
+    completed = dict(fields)
+    for code, field in fields.items():
+        formula = place.at(code).at("formula")
+        if formula.given:
+            wanted = OF_FORMULAS.get(field.type, TEXT)
+            completed[code] = replace(field, formula=known.read(formula, wanted, tuple(field.options)))
+    return completed
+
+
+def check_circles(place: Cursor, dependencies: Dependencies) -> None:
+    """Note the fields whose formulas name each other in a circle."""
+    for code in dependencies.circular:
+        rule = N_("The formula of “{name}” needs its own result.")
+        place.at(code).at("formula").problem(rule, N_("Remove the circular reference."), code="circle", name=code)
+
+
+def read_checks(place: Cursor, known: FormulaNames) -> tuple[Check, ...]:
+    """Read the rules that an entry or a row must keep."""
+    checks = []
+    for cursor in list_entries(place):
+        cursor.keys("label", "refuse_if")
+        label = read_label(cursor.at("label"), 200)
+        formula = known.read(cursor.at("refuse_if"), FLAG)
+        if formula:
+            checks.append(Check(cursor.path.removeprefix(f"{place.path}."), label, formula))
+    return tuple(checks)
+
+
+def read_log(place: Cursor) -> LogDefinition:
+    """Read a log; its formulas know the values of the same row."""
+    place.keys("label", "fields", optional=("every", "presence", "filled_by", "review", "checks", "add_label"))
+    every = place.at("every")
+    fields = read_fields(place.at("fields"))
+    presence = _read_presence(place.at("presence"), fields)
+    if presence is not None:
+        fields |= {code: replace(fields[code], required=True) for code in (presence.begins, presence.ends)}
+    names = _name_fields(fields) | ({DURATION: Variable(NUMBER)} if presence else {})
+    known = FormulaNames(names, _list_field_functions(fields))
+    log = LogDefinition(
+        code=place.path.rpartition(".")[2],
+        label=read_label(place.at("label"), 60),
+        fields=read_formulas(place.at("fields"), fields, known),
+        every=EVERY.get(every.choice(EVERY)) if every.given else None,
+        presence=presence,
+        filled_by=read_filler(place.at("filled_by")),
+        review=read_flag(place.at("review")),
+        checks=read_checks(place.at("checks"), known),
+        add_label=read_optional_label(place.at("add_label"), 40),
+    )
+    check_circles(place.at("fields"), log.dependencies)
+    return log
+
+
+def _read_presence(place: Cursor, fields: Mapping[str, FieldDefinition]) -> Presence | None:
+    """Read which fields of a log say who was there, and from when to when."""
+    if not place.given:
+        return None
+    place.keys("people", "begins", "ends")
+    people, times = (
+        [code for code, definition in fields.items() if definition.type is wanted]
+        for wanted in (FieldType.PEOPLE, FieldType.TIME)
+    )
+    presence = Presence(
+        place.at("people").choice(people), place.at("begins").choice(times), place.at("ends").choice(times)
+    )
+    return presence if {presence.people, presence.begins, presence.ends} <= fields.keys() else None
+
+
+def read_rates(place: Cursor, dated: Collection[str]) -> Rates:
+    """Read a dated table of numbers, and as of what it is read; a day has the rates of the latest day before it."""
+    rows = []
+    named = isinstance(place.plain(), dict) and place.at("on").given
+    on = place.at("on").choice([*dated, TODAY]) if named else TODAY
+    table = place.keys("since", optional=("on",)).at("since") if isinstance(place.plain(), dict) else place
+    for cursor in table.items(1):
+        cursor.keys("from", "rates")
+        numbers = {code: read_decimal(number) for code, number in cursor.at("rates").entries().items()}
+        rows.append((read_day(cursor.at("from")), numbers))
+    since = tuple(sorted(rows, key=lambda row: row[0]))
+    return Rates(place.path.rpartition(".")[2], since, (on,) if on in dated else (), named)

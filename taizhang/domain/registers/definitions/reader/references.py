@@ -1,0 +1,114 @@
+"""Read who can be chosen in a field, and which part the chosen organisation has."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.domain.duties.packfile.definitions import KINDS
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
+from taizhang.domain.registers.definitions.references import REACHES, Among, Party
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.kernel.errors import N_
+
+NOT_APPLYING = N_("“{name}” does not apply to this field.")
+MENTORS = ("contacts", "sponsors")
+AMONG_KEYS = {FieldType.ORGANIZATION: ("within", "kinds"), **dict.fromkeys(PEOPLE, ("within", "standing"))}
+
+
+def read_among(place: Cursor) -> Among | None:
+    """Read who can be chosen."""
+    if not place.given:
+        return None
+    place.keys(optional=("within", "kinds", "standing"))
+    among = Among(
+        within=place.at("within").choice(REACHES) if place.at("within").given else "",
+        kinds=place.at("kinds").choices(KINDS) if place.at("kinds").given else (),
+        standing=place.at("standing").choice(("formal", "probationary")) if place.at("standing").given else "",
+    )
+    return None if among == Among() else among
+
+
+def read_parties(root: Cursor, definition: RegisterDefinition) -> RegisterDefinition:
+    """Return a definition with its parties, in which each step and log names the field of its party."""
+    fields = {**definition.fields, **_restrict_mentors(definition)}
+    steps = dict(definition.steps)
+    logs = dict(definition.logs)
+    _check_fields(root.at("fields"), fields, of_entry=True)
+    for code, log in logs.items():
+        _check_fields(root.at("logs").at(code).at("fields"), log.fields, of_entry=False)
+    for code, field in definition.fields.items():
+        place = root.at("fields").at(code).at("party")
+        if party := _read_party(place, definition):
+            _check_party(place, party, replace(definition, steps=steps, logs=logs))
+            fields[code] = replace(field, party=party)
+            steps |= {name: replace(step, party=code) for name, step in steps.items() if name in party.steps}
+            logs |= {name: replace(log, party=code) for name, log in logs.items() if name in party.reports}
+    return _add_receiver(replace(definition, fields=fields, steps=steps, logs=logs))
+
+
+def _add_receiver(definition: RegisterDefinition) -> RegisterDefinition:
+    """Let the branch that is to receive a member read the entry, and follow the text that names the destination."""
+    shape = find_shape(definition)
+    if shape is None or shape.branch not in definition.fields:
+        return definition
+    field = definition.fields[shape.branch]
+    among = field.among or Among(kinds=tuple(kind.value for kind, rules in KIND_RULES.items() if rules.members))
+    receiver = replace(field, among=among, party=field.party or Party(), filled_from=shape.destination)
+    return replace(definition, fields={**definition.fields, field.code: receiver})
+
+
+def _restrict_mentors(definition: RegisterDefinition) -> dict[str, FieldDefinition]:
+    """Let the mentors and sponsors of an admission be full members, unless the file says who can be chosen."""
+    if not any(step.membership and step.membership.change is Change.BEGINS for step in definition.steps.values()):
+        return {}
+    fields = (field for field in definition.typed_fields.values() if field.code in MENTORS and field.type in PEOPLE)
+    return {field.code: replace(field, among=field.among or Among(standing="formal")) for field in fields}
+
+
+def _check_fields(place: Cursor, fields: Mapping[str, FieldDefinition], *, of_entry: bool) -> None:
+    """Note `among`, `filled_from` and `party` where they would have no effect."""
+    remedy = N_("Remove it, or change the type of the field.")
+    for code, field in fields.items():
+        allowed = AMONG_KEYS.get(field.type, ()) if field.typed else ()
+        for key in ("within", "kinds", "standing") if field.among else ():
+            if getattr(field.among, key) and key not in allowed:
+                place.at(code).at("among").at(key).problem(NOT_APPLYING, remedy, code="among", name=key)
+        text = fields.get(field.filled_from)
+        is_pair = of_entry and field.type is FieldType.ORGANIZATION and (not text or text.type is FieldType.TEXT)
+        if field.filled_from and not is_pair:
+            place.at(code).at("filled_from").problem(NOT_APPLYING, remedy, code="filled_from", name="filled_from")
+        party = place.at(code).at("party")
+        if party.given and not (of_entry and field.typed and field.type is FieldType.ORGANIZATION):
+            party.problem(
+                N_("Only an organisation that is chosen in a field of the entry can be a party."), remedy, code="party"
+            )
+
+
+def _check_party(place: Cursor, party: Party, definition: RegisterDefinition) -> None:
+    """Note the steps and logs that a party cannot have."""
+    remedy = N_("Remove it from this party.")
+    steps = [step for code, step in definition.steps.items() if code in party.steps]
+    shared = [code for code, log in definition.logs.items() if log.party and code in party.reports]
+    for code in (*shared, *(step.code for step in steps if step.party)):
+        place.problem(N_("“{name}” belongs to another party already."), remedy, code="party", name=code)
+    for step in steps:
+        if step.membership:
+            rule = N_("“{name}” changes a membership, which a party cannot do.")
+            place.problem(rule, remedy, code="party", name=step.code)
+
+
+def _read_party(place: Cursor, definition: RegisterDefinition) -> Party | None:
+    if not place.given:
+        return None
+    if not isinstance(place.plain(), dict):
+        place.choice(("reads",))
+        return Party()
+    place.keys(optional=("reports", "steps"))
+    return Party(
+        reports=place.at("reports").choices(definition.logs) if place.at("reports").given else (),
+        steps=place.at("steps").choices(definition.steps) if place.at("steps").given else (),
+    )

@@ -1,0 +1,234 @@
+"""Read the steps of a definition file: who takes them, from when to when, and what they need and change."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from datetime import date
+
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.domain.duties.packfile.institutions import read_share
+from taizhang.domain.duties.packfile.sections import read_day
+from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fillers import ABOVE, Filler, read_filler
+from taizhang.domain.registers.definitions.reader.fields import FormulaNames
+from taizhang.domain.registers.definitions.reader.parts import (
+    list_entries,
+    read_code_of,
+    read_flag,
+    read_label,
+    read_optional_label,
+)
+from taizhang.domain.registers.definitions.reader.rounds import read_repetition
+from taizhang.domain.registers.definitions.steps import (
+    NEAREST,
+    Change,
+    Interval,
+    MeetingDefinition,
+    MembershipChange,
+    StepDefinition,
+)
+from taizhang.kernel.errors import N_
+from taizhang.kernel.formulas import FLAG
+
+MOST_STEPS = 40
+MOST_ARTICLES = 999
+MOST_UNITS = 4000
+UNITS = ("months", "days", "working_days")
+STEP_KEYS = (
+    *("task", "condition", "log"),
+    *("by", "filled_by", "evidence", "needs_papers", "within", "due", "earliest", "latest", "between"),
+    *("requires", "rests_on", "review", "if_returned", "closes", "expected", "membership", "since", "fields", "again"),
+    *("meeting", "owner", "holds_up", "listed_from", "article", "place_only", "group", "proposes"),
+)
+MEETING_KEYS = ("kinds", "without_committee", "about", "vote", "quorum", "may_fail")
+
+Fields = Mapping[str, FieldDefinition]
+
+
+def read_steps(place: Cursor) -> dict[str, StepDefinition]:
+    """Read the steps, but for what they say of fields and of later steps."""
+    entries = list_entries(place)
+    if len(entries) > MOST_STEPS:
+        rule = N_("There are {count} steps here.")
+        remedy = N_("Define at most {most} steps.")
+        place.problem(rule, remedy, code="steps", count=len(entries), most=MOST_STEPS)
+    codes = [read_code_of(entry) for entry in entries]
+    return {
+        code: _read_step(cursor, codes[:number])
+        for number, (code, cursor) in enumerate(zip(codes, entries, strict=True))
+    }
+
+
+def _read_step(place: Cursor, before: list[str]) -> StepDefinition:
+    """Read a step; it can only wait for steps before it, so that there is no circle."""
+    place.keys("label", optional=STEP_KEYS)
+    evidence = place.at("evidence")
+    expected = place.at("expected")
+    return StepDefinition(
+        code=place.path.rpartition(".")[2],
+        label=read_label(place.at("label"), 60),
+        task=read_optional_label(place.at("task"), 60),
+        condition=read_optional_label(place.at("condition"), 200),
+        by=read_optional_label(place.at("by"), 60),
+        filled_by=read_filler(place.at("filled_by")),
+        evidence=tuple(read_label(cursor, 60) for cursor in evidence.items()) if evidence.given else (),
+        needs_papers=read_flag(place.at("needs_papers")),
+        within=_read_interval(place.at("within"), before),
+        earliest=_read_interval(place.at("earliest"), before, is_wait=True),
+        latest=_read_interval(place.at("latest"), before),
+        review=_read_review(place.at("review")),
+        closes=read_flag(place.at("closes")),
+        expected=expected.flag() if expected.given else not place.at("between").given,
+        since=_read_since(place),
+        meeting=_read_meeting(place.at("meeting")),
+        owner=_read_owner(place.at("owner")),
+        holds_up=not place.at("holds_up").given or place.at("holds_up").flag(),
+        listed_from=_read_interval(place.at("listed_from"), before),
+        article=place.at("article").whole(1, MOST_ARTICLES) if place.at("article").given else 0,
+        place_only=read_flag(place.at("place_only")),
+    )
+
+
+def _read_owner(place: Cursor) -> Filler | None:
+    """Read whether a step is that of the office above; a general branch or a village committee has no office."""
+    return Filler(tuple(kind.value for kind in REVIEWING)) if _read_choice(place, [ABOVE]) else None
+
+
+def _read_meeting(place: Cursor) -> MeetingDefinition | None:
+    """Read which meetings fit a step. The kinds belong to the rule pack, which changes apart from the register."""
+    if not place.given:
+        return None
+    is_vote_optional = place.at("vote").given and place.at("vote").plain() == "optional"
+    has_vote = is_vote_optional or read_flag(place.at("vote"))
+    place.keys(optional=(*MEETING_KEYS, *(["passing"] if has_vote else [])))
+    base = _read_choice(place.at("passing").at("of"), ("entitled", "present"))
+    return MeetingDefinition(
+        kinds=tuple(kind.text(8) for kind in place.at("kinds").items()),
+        has_vote=has_vote,
+        quorum=read_share(place.at("quorum")),
+        passing=read_share(place.at("passing"), ["of"]),
+        of_present=base == "present",
+        may_fail=read_flag(place.at("may_fail")),
+        is_vote_optional=is_vote_optional,
+        without_committee=tuple(kind.text(8) for kind in place.at("without_committee").items()),
+        about=tuple(word.text(20) for word in place.at("about").items()),
+    )
+
+
+def _read_since(place: Cursor) -> date:
+    return read_day(place.at("since")) if place.at("since").given else date.min
+
+
+def _read_review(place: Cursor) -> str:
+    """Read who confirms a step: nobody, the nearest office above (`true`), or the one of a kind."""
+    if not place.given or place.plain() is False:
+        return ""
+    return NEAREST if place.plain() is True else place.choice(REVIEWING)
+
+
+def _read_interval(place: Cursor, before: list[str], *, is_wait: bool = False) -> Interval | None:
+    if not place.given:
+        return None
+    place.keys("after", optional=(*UNITS, "extended_by", "since", *(["blocks"] if is_wait else [])))
+    months, days, working = (place.at(unit).whole(0, MOST_UNITS) if place.at(unit).given else 0 for unit in UNITS)
+    extended_by = place.at("extended_by")
+    blocks = place.at("blocks")
+    extension = extended_by.text(40) if extended_by.given else ""
+    after = place.at("after").choice(before)
+    is_blocking = not blocks.given or blocks.flag()
+    return Interval(after, months, days, working, extension, is_blocking, _read_since(place), is_wait)
+
+
+def complete_steps(
+    place: Cursor, steps: Mapping[str, StepDefinition], fields: Fields, logs: Collection[str], known: FormulaNames
+) -> dict[str, StepDefinition]:
+    """Read what steps say of fields, of logs and of other steps."""
+    definitions = {}
+    for code, step in steps.items():
+        here = place.at(code)
+        requires = here.at("requires")
+        rests_on = here.at("rests_on")
+        _check_extensions(here, fields)
+        definitions[code] = replace(
+            _read_membership(here, step, fields, steps),
+            due=_read_choice(here.at("due"), _find_codes(fields, FieldType.DAY)),
+            between=_read_between(here.at("between"), place, steps),
+            requires=known.read(requires, FLAG) if requires.given else None,
+            rests_on=rests_on.choices([*fields, *logs]) if rests_on.given else (),
+            if_returned=_read_choice(here.at("if_returned"), [each for each in steps if steps[each].closes]),
+            fields=_read_own_fields(here.at("fields"), code, fields),
+            log=_read_choice(here.at("log"), logs),
+            again=read_repetition(place, code, steps, logs),
+            group=_read_choice(here.at("group"), _find_codes(fields, FieldType.TEXT)),
+            proposes=_read_proposals(here.at("proposes"), fields),
+        )
+    return definitions
+
+
+def _read_proposals(place: Cursor, fields: Fields) -> tuple[tuple[str, str], ...]:
+    """Read for which fields a form proposes the value of another field of the same type."""
+    if not place.given:
+        return ()
+    place.keys(optional=tuple(fields))
+    named = [field for code, field in fields.items() if place.at(code).given]
+    return tuple((field.code, place.at(field.code).choice(_find_codes(fields, field.type))) for field in named)
+
+
+def _read_own_fields(place: Cursor, step: str, fields: Fields) -> tuple[str, ...]:
+    """Read the fields of a step's form: those that it names, and those that are required from it on."""
+    typed = {code: field for code, field in fields.items() if field.typed}
+    named = place.choices(typed) if place.given else ()
+    return tuple(code for code, field in typed.items() if code in named or field.required_from == step)
+
+
+def _read_choice(place: Cursor, known: Collection[str]) -> str:
+    return place.choice(known) if place.given else ""
+
+
+def _find_codes(fields: Fields, wanted: FieldType) -> list[str]:
+    return [code for code, definition in fields.items() if definition.type is wanted]
+
+
+def _check_extensions(place: Cursor, fields: Fields) -> None:
+    """Note a time that is extended by something else than a whole number."""
+    for key in ("within", "earliest", "latest", "listed_from"):
+        _read_choice(place.at(key).at("extended_by"), _find_codes(fields, FieldType.WHOLE))
+
+
+def _read_between(place: Cursor, all_steps: Cursor, steps: Collection[str]) -> tuple[str, ...]:
+    """Read from which step of the order on, and until which, a step outside it is possible."""
+    if not place.given:
+        return ()
+    in_order = [code for code in steps if not all_steps.at(code).at("between").given]
+    found = place.choices(in_order)
+    if len(found) > len(("from", "until")) or [code for code in in_order if code in found] != list(found):
+        rule = N_("This names the step after which it is possible, and perhaps a later one that ends this.")
+        place.problem(rule, N_("Name one or two steps, in their order."), code="between")
+    return found
+
+
+def _read_membership(
+    place: Cursor, step: StepDefinition, fields: Fields, steps: Mapping[str, StepDefinition]
+) -> StepDefinition:
+    """Read what a step changes in a membership, and as of which step: its own day unless said otherwise."""
+    cursor = place.at("membership")
+    if not cursor.given:
+        return step
+    cursor.keys("change", optional=("since", "person", "to", "effective"))
+    name = cursor.at("change").choice([each.value for each in Change])
+    change = Change(name) if name in list(Change) else Change.BEGINS
+    until = list(steps)[: list(steps).index(step.code) + 1]
+    since = _read_choice(cursor.at("since"), until) or step.code
+    who = to = ""
+    if change is Change.MOVES:
+        who = cursor.at("person").choice(_find_codes(fields, FieldType.PERSON))
+        to = cursor.at("to").choice(_find_codes(fields, FieldType.ORGANIZATION))
+    elif change is Change.LEAVES:
+        to = _read_choice(cursor.at("to"), _find_codes(fields, FieldType.TEXT))
+    days = [code for code in _find_codes(fields, FieldType.DAY) if fields[code].typed and change is Change.CONFIRMED]
+    effective = _read_choice(cursor.at("effective"), days)
+    review = step.review or ("" if change.is_floating else NEAREST)
+    return replace(step, review=review, membership=MembershipChange(change, since, who, to, effective))

@@ -1,0 +1,78 @@
+"""Find the entries that a register already has."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q, TextField
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Cast
+from django.db.models.lookups import In
+
+from taizhang.domain.procedures.admission.applicants import find_second_cases, is_about_applicants
+from taizhang.domain.registers.catalogue.year_end import is_past_matter
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.values.keys import identify, is_named_by_text
+from taizhang.kernel.errors import N_, Refused
+
+
+def find_doubles(register: Register, rows: Sequence[Entry], on: date) -> dict[UUID, Refused]:
+    """Find each open entry where the same organisation has another open one with that key: files update by it.
+
+    The key of an entry that stayed in an earlier year's list is free again.
+    """
+    definition = register.definition
+    if is_about_applicants(definition):
+        return find_second_cases(rows)
+    if definition.journal:
+        return {}
+    closing = [step.code for step in definition.steps.values() if step.closes]
+    named = [row for row in rows if row.step not in closing]
+    keys = {row.pk for row in rows}
+    alike = Entry.objects.of(register.code).filter(
+        Q(pk__in=keys) | Q(_may_be_double(definition, named), removed_at=None)
+    )
+    stored = list(alike.exclude(step__in=closing).annotate(is_past=is_past_matter(definition, on)))
+    stored = _leave_out_closed(stored, register)
+    past = {entry.pk for entry in stored if entry.is_past}  # type: ignore[attr-defined]  # annotated
+    known = {_identify(entry, definition) for entry in stored if entry.pk not in keys and entry.pk not in past}
+    faults = {}
+    for row in (row for row in named if row.pk not in past):
+        if (key := _identify(row, definition)) in known:
+            faults[row.pk] = Refused(
+                N_("“{name}” is already in this register."),
+                N_("Open that entry, or use another name."),
+                code="registers.double",
+                name=row.name,
+            )
+        known.add(key)
+    return faults
+
+
+def _leave_out_closed(entries: list[Any], register: Register) -> list[Any]:
+    """Leave out the entries of other versions that are closed by their own."""
+    versions = Register.objects.filter(pk__in={entry.register_id for entry in entries} - {register.pk})
+    steps = ((version, step) for version in versions if version.readable for step in version.definition.steps.values())
+    ends = {(version.pk, step.code) for version, step in steps if step.closes}
+    return [entry for entry in entries if (entry.register_id, entry.step) not in ends]
+
+
+def _may_be_double(definition: RegisterDefinition, rows: Sequence[Entry]) -> Q:
+    """Return a condition that holds for all entries with the key of one of some rows, and for few others."""
+    if is_named_by_text(definition):  # earlier releases did not mask the numbers in names
+        return Q(name__in={name for row in rows for name in (row.name, *identify(definition, row.values))})
+    if definition.of_person:
+        return Q(person__in={row.person_id for row in rows})
+    parts = [code for code in definition.keys if all(isinstance(row.values.get(code), str) for row in rows)]
+    alike = (
+        In(Cast(KeyTextTransform(code, "values"), TextField()), {row.values[code] for row in rows}) for code in parts
+    )
+    return Q(*alike, organization__in={row.organization_id for row in rows})
+
+
+def _identify(entry: Entry, definition: RegisterDefinition) -> tuple[UUID, tuple[str, ...]]:
+    """Return the organisation of an entry and its key; one of an earlier version with another key has its name."""
+    parts = identify(definition, entry.values)
+    return entry.organization_id, parts if any(parts) else (entry.name,)

@@ -1,0 +1,103 @@
+"""Find the parties of entries: the organisations that a field names, where its definition gives them a part."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Q, TextField
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Cast
+from django.db.models.lookups import In
+
+from taizhang.core.cache import cached
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.successions import find_mergers
+from taizhang.domain.registers.catalogue.versions import list_all_versions
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import Entry, Register
+
+
+class PartyPlace(NamedTuple):
+    """The organisation that acts as a party. One that was closed has its last path."""
+
+    organization_id: UUID
+    code: str
+    path: str
+    is_closed: bool
+
+
+def find_party(entry: Entry, part: StepDefinition | LogDefinition) -> str:
+    """Return the code that an entry has for the party of a step or a log; "" if it has none."""
+    return str(entry.values.get(part.party) or "")
+
+
+def list_party_fields(definition: RegisterDefinition) -> list[str]:
+    """List the codes of the fields that name a party."""
+    return [code for code, field in definition.fields.items() if field.party]
+
+
+def list_parties(entry: Entry) -> list[str]:
+    """List the codes of all parties of an entry."""
+    return [str(entry.values[code]) for code in list_party_fields(entry.register.definition) if entry.values.get(code)]
+
+
+def list_party_steps(definition: RegisterDefinition, field: FieldDefinition) -> list[StepDefinition]:
+    """List the steps with which a party fills in a field. It never names a party, nor renames the entry."""
+    if field.party or field.code in definition.keys:
+        return []
+    steps = (step for step in definition.steps.values() if step.party and field.code in step.fields)
+    return [step for step in steps if field.filled_by in (None, step.filled_by)]
+
+
+@cached(*TREE_TABLES)
+def locate_parties(on: date) -> Mapping[str, PartyPlace]:
+    """Return who acts for each code on a day: the organisation itself, or the one into which it was merged."""
+    rows = Placement.objects.filter(starts_on__lte=on).order_by("starts_on")
+    places = {
+        code: PartyPlace(key, code, path, is_closed=ends_on is not None and ends_on < on)
+        for key, code, path, ends_on in rows.values_list("organization_id", "organization__code", "path", "ends_on")
+    }
+    mergers = find_mergers([place.organization_id for place in places.values() if place.is_closed])
+    return {code: _follow_mergers(place, places, mergers) for code, place in places.items()}
+
+
+def _follow_mergers(place: PartyPlace, places: Mapping[str, PartyPlace], mergers: Mapping[UUID, str]) -> PartyPlace:
+    passed = set[str]()
+    while place.code not in passed and mergers.get(place.organization_id) in places:
+        passed.add(place.code)
+        place = places[mergers[place.organization_id]]
+    return place
+
+
+@cached(Register._meta.db_table)
+def find_party_versions() -> Mapping[UUID, tuple[str, Mapping[str, Collection[str]]]]:
+    """Return the versions that have parties: the code of the register, and the logs of each party by its field."""
+    versions = {}
+    for register in list_all_versions():
+        fields = register.readable.fields.values() if register.readable else ()
+        if parties := {field.code: field.party.reports for field in fields if field.party}:
+            versions[register.pk] = (register.code, parties)
+    return versions
+
+
+def build_party_condition(scope: Scope, on: date, *, register: str = "", log: str = "") -> Q:
+    """Build the condition that an entry has a party in a scope; it is empty if no entry can have one.
+
+    With a `log`, only the party that reports in it counts.
+    """
+    versions = defaultdict[str, list[UUID]](list)
+    for key, (code, parties) in find_party_versions().items():
+        for field, logs in parties.items():
+            if register in ("", code) and log in ("", *logs):
+                versions[field].append(key)
+    codes = [code for code, place in locate_parties(on).items() if scope.covers(place.path)] if versions else []
+    condition = Q()
+    for field, keys in versions.items() if codes else ():
+        condition |= Q(In(Cast(KeyTextTransform(field, "values"), TextField()), codes), register__in=keys)
+    return condition

@@ -1,0 +1,160 @@
+"""Who may see, add, fill in, confirm and undo what in a register, as its definition says.
+
+Whatever the post, nobody confirms what they entered, and what a confirmed step rests on is closed below its office.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Permission, Role
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
+from taizhang.domain.registers.entries.parties import list_party_steps
+
+Line = Sequence[Kind]  # the kinds of organisations from the one that keeps an entry up to the district
+
+
+class Act(StrEnum):
+    """What somebody does with a part of a register."""
+
+    SEE = "see"
+    ADD = "add"
+    FILL = "fill"  # in a field, a step or a log
+    CONFIRM = "confirm"
+    UNDO = "undo"  # a step that counts, or a row of a log
+
+
+class PartType(StrEnum):
+    """What a register consists of."""
+
+    ENTRY = "entry"
+    FIELD = "field"
+    STEP = "step"
+    LOG = "log"
+    COLUMN = "column"  # a field of a log with fillers of its own
+
+
+@dataclass(frozen=True, slots=True)
+class Part:
+    """An entry as a whole, or one of its fields, steps and logs."""
+
+    type: PartType
+    code: str
+    label: Wording
+
+
+@dataclass(frozen=True, slots=True)
+class Post:
+    """A role at an organisation of a line: at level 0 that which keeps the entry, at 1 the one above it."""
+
+    role: Role
+    line: Line
+    level: int
+
+    def holds(self, permission: Permission) -> bool:
+        """Whether its role has a permission."""
+        return permission in ROLES[self.role].permissions
+
+    def fills(self, filler: Filler | None) -> bool:
+        """Whether it is among those who fill something in."""
+        if filler is None:
+            return True
+        levels = {ABOVE if self.level else OWN, self.line[self.level]}
+        at_level = not filler.levels or not levels.isdisjoint(filler.levels)
+        return at_level and (not filler.posts or self.role in filler.posts)
+
+
+def list_responsibilities(definition: RegisterDefinition, post: Post) -> Mapping[Part, tuple[Act, ...]]:
+    """Return what a post may do with each part of a register, in the order of its definition."""
+    sees = post.holds(Permission.REGISTERS_VIEW) and (post.holds(Permission.PEOPLE_REVEAL) or not definition.sensitive)
+    writes = sees and post.holds(Permission.REGISTERS_WRITE)
+    return {
+        part: tuple(act for act, allowed in acts.items() if allowed and (sees if act is Act.SEE else writes))
+        for part, acts in _list_parts(definition, post)
+    }
+
+
+def list_party_responsibilities(definition: RegisterDefinition, party: str) -> Mapping[Part, tuple[Act, ...]]:
+    """Return what the party that a field names may do; the parts that it only reads are left out."""
+    acts: dict[Part, tuple[Act, ...]] = {Part(PartType.ENTRY, definition.code, definition.title): (Act.SEE,)}
+    for field in definition.typed_fields.values():
+        if any(step.party == party for step in list_party_steps(definition, field)):
+            acts[Part(PartType.FIELD, field.code, field.label)] = (Act.FILL,)
+    for step in definition.steps.values():
+        if step.party == party:
+            acts[Part(PartType.STEP, step.code, step.label)] = (Act.FILL,) if step.review else (Act.FILL, Act.UNDO)
+    for log in definition.logs.values():
+        if log.party == party:
+            acts[Part(PartType.LOG, log.code, log.label)] = (Act.FILL, Act.UNDO)
+    return acts
+
+
+def list_lines(kind: Kind) -> list[Line]:
+    """Return the lines of an organisation of a kind, one for each kind of office above it."""
+    if kind is Kind.DISTRICT:
+        return [(kind,)]
+    parents = KIND_RULES[kind].under
+    offices = (
+        tuple(each for each in line if KIND_RULES[each].reviews) for parent in parents for line in list_lines(parent)
+    )
+    return [(kind, *above) for above in dict.fromkeys(offices)]
+
+
+def find_usual_post(role: Role, line: Line) -> Post | None:
+    """Return where on a line a role is usually held, if anywhere."""
+    for level, kind in enumerate(line):
+        rules = KIND_RULES[kind]
+        is_top = kind is Kind.DISTRICT
+        held = {
+            Role.SECRETARY: rules.members,
+            Role.RECORDER: rules.members,
+            Role.OFFICE: rules.reviews and not is_top,
+        }
+        if held.get(role, is_top):
+            return Post(role, line, level)
+    return None
+
+
+def _list_parts(definition: RegisterDefinition, post: Post) -> Iterator[tuple[Part, dict[Act, bool]]]:
+    fields = definition.typed_fields.values()
+    adds = all(post.fills(field.filled_by) for field in fields if field.required)
+    yield Part(PartType.ENTRY, definition.code, definition.title), {Act.SEE: True, Act.ADD: adds}
+    for field in fields:
+        yield Part(PartType.FIELD, field.code, field.label), {Act.FILL: post.fills(field.filled_by)}
+    for step in definition.steps.values():
+        yield Part(PartType.STEP, step.code, step.label), _judge_step(step, post)
+    for log in definition.logs.values():
+        yield from _judge_log(log, post)
+
+
+def _judge_step(step: StepDefinition, post: Post) -> dict[Act, bool]:
+    """A step that an office confirms is undone by that office, or one above it."""
+    fills = post.fills(step.filled_by)
+    if not step.review:
+        return {Act.FILL: fills, Act.UNDO: fills}
+    offices = (
+        level
+        for level, kind in enumerate(post.line)
+        if level and (KIND_RULES[kind].reviews if step.review == NEAREST else kind == step.review)
+    )
+    is_office = post.level >= next(offices, 0)
+    return {Act.FILL: fills, Act.CONFIRM: is_office and post.holds(Permission.RECORDS_REVIEW), Act.UNDO: is_office}
+
+
+def _judge_log(log: LogDefinition, post: Post) -> Iterator[tuple[Part, dict[Act, bool]]]:
+    """A row is confirmed by a second person who could have entered it."""
+    fills = post.fills(log.filled_by)
+    acts = {Act.FILL: fills, Act.CONFIRM: fills and log.review, Act.UNDO: fills}
+    yield Part(PartType.LOG, log.code, log.label), acts
+    for field in log.typed_fields.values():
+        if field.filled_by is not None:
+            fills = post.fills(field.filled_by)
+            label = Wording(f"{log.label.zh} · {field.label.zh}", f"{log.label.en} · {field.label.en}")
+            part = Part(PartType.COLUMN, f"{log.code}.{field.code}", label)
+            yield part, {Act.FILL: fills, Act.CONFIRM: fills and log.review}

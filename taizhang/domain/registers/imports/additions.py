@@ -1,0 +1,57 @@
+"""Add a column of a workbook to the register into which it is being imported."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.imports.vocabulary import is_barred
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.evidence import guess_kind
+from taizhang.domain.registers.columns.fields import make_labels, write_type
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import is_empty
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.units import choose_unit
+from taizhang.kernel.tables.vocabulary import Headings, Item
+
+
+def list_lacking(titles: Iterable[str], definition: RegisterDefinition) -> list[str]:
+    """Return of the headings that are not read those that name no field, not even a calculated one."""
+    fields = Headings(Item(code, field.label.zh) for code, field in definition.fields.items())
+    lacking = [title for title in dict.fromkeys(titles) if title and fields.find(title) is None]
+    return [title for title in lacking if not (is_about_applicants(definition) and is_barred(title))]
+
+
+def read_column(table: Table, column: int) -> Iterator[Any]:
+    """Yield the filled cells that the entries of a table have in a column."""
+    rows = (table.sheet.rows[entry.number - 1] for entry in table.entries)
+    return (row[column] for row in rows if column < len(row) and not is_empty(row[column]))
+
+
+def add_column(revision: Revision, places: Sequence[tuple[Table, int]], today: date) -> str:
+    """Add a field for a column that stands in some tables, of the kind that its cells have; return its code."""
+    table, place = places[0]
+    title = table.head.titles[place]
+    cells = tuple(cell for table, at in places for cell in read_column(table, at))
+    column = Column(place, title, cells, today, table.head.unit(place) or choose_unit(title, table.named_units))
+    drafted = DraftColumn(column, guess_kind(column))
+    if not drafted.is_field:
+        drafted = replace(drafted, kind=ColumnKind.TEXT)
+    refuse_private(drafted, revision.earlier)
+    return revision.add_field(make_labels([drafted])[0], write_type(drafted))
+
+
+def refuse_private(drafted: DraftColumn, definition: RegisterDefinition) -> None:
+    """Refuse personal details in a register that is open to all who read registers."""
+    if drafted.is_private and not definition.sensitive:
+        raise Refused(
+            N_("“{title}” contains personal details, and access to this register is not restricted."),
+            N_("Leave the column out, or make a register of its own from the workbook."),
+            code="registers.private-column",
+            title=drafted.column.heading,
+        )

@@ -1,0 +1,173 @@
+"""Read the rows of a log that were pasted from a spreadsheet: days or months, headings, totals, amounts with units."""
+
+import csv
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from io import StringIO
+from typing import Any
+
+from taizhang.domain.registers.actions.logs.rows import LogInput
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.values.units import find_typed_unit
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.period_spellings import Ambiguity, WrittenPeriod, match_whole, normalize
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.tables.units import find_unit
+from taizhang.kernel.tables.values import january_or_october, read_amount, read_day
+from taizhang.kernel.tables.vocabulary import plain_heading, plain_word, row_words
+
+MOST_ROWS = 2000
+KEY = "#"  # a column with the days, or with the names of entries; no field has this code
+_DAYS = "日期 时间 月份 年月 月 季度 年度 年份 day month"
+DAY_HEADINGS = frozenset(map(plain_heading, _DAYS.split()))
+
+
+def read_pasted_rows(text: str, definition: LogDefinition, today: date) -> list[LogInput]:
+    """Return the rows: the day first, then the fields in their order, unless headings say otherwise.
+
+    Totals are passed over, and months that are still empty.
+    """
+    columns = Columns(definition, (KEY, *(code for code, field in definition.typed_fields.items() if field.asked)))
+    days = []
+    rows = []
+    for cells in split_lines(text, MOST_ROWS):
+        if _is_heading(cells, definition):
+            day_column = next((place for place, each in enumerate(cells) if plain_heading(each) in DAY_HEADINGS), 0)
+            columns = read_headings(cells, definition, {day_column})
+        elif plain_word(cells[0]) not in row_words("totals") and (values := columns.read(cells)):
+            days.append(dict(zip(columns.codes, cells, strict=False)).get(KEY, ""))
+            rows.append(values)
+    return [
+        LogInput(read_log_day(_settle_january(days, place), definition.every, today), values)
+        for place, values in enumerate(rows)
+    ]
+
+
+def _settle_january(days: Sequence[str], place: int) -> str:
+    """Return the text of a day. 2018.1 is January beside 2018.2 and October beside 2018.9, if the rows agree."""
+    written = match_whole(days[place])
+    if not written or not written.year or written.ambiguity is not Ambiguity.OCTOBER or written.count != 1:
+        return days[place]
+    year = written.year
+    month_beside = {(year - 1, 12): 1, (year, 2): 1, (year, 9): 10, (year, 11): 10}
+    neighbours = filter(None, map(match_whole, days[max(place - 1, 0) : place + 2]))
+    months = {month_beside.get((neighbour.year or 0, neighbour.first)) for neighbour in neighbours} - {None}
+    return f"{year}-{months.pop()}" if len(months) == 1 else days[place]
+
+
+def split_lines(text: str, most: int) -> list[list[str]]:
+    """Return the cells of the lines that are not empty; refuse too many."""
+    try:
+        lines = [cells for cells in csv.reader(StringIO(text, newline=None), delimiter="\t") if "".join(cells).strip()]
+    except csv.Error:
+        rule = N_("This text cannot be read as rows.")
+        remedy = N_("Copy the cells in Excel again.")
+        raise Refused(rule, remedy, code="registers.rows") from None
+    if len(lines) > most:
+        rule = N_("These are {count} rows.")
+        remedy = N_("Paste up to {most} at a time.")
+        raise Refused(rule, remedy, code="registers.rows", count=len(lines), most=most)
+    return lines
+
+
+@dataclass(frozen=True, slots=True)
+class Columns:
+    """The field of each column, and the units that headings name."""
+
+    definition: LogDefinition
+    codes: Sequence[str]
+    units: Sequence[str] = ()
+
+    def read(self, cells: Sequence[str]) -> dict[str, Any]:
+        """Return the cells that are filled; an amount in yuan, by the unit that it or its heading names."""
+        units = self.units or [""] * len(self.codes)
+        filled = [each for each in zip(self.codes, cells, units, strict=False) if each[0] != KEY and each[1].strip()]
+        return {code: self._read(code, cell, unit) for code, cell, unit in filled}
+
+    def _read(self, code: str, cell: str, unit: str) -> Any:
+        field = self.definition.fields[code]
+        if field.type is not FieldType.MONEY:
+            return cell
+        try:
+            amount = read_amount(cell, unit or find_typed_unit(field))
+        except ValueError:  # refused later, with its field
+            return cell
+        return f"{amount:f}元" if field.unit else amount  # a form would read a bare number in the field's unit
+
+
+def _is_heading(cells: Sequence[str], definition: LogDefinition) -> bool:
+    """Whether a line names columns: its first cell does, or another one that names a field."""
+    named = {plain_heading(cell) for cell in cells if cell.strip()}
+    return not any(map(str.isdecimal, cells[0])) and bool(named & (find_labels(definition).keys() | DAY_HEADINGS))
+
+
+def find_labels(definition: LogDefinition) -> dict[str, str]:
+    """Return the codes of the fields by their headings, in either language."""
+    fields = definition.typed_fields.values()
+    return {plain_heading(field.label.words(lang)): field.code for lang in ("en", "zh-hans") for field in fields}
+
+
+def read_headings(cells: Sequence[str], definition: LogDefinition, keys: Collection[int]) -> Columns:
+    """Return the columns that headings name; refuse one that is no field, as what stands there would be lost.
+
+    The columns at `keys` say what a row is about, and hold no value.
+    """
+    known = find_labels(definition)
+    codes = [KEY if place in keys else known.get(plain_heading(each), "") for place, each in enumerate(cells)]
+    if "" in codes:
+        raise Refused(
+            N_("There is no field “{name}” to fill in."),
+            N_("Leave this column out. Available: {known}."),
+            code="registers.field",
+            name=cells[codes.index("")][:40],
+            known=[field.label for field in definition.typed_fields.values()],
+        )
+    return Columns(definition, codes, [find_unit(cell) for cell in cells])
+
+
+def read_log_day(text: str, every: Kind | None, today: date) -> date:
+    """Return the day of a row; of a log with one row a period its first day: 4月, 2018-04 and 2018年第2季度 are enough.
+
+    A period without a year is in this one.
+    """
+    if not normalize(text):
+        raise Refused(N_("The day is missing."), N_("Enter a day, or paste rows."), code="registers.day")
+    written = match_whole(text)
+    span = (written and _find_span(written, text, today)) or _read_date(text, every, today)
+    if every is None and span.days > 1:
+        rule = N_("“{text}” is not a single day.")
+        raise Refused(rule, N_("Write it as 2018-05-31."), code="imports.month-only", text=text)
+    period = Period.containing(span.first, every) if every else None
+    if period and span not in period.span:
+        rule = N_("“{text}” covers more than one row of this log.")
+        remedy = N_("Write one row for each period, such as {period}.")
+        raise Refused(rule, remedy, code="imports.day", text=text, period=period)
+    return span.first
+
+
+def _find_span(written: WrittenPeriod, text: str, today: date) -> Span | None:
+    """Return the days of a period; refuse one without a year that is ahead this year, as it may be last year's."""
+    if written.ambiguity is Ambiguity.OCTOBER and written.year:
+        raise january_or_october(written.year)
+    span = None if written.ambiguity is Ambiguity.RECENT else written.find_span(written.year or today.year)
+    if span and written.year is None and span.first > Period.containing(today, Kind.MONTH).last:
+        rule = N_("“{text}” lies ahead this year.")
+        remedy = N_("Write the year too: {year}-{month}.")
+        month = f"W{written.first:02}" if written.kind is Kind.WEEK else f"{written.first:02}"
+        raise Refused(rule, remedy, code="registers.year", text=text, year=today.year - 1, month=month)
+    return span
+
+
+def _read_date(text: str, every: Kind | None, today: date) -> Span:
+    """Read a day or a month as in the cells of a file, such as 20180405 or 5-Apr-18."""
+    try:
+        known = read_day(text, date(today.year + 1, 12, 31))
+    except Refused as refused:
+        if every is not None:
+            raise
+        # The usual remedy offers a month too, which is not enough here.
+        raise Refused(refused.rule, N_("Write it as 2018-05-31."), code=refused.code, **refused.values) from None
+    return Period.containing(known.day, Kind.MONTH).span if known.month_only else Span(known.day, known.day)

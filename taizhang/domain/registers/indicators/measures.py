@@ -1,0 +1,171 @@
+"""Read the measures of a register from its indicators, in the units of its page, and supply them as figures."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import nullcontext
+from dataclasses import dataclass, field
+from datetime import date
+from decimal import Decimal
+from typing import Any, cast
+
+from django.db import DataError, ProgrammingError, transaction
+
+from taizhang.core.cache import cached
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.extents import Viewer
+from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.calculation.explanations import explain_formula, explain_unfit_measure
+from taizhang.domain.registers.calculation.filters import find_entries
+from taizhang.domain.registers.calculation.list_calculation import ListCalculation
+from taizhang.domain.registers.calculation.scales import find_measure_scale
+from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.indicators.entries import Entries
+from taizhang.domain.registers.indicators.subjects import StockBuilder, list_measure_terms
+from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
+from taizhang.domain.registers.values.quantities import list_added
+from taizhang.domain.registers.values.queries import find_version
+from taizhang.domain.reports.figure_source import Source, Value
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.formulas import NUMBER, Formula
+from taizhang.kernel.periods import Span
+from taizhang.kernel.terms import NAME, Term
+from taizhang.kernel.trees import ROOT
+
+# What a formula raises over values that it cannot calculate with, in the database and in Python.
+INCALCULABLE = (DataError, ProgrammingError, ArithmeticError, LookupError, TypeError, ValueError)
+
+
+@dataclass(frozen=True, slots=True)
+class Measured:
+    """The measures of a register by their codes. A range is a pair, and a value without data is None.
+
+    `faults` says why some cannot be calculated, and `skipped` counts the entries whose marked text one leaves out.
+    """
+
+    values: dict[str, Any] = field(default_factory=dict)
+    faults: dict[str, Refused] = field(default_factory=dict)
+    skipped: dict[str, int] = field(default_factory=dict)
+
+
+class MeasureReader:
+    """Reads measures on a day from a calculation that covers some `rows`, among which it looks for a fault."""
+
+    def __init__(
+        self, definition: RegisterDefinition, calculation: Calculation, rows: EntryQuerySet, day: date
+    ) -> None:
+        self._definition = definition
+        self._calculation = calculation
+        self._rows = rows
+        self._days = Span(day, day)
+
+    def read(self, measures: Sequence[MeasureDefinition]) -> Measured:
+        """Read some measures with one query; one that cannot be calculated stops no other."""
+        measured = Measured()
+        subject = StockBuilder(Entries(self._definition, self._rows, is_guarded=False)).build(measures)
+        are_loaded = self._load(subject, measures)
+        if not are_loaded:  # Only the slower query can tell which entry is damaged.
+            subject = StockBuilder(Entries(self._definition, self._rows)).build(measures)
+        for measure in measures:
+            if are_loaded or self._load(subject, [measure]):
+                self._add(subject, measure, measured)
+            else:
+                measured.faults[measure.code] = explain_formula(measure)
+        measured.values.update(dict.fromkeys(measured.faults))
+        return measured
+
+    def _load(self, subject: Subject, measures: Iterable[MeasureDefinition]) -> bool:
+        terms = [term for measure in measures for term in list_measure_terms(subject, measure)]
+        try:
+            with nullcontext() if transaction.get_autocommit() else transaction.atomic():  # A failure ends no more.
+                self._calculation.load((term, self._days) for term in terms)
+        except INCALCULABLE:
+            return False
+        return True
+
+    def _add(self, subject: Subject, measure: MeasureDefinition, measured: Measured) -> None:
+        numbers = [self._calculation.read(term, self._days) for term in list_measure_terms(subject, measure)]
+        scale = find_measure_scale(measure, self._definition)
+        values = tuple(None if number.value is None else scale.restore(number.value) for number in numbers)
+        measured.values[measure.code] = values if len(values) > 1 else values[0]
+        if not numbers[0].unknown:
+            return
+        # Marked text was entered on purpose. Any other value that cannot be read is damage, which must be corrected.
+        if fault := explain_unfit_measure(self._definition, measure, self._rows):
+            measured.faults[measure.code] = fault
+        else:
+            measured.skipped[measure.code] = numbers[0].unknown
+
+
+@cached
+def measure_register(code: str, on: date, path: str = ROOT, day: date | None = None) -> Measured:
+    """Read every measure of a register as it is defined `on` a day, for that or an earlier `day`."""
+    definition = _find_definition(code, on)
+    if definition is None:
+        return Measured()
+    day = day or on
+    calculation = Calculation(Viewer(None, on, on), Placement(path=path))
+    reader = MeasureReader(definition, calculation, find_entries(code, day, path), day)
+    return reader.read(list(definition.measures.values()))
+
+
+def add_up_fields(definition: RegisterDefinition, rows: EntryQuerySet, on: date) -> Measured:
+    """Add up the fields of a list's placed entries, each as a measure of its sum would; return them by their codes."""
+    sums = []
+    for added in list_added(definition):
+        formula = Formula(added.code, Term(NAME, NUMBER, value=added.code))
+        sums.append(MeasureDefinition(added.code, added.label, Aggregate.SUM, of=formula))
+    return MeasureReader(definition, ListCalculation(rows, on), rows, on).read(sums)
+
+
+def find_counted_entries(
+    code: str, measure: MeasureDefinition, on: date, path: str = ROOT, day: date | None = None
+) -> EntryQuerySet:
+    """Return the entries on which such a measure rests."""
+    definition = _find_definition(code, on)
+    if definition is None or measure.code not in definition.measures:
+        return Entry.objects.none()
+    day = day or on
+    present = definition.measures[measure.code]
+    subject = StockBuilder(Entries(definition, find_entries(code, day, path))).build([present])
+    term = list_measure_terms(subject, present)[0]
+    calculation = ListingCalculation(Viewer(None, on, on), Placement(path=path))
+    return cast(EntryQuerySet, calculation.select_rows(term, Span(day, day)))
+
+
+def find_figure_sources(on: date) -> Mapping[str, Source]:
+    """Return the figures that the registers of a day bring."""
+    sources = {}
+    for register in Register.objects.begun(on):
+        definition = register.readable
+        for measure in definition.measures.values() if definition else ():
+            if measure.figure:
+                sources[measure.figure] = _build_source(register.code, measure)
+    return sources
+
+
+def _find_definition(code: str, on: date) -> RegisterDefinition | None:
+    register = find_version(code, on, ended=True)
+    return register.readable if register else None
+
+
+def _build_source(code: str, measure: MeasureDefinition) -> Source:
+    def read_value(on: date, path: str) -> Value:
+        measured = measure_register(code, on, path)
+        if measure.code in measured.faults:
+            raise measured.faults[measure.code]
+        return _plain(measured.values.get(measure.code))
+
+    return Source(
+        read_value,
+        lambda on, path: find_counted_entries(code, measure, on, path),
+        lambda on: f"/api/v1/registers/{code}/entries?measure={measure.code}&on={on.isoformat()}",
+    )
+
+
+def _plain(value: Any) -> Value:
+    """Return a number, or the least and the greatest, as figures compare them; without entries it is 0."""
+    if isinstance(value, tuple):
+        return float(value[0] or 0), float(value[1] or 0)
+    number = value or Decimal(0)
+    return int(number) if number == number.to_integral_value() else float(number)

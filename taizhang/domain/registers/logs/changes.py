@@ -1,0 +1,198 @@
+"""Build the rows that add to a log, correct it or remove from it; nothing is stored here."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.calculation.checks import require_row_checks
+from taizhang.domain.registers.calculation.states import calculate_row
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.entries.rights import Rights, not_yours
+from taizhang.domain.registers.logs.rights import require_filler
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.domain.registers.values.validation import Place, list_person_keys, read_values
+from taizhang.domain.registers.values.written_texts import drop_cells, is_same, select_cell
+from taizhang.kernel.errors import N_, Refused
+
+Slot = tuple[UUID, str, date]  # an entry, the code of a log with one row a period, and the first day of a period
+
+
+@dataclass(frozen=True, slots=True)
+class LogInput:
+    """A row of a log, as written."""
+
+    on: date
+    values: Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class RowChange:
+    """A row for the log of a locked entry, or the removal of one where nothing is `given`.
+
+    Where the log has one row a period, the row of that period is replaced. With `amends`, the fields that are not
+    given stay as they are; those that other people fill in always do.
+    """
+
+    entry: Entry
+    log: str
+    given: LogInput | None
+    replaces: LogRow | None = None
+    reason: str = ""
+    amends: bool = False
+
+    @property
+    def definition(self) -> LogDefinition:
+        """The log as the version of the entry has it."""
+        return self.entry.register.definition.logs[self.log]
+
+
+def build_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Return a row for each change that changes something; refuse by entry what cannot be read or is not allowed."""
+    if not changes:
+        return []
+    builder = _Builder(changes, by)
+    rows = []
+    faults = dict[UUID, Refused]()
+    for change in changes:
+        try:
+            if row := builder.build(change):
+                rows.append(row)
+        except Refused as refused:
+            faults.setdefault(change.entry.pk, refused)
+    if faults:
+        raise EntriesRefused(faults)
+    return rows
+
+
+class _Builder:
+    """The rights of a person and the rows that are there, loaded once for many changes."""
+
+    def __init__(self, changes: Sequence[RowChange], by: Actor) -> None:
+        self._by = by
+        self._names = _load_names(changes, by.on)
+        self._rights = Rights.of(by, {change.entry.organization_id for change in changes})
+        self._built: set[Slot] = set()
+        self._periods: defaultdict[Slot, list[LogRow]] = defaultdict(list)
+        stored = LogRow.objects.filter(entry__in={change.entry.pk for change in changes})
+        days = {
+            _find_day(row_change.definition, row_change.given.on)
+            for row_change in changes
+            if row_change.given and row_change.definition.every
+        }
+        for row in stored.filter(on__in=days):
+            self._periods[row.entry_id, row.log, row.on].append(row)
+        reviewed = {change.log for change in changes if change.definition.review or change.replaces}
+        self._waiting = {
+            row.replaces_id: row for row in stored.waiting().filter(log__in=reviewed).exclude(replaces=None)
+        }
+
+    def build(self, change: RowChange) -> LogRow | None:
+        """Return the row of a change; none if the log has these values already, or they wait already."""
+        log = change.definition
+        by = self._by
+        row = LogRow(entry=change.entry, log=log.code, replaces=change.replaces, reason=change.reason, at=by.at)
+        row.by_person_id = by.person_id
+        row.by_name = by.name
+        row.confirmed = self._rights.operator or not log.review
+        if change.given is not None:
+            row.on = self._read_day(log, change.given.on)
+            waiting = self._take_period(row, log) or self._find_waiting(row)
+            row.values = self._read_values(change, change.given, row.replaces)
+        elif change.replaces is not None:
+            row.on = change.replaces.on
+            row.values = change.replaces.values
+            row.removes = True
+            waiting = self._find_waiting(row)
+        require_filler(row, self._rights)
+        if _repeats(log, row, waiting or row.replaces):
+            return None
+        if waiting is not None:
+            raise _waits(waiting)
+        return row
+
+    def _read_day(self, log: LogDefinition, day: date) -> date:
+        if day > self._by.on:
+            rule = N_("{day} is in the future.")
+            remedy = N_("Enter a row when it has happened.")
+            raise Refused(rule, remedy, code="registers.future", day=day)
+        return _find_day(log, day)
+
+    def _find_waiting(self, row: LogRow) -> LogRow | None:
+        return self._waiting.get(row.replaces_id)
+
+    def _take_period(self, row: LogRow, log: LogDefinition) -> LogRow | None:
+        """Let a row replace the one of its period, if the log has periods; return the one that waits for it."""
+        if log.every is None:
+            return None
+        slot = (row.entry_id, row.log, row.on)
+        kept = [other for other in self._periods[slot] if other.removed_at is None]
+        standing = next((other for other in kept if other.confirmed), None)
+        if slot in self._built or (standing and row.replaces and standing != row.replaces):
+            rule = N_("{period} appears twice.")
+            remedy = N_("Keep one of the rows.")
+            raise Refused(rule, remedy, code="registers.period", period=log.find_period(row.on))
+        self._built.add(slot)
+        row.replaces = row.replaces or standing
+        if any(other.confirmed for other in self._periods[slot]):  # past days have that one, even if it was removed
+            row.since = self._by.at
+        return next((other for other in kept if not other.confirmed), None)
+
+    def _read_values(self, change: RowChange, row: LogInput, earlier: LogRow | None) -> dict[str, Any]:
+        given = row.values
+        log = change.definition
+        entry = change.entry
+        kept = set[str]()
+        others = {code for code, field in log.typed_fields.items() if not self._rights.may_report(entry, log, field)}
+        if others == log.typed_fields.keys() and not self._rights.may_report(entry, log):
+            raise not_yours(log.label, log.filled_by)  # This is said before any fault of the values.
+        if earlier is not None:
+            kept = {code for code in others if given.get(code) in (None, "", [])}
+            kept |= log.typed_fields.keys() - given.keys() if change.amends else set()
+        fields = {code: field for code, field in log.typed_fields.items() if code not in kept}
+        sent = {code: value for code, value in given.items() if code not in kept}
+        stored = [earlier.values] if earlier else []
+        place = Place(entry.organization, self._by.on, self._names, stored, row.on, self._rights.find_own_party(entry))
+        values = read_values(fields, sent, place)
+        if earlier is not None:
+            kept |= {code for code in fields if is_same(values, earlier.values, code)}  # with the text of its cell
+            values = drop_cells(values, kept)
+            for code in kept:
+                values |= select_cell(earlier.values, code)
+        require_row_checks(log, values)
+        return values | calculate_row(log, values)
+
+
+def _load_names(changes: Sequence[RowChange], on: date) -> Names:
+    """Load the people whom new rows name. Those of a corrected row are mostly kept, and need no query."""
+    keys = set[str]()
+    for change in changes:
+        if change.given and not change.replaces:
+            keys.update(list_person_keys(change.definition.typed_fields, change.given.values))
+    return Names.load(on, people=keys)
+
+
+def _find_day(log: LogDefinition, day: date) -> date:
+    """Return the day under which a row stands: of a period, its first."""
+    period = log.find_period(day)
+    return period.first if period else day
+
+
+def _repeats(log: LogDefinition, row: LogRow, other: LogRow | None) -> bool:
+    if other is None or (row.on, row.removes) != (other.on, other.removes):
+        return False
+    return all(is_same(row.values, other.values, code) for code in log.typed_fields)
+
+
+def _waits(row: LogRow) -> Refused:
+    return Refused(
+        N_("A change of this row by {name} is waiting for a second person."),
+        N_("Have it reviewed or withdrawn first."),
+        code="registers.row.waiting",
+        name=row.by_name,
+    )

@@ -1,0 +1,78 @@
+"""Who may change the rows of a log, and who confirms a change as the second person."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Grant
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fillers import POSTS, Filler
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.entries.rights import Rights, not_yours
+from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.values.written_texts import is_given, is_same
+from taizhang.kernel import trees
+
+
+def find_log(row: LogRow) -> LogDefinition:
+    """Return the definition of the log of a row."""
+    return row.entry.register.definition.logs[row.log]
+
+
+def require_filler(row: LogRow, rights: Rights) -> None:
+    """Refuse somebody who does not fill in all that a row adds, corrects or removes."""
+    log = find_log(row)
+    for column in _list_columns(row):
+        if not rights.may_report(row.entry, log, column):
+            part = column or log
+            raise not_yours(part.label, part.filled_by)
+
+
+def may_confirm(row: LogRow, rights: Rights, person_id: UUID | None) -> bool:
+    """Whether a person could have entered a waiting row, and did not. A party reports, and confirms nothing."""
+    fills = all(rights.may_edit(row.entry, (column or find_log(row)).filled_by) for column in _list_columns(row))
+    if row.reviewer_id is not None and not rights.acts_for(row.reviewer_id):
+        return False
+    return fills and (rights.operator or person_id != row.by_person_id)
+
+
+def _list_columns(row: LogRow) -> Iterator[FieldDefinition | None]:
+    """Return the changed columns that have fillers of their own, and None for the rest; another day changes all."""
+    log = find_log(row)
+    earlier = row.replaces
+    before = earlier.values if earlier else {}
+    whole = earlier is not None and (row.removes or row.on != earlier.on)
+    changed = [
+        field
+        for code, field in log.typed_fields.items()
+        if not is_same(row.values, before, code) or (whole and is_given(before, code))
+    ]
+    if whole or not changed or any(field.filled_by is None for field in changed):
+        yield None
+    yield from (field for field in changed if field.filled_by)
+
+
+def find_confirmers(rows: Iterable[LogRow], on: date) -> Mapping[LogRow, list[UUID]]:
+    """Return the people who can confirm each waiting row; three queries for all."""
+    organizations = {row: row.entry.organization_id for row in rows}
+    standing = Placement.objects.on(on)
+    paths = dict(standing.filter(organization__in=set(organizations.values())).values_list("organization_id", "path"))
+    above = {step for path in paths.values() for step in (*trees.above(path), path)}
+    kinds = standing.filter(path__in=above).values_list("organization_id", "path", "kind")
+    places = {key: (path, kind) for key, path, kind in kinds}
+    grants = Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True, organization__in=places)
+    held: defaultdict[UUID, list[policy.Held]] = defaultdict(list)
+    for person_id, *grant in grants.placed(on).values_list("person_id", *policy.GRANT):
+        held[person_id].append(policy.Held.of(*grant))
+    people = {person_id: Rights(False, tuple(posts), places) for person_id, posts in held.items()}
+    return {
+        row: [
+            person_id
+            for person_id, rights in people.items()
+            if rights.may_fill(Filler(), organization_id) and may_confirm(row, rights, person_id)
+        ]
+        for row, organization_id in organizations.items()
+    }

@@ -1,0 +1,150 @@
+"""What a list says about the log of each entry: totals, latest values, the number of rows and the last day."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+from typing import Any
+
+from django.db.models import Count, F, Max, Subquery, Sum
+from django.db.models.functions import Coalesce
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.operators import Built
+from taizhang.domain.registers.calculation.states import UNREADABLE, EntryState, add_up, typed_value
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.reader.values import MEASURED
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.values.quantities import PLANNED, is_added, label_with_unit
+from taizhang.domain.registers.values.units import BRACKETS_AT_END, find_factor
+from taizhang.kernel.terms import CALL
+
+LATEST_TYPES = frozenset({*MEASURED, FieldType.CHOICE})
+
+
+class SummaryKind(StrEnum):
+    """How the rows of a log are combined; the values are the names of the same functions in formulas."""
+
+    TOTAL = "total"
+    LATEST = "latest"
+    COUNT = "count"
+    DAY = "day"
+
+
+@dataclass(frozen=True, slots=True)
+class LogSummary:
+    """One value that stands for the rows of a log. Without any row, only the count has one."""
+
+    log: LogDefinition
+    kind: SummaryKind
+    field: FieldDefinition | None = None
+
+    @property
+    def target(self) -> str:
+        """The log or its field, as a formula names it."""
+        return f"{self.log.code}.{self.field.code}" if self.field else self.log.code
+
+    @property
+    def key(self) -> str:
+        """The key of its column, such as "total-payments.amount"."""
+        return f"{self.kind}-{self.target}"
+
+    def write_label(self, *, with_unit: bool = True) -> str:
+        """Return its heading. The only amount of a log is named after the log, since its own label is often general."""
+        name = in_words(self.log.label)
+        if self.kind is SummaryKind.COUNT:
+            return gettext("{name}: rows").format(name=name)
+        if self.field is None:
+            return (gettext("{name}: last period") if self.log.every else gettext("{name}: latest")).format(name=name)
+        label = label_with_unit(self.field)
+        brackets = BRACKETS_AT_END.search(label)
+        if [field for field in self.log.fields.values() if field.type is FieldType.MONEY] != [self.field]:
+            name = BRACKETS_AT_END.sub("", label)
+        words = gettext("{name}: total") if self.kind is SummaryKind.TOTAL else gettext("{name}: latest value")
+        unit = brackets[1] if brackets else ""
+        unit = gettext("yuan") if not self.field.unit and find_factor(self.field.label.zh) == 1 else unit
+        name = words.format(name=name.removesuffix(words.format(name="")))  # The label may end in "total" itself.
+        return gettext("{label} ({unit})").format(label=name, unit=unit) if unit and with_unit else name
+
+    def read(self, state: EntryState) -> Any:
+        """Return its value for an entry."""
+        rows = state.logs.get(self.log.code, ())
+        if self.field is None:
+            return len(rows) if self.kind is SummaryKind.COUNT else max((row.on for row in rows), default=None)
+        values = [value for row in rows if (value := read_row_value(self.field, row.values)) is not None]
+        if not values:
+            return None
+        return add_up(values) if self.kind is SummaryKind.TOTAL else values[-1]
+
+    def _aggregate(self, known: EntryExpressions) -> Built:
+        if self.field:
+            return Sum(known.read(self.field, F("values")))
+        return Count("pk") if self.kind is SummaryKind.COUNT else Max("on")
+
+    def select(self, known: EntryExpressions) -> Built:
+        """Return the expression for its value in a query of entries."""
+        rows = known.find_rows(self.log.code)
+        if self.field and self.kind is SummaryKind.LATEST:
+            filled = rows.annotate(value=known.read(self.field, F("values"))).filter(value__isnull=False)
+            return Subquery(filled.order_by("-on", "-id").values("value")[:1])
+        value = Subquery(rows.order_by().values("entry").annotate(value=self._aggregate(known)).values("value"))
+        return Coalesce(value, 0) if self.kind is SummaryKind.COUNT else value
+
+
+def read_row_value(field: FieldDefinition, values: Mapping[str, Any]) -> Any:
+    """Return the value of a field in a row; None if it has another form, as under an earlier version."""
+    try:
+        return typed_value(field, values.get(field.code))
+    except (*UNREADABLE, TypeError):
+        return None
+
+
+def is_filled_by_steps(definition: RegisterDefinition, log: str) -> bool:
+    """Return whether a log holds the finished rounds of a repeated step."""
+    return any(step.again and step.again.log == log for step in definition.steps.values())
+
+
+def list_summaries(definition: RegisterDefinition) -> list[list[LogSummary]]:
+    """List the summaries of each log, with the most important log first."""
+    formulas = [*definition.lights.values(), *(field.formula for field in definition.fields.values() if field.formula)]
+    watched = {code for formula in formulas for code in formula.mentions}
+    logs = sorted(definition.logs.values(), key=lambda log: (log.code not in watched, not log.review))
+    return [_list_of_log(definition, log) for log in logs]
+
+
+def _list_of_log(definition: RegisterDefinition, log: LogDefinition) -> list[LogSummary]:
+    """List the most telling summary of a log, its last day, and then the others."""
+    read = {term.target for formula in definition.formulas for term in formula.term.walk()}
+    numbers = sorted(
+        _list_of_fields(definition, log),
+        key=lambda summary: (_is_plan(summary.field), summary.target not in read),
+    )
+    numbers.insert(0 if is_filled_by_steps(definition, log.code) else 1, LogSummary(log, SummaryKind.COUNT))
+    return [numbers[0], LogSummary(log, SummaryKind.DAY), *numbers[1:]]
+
+
+def _is_plan(field: FieldDefinition | None) -> bool:
+    return bool(field and (field.code == "planned" or PLANNED.search(field.label.zh)))
+
+
+def _list_of_fields(definition: RegisterDefinition, log: LogDefinition) -> Iterator[LogSummary]:
+    summed = list_summed(definition, log)
+    yield from (LogSummary(log, SummaryKind.TOTAL, field) for field in summed)
+    others = (field for field in log.fields.values() if field not in summed)
+    yield from (LogSummary(log, SummaryKind.LATEST, field) for field in others if field.type in LATEST_TYPES)
+
+
+def list_summed(definition: RegisterDefinition, log: LogDefinition) -> list[FieldDefinition]:
+    """List the fields of a log whose sum means something; not those of which formulas only read the latest value."""
+    calls = [term for formula in definition.formulas for term in formula.term.walk() if term.operator == CALL]
+    fields = [field for field in log.fields.values() if is_added(field)]
+    uses = ({term.value for term in calls if term.target == f"{log.code}.{field.code}"} for field in fields)
+    return [field for field, functions in zip(fields, uses, strict=True) if functions != {SummaryKind.LATEST}]
+
+
+def is_repeated(definition: RegisterDefinition, summary: LogSummary) -> bool:
+    """Return whether a calculated column of the list has the same value."""
+    formulas = filter(None, (definition.fields[code].formula for code in definition.columns))
+    return any((formula.term.value, formula.term.target) == (summary.kind, summary.target) for formula in formulas)

@@ -1,0 +1,153 @@
+"""Read, find and load the Word forms of a register: the templates of offices, and the supplied ones."""
+
+from base64 import b64decode, b64encode
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from typing import Any
+
+import yaml
+from django.db.models.fields.json import KT
+
+from taizhang.domain.duties.packfile.definitions import Wording as Words
+from taizhang.domain.procedures.transfers.papers import is_arrival
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.papers.papers import name_printout
+from taizhang.domain.registers.papers.placeholders import find_sources
+from taizhang.domain.reports.documents import KINDS_FOLDER
+from taizhang.domain.reports.models import Template
+from taizhang.domain.reports.templates import write_form_file
+from taizhang.domain.reports.wording import Wording, pack_wording
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.word.placeholders import list_placeholders
+
+SUPPLIED = "supplied"  # the key of the form that comes with a register
+PRINTOUT = "entry"
+PAPER_PREFIX = "paper-"
+MEGABYTE = 1024 * 1024
+LARGEST_FORM = MEGABYTE
+LONGEST_NAME = 60  # characters
+
+
+@dataclass(frozen=True, slots=True)
+class WordForm:
+    """A Word file, and the source of each of its placeholders."""
+
+    name: str
+    content: bytes
+    sources: Mapping[str, Source]
+
+
+@dataclass(frozen=True, slots=True)
+class OfferedForm:
+    """A form in use, without its file. The supplied one has no office and no version."""
+
+    key: str
+    name: str
+    office: str = ""
+    version: int | None = None
+    note: Words | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class BuiltForm:
+    """A document without a file: a paper by its code, or else the printout of an entry."""
+
+    name: str
+    paper: str = ""
+
+
+def list_built_forms(definition: RegisterDefinition, papers: Iterable[PaperDefinition]) -> list[OfferedForm]:
+    """List the printout of a register's entries, and some of its papers."""
+    return [
+        OfferedForm(PRINTOUT, name_printout(definition)),
+        *(OfferedForm(PAPER_PREFIX + paper.code, paper.title.zh, note=paper.note) for paper in papers),
+    ]
+
+
+def load_any_form(code: str, offered: OfferedForm) -> WordForm | BuiltForm:
+    """Load a form, whether it has a file or is built."""
+    if offered.key.startswith(PAPER_PREFIX):
+        return BuiltForm(offered.name, offered.key.removeprefix(PAPER_PREFIX))
+    return BuiltForm(offered.name) if offered.key == PRINTOUT else load_form(code, offered)
+
+
+def read_form(file_name: str, content: bytes, definition: RegisterDefinition) -> WordForm:
+    """Read a file from outside as a form of a register, which is named after the file."""
+    name = strip_hidden_characters(file_name).strip()
+    if name.lower().endswith(".docx"):
+        name = name.rpartition(".")[0]
+    if len(content) > LARGEST_FORM:
+        raise Refused(
+            N_("“{name}” is larger than {limit} MB."),
+            N_("Compress its pictures, and save it without embedded fonts."),
+            code="templates.too-large",
+            name=name,
+            limit=LARGEST_FORM // MEGABYTE,
+        )
+    sources = find_sources(list_placeholders(content), definition)
+    return WordForm(name[:LONGEST_NAME] or definition.title.zh, content, sources)
+
+
+def pack_form(form: WordForm) -> dict[str, Any]:
+    """Convert a form to store it as the wording of a template."""
+    sources = [[name, *source] for name, source in form.sources.items()]
+    return pack_wording(Wording(form.name, ())) | {"file": b64encode(form.content).decode(), "sources": sources}
+
+
+def list_forms(code: str, paths: Iterable[str], on: date) -> list[OfferedForm]:
+    """List the forms in use at some places. Of forms with one name, the nearest office's latest version counts."""
+    supplied = _read_supplied().get(code)
+    offered: dict[str, OfferedForm] = {}
+    for path in paths:
+        forms = [OfferedForm(SUPPLIED, supplied["name"], note=Words(**supplied["note"]))] if supplied else []
+        templates = Template.objects.of_register(code).in_use_at(path, on)
+        rows = templates.values_list("pk", KT("wording__title"), "org_short", "version")
+        forms += [OfferedForm(str(key), name, office, version) for key, name, office, version in rows]
+        nearest = {form.name: form for form in forms}
+        offered.update({form.key: form for form in nearest.values()})
+    return list(offered.values())
+
+
+def is_for_entry(form: WordForm | OfferedForm, state: EntryState) -> bool:
+    """Check whether a form applies to an entry: an arrival and a transfer made on the roster get no letter."""
+    supplied = _read_supplied().get(state.definition.code)
+    return not (supplied and form.name == supplied["name"] and (state.entry.from_roster or is_arrival(state)))
+
+
+def choose_form(forms: Iterable[OfferedForm], key: str) -> OfferedForm:
+    """Choose a form by its key; refuse one that is not among those in use."""
+    for form in forms:
+        if form.key == key:
+            return form
+    raise Refused(
+        N_("This Word form is not in use here. It may have been replaced or withdrawn."),
+        N_("Open the register, and choose the form again."),
+        code="templates.unknown",
+    )
+
+
+def load_form(code: str, offered: OfferedForm) -> WordForm:
+    """Load the file and the sources of a register's form."""
+    if offered.key == SUPPLIED:
+        stored = _read_supplied()[code]
+        content = _write_supplied(code)
+    else:
+        stored = Template.objects.get(pk=offered.key).wording
+        content = b64decode(stored["file"])
+    return WordForm(offered.name, content, {name: Source(*source) for name, *source in stored["sources"]})
+
+
+@cache
+def _read_supplied() -> Mapping[str, Any]:
+    """Read the supplied forms by the codes of their registers."""
+    return {path.stem: yaml.safe_load(path.read_text("utf-8")) for path in KINDS_FOLDER.glob("forms/*.yaml")}
+
+
+@cache
+def _write_supplied(code: str) -> bytes:
+    return write_form_file(_read_supplied()[code]["lines"])

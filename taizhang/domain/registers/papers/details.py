@@ -1,0 +1,96 @@
+"""Load what documents say about entries beyond their states: offices, meetings, files and rows that wait."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.conf import settings
+from django.utils.functional import cached_property
+from django.utils.timezone import localdate
+from django.utils.translation import override
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.models import LogRow, StepTaken
+from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.papers.places import Places
+from taizhang.domain.registers.steps.meetings.changes import LinkedMeeting, load_meetings
+from taizhang.domain.registers.steps.meetings.facts import ATTENDANCE, USUAL_VOTES, describe_votes
+from taizhang.domain.reports.typesetting.document import format_day
+from taizhang.kernel.workdays import Calendar
+
+
+@dataclass
+class Details:
+    """Each kind of detail is loaded for all entries at once, when a document first needs it."""
+
+    states: Sequence[EntryState]
+    on: date
+    today: date
+
+    @cached_property
+    def meetings(self) -> Mapping[UUID, LinkedMeeting]:
+        """The meetings by the keys of their steps."""
+        return load_meetings(self.states, self.today)
+
+    @cached_property
+    def calendar(self) -> Calendar:
+        """The working days."""
+        return load_calendar(date.min, date.max)
+
+    @cached_property
+    def file_names(self) -> Mapping[UUID, list[str]]:
+        """The names of the attachments by the keys of their steps."""
+        steps = StepTaken.objects.filter(pk__in=[taken.pk for state in self.states for taken in state.steps])
+        names = defaultdict(list)
+        for key, name in steps.order_by("files__name").values_list("pk", "files__name"):
+            if name:
+                names[key].append(name)
+        return names
+
+    @cached_property
+    def _waiting_rows(self) -> Mapping[tuple[UUID, str], list[LogRow]]:
+        """The rows that were entered by the day and still wait for a second person, by entry and log."""
+        keys = [state.entry.pk for state in self.states if state.definition.logs]
+        rows = defaultdict(list)
+        for row in LogRow.objects.waiting().filter(entry__in=keys, at__lt=end_of_day(self.on)):
+            rows[row.entry_id, row.log].append(row)
+        return rows
+
+    @cached_property
+    def places(self) -> Places:
+        """The organisations that kept the entries, and their offices."""
+        return Places(self.states)
+
+    def list_log_rows(self, state: EntryState, log: str) -> list[LogRow]:
+        """List the rows of a log that count, and then those that wait."""
+        return [*state.logs.get(log, ()), *self._waiting_rows.get((state.entry.pk, log), ())]
+
+    def read_step(self, taken: StepTaken) -> dict[str, str]:
+        """Read the placeholders of a step. The user who entered one from before the start did not take it."""
+        confirmed_on = localdate(taken.since) if taken.since else None
+        meeting = self.meetings.get(taken.pk)
+        parts = {
+            "day": format_day(taken.day) if taken.day else "",
+            "note": taken.note,
+            **dict.fromkeys(("by", "confirmer", "office", "confirmed"), ""),
+            **(_read_meeting(meeting.facts) if meeting else {}),
+        }
+        if taken.before_start:
+            return parts
+        parts["by"] = taken.by_name
+        parts["confirmer"] = taken.confirmed_by_name
+        if taken.confirmed and taken.confirmed_for_id:
+            parts["office"] = self.places.name(taken.confirmed_for_id, confirmed_on or taken.on)
+            parts["confirmed"] = format_day(confirmed_on) if confirmed_on else ""
+        return parts
+
+
+def _read_meeting(meeting: StepMeeting) -> dict[str, str]:
+    numbers = {name: getattr(meeting, name) for name in (*ATTENDANCE, *USUAL_VOTES)}
+    with override(settings.LANGUAGE_CODE):
+        texts = {"meeting": meeting.title, "question": meeting.question, "vote": describe_votes(meeting)}
+    return texts | {name: str(number) for name, number in numbers.items() if number is not None}

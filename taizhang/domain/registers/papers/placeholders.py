@@ -1,0 +1,122 @@
+"""List the placeholders of a register, and find what those of a form stand for."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from unicodedata import normalize
+
+from taizhang.domain.procedures.transfers.shapes import is_about_transfers
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.reports.fields.entries import (
+    APPLICANT,
+    DEADLINE_PARTS,
+    ENTRY_PARTS,
+    LETTER_PARTS,
+    MEETING_PARTS,
+    PERSON_PARTS,
+    REVIEW_PARTS,
+    STEP_PARTS,
+    VOTE_PARTS,
+)
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import N_, Refused
+
+FIELD = "field"
+PERSON = "person"
+STEP = "step"
+ENTRY = "entry"
+TRANSFER = "transfer"
+DOTS = str.maketrans("·。", "..")  # what Chinese input methods type for a dot
+BRACES = str.maketrans("{}｛｝", "()()")  # A placeholder cannot contain the braces of a label.
+# Unknown placeholders in a refusal, and characters of each.
+MOST_NAMED = 10
+LONGEST_NAMED = 60
+
+
+def list_sources(definition: RegisterDefinition) -> dict[str, Source]:
+    """Return the sources of a register by their placeholders; equal labels are told apart by their codes."""
+    labelled = [(label.translate(BRACES), source) for label, source in _label_sources(definition)]
+    uses = Counter(_normalize(label) for label, _source in labelled)
+    return {
+        label if uses[_normalize(label)] == 1 else f"{label} {source.code}".strip(): source
+        for label, source in labelled
+    }
+
+
+def index_sources(definition: RegisterDefinition) -> dict[str, Source]:
+    """Return the sources of a register by their labels and by their codes."""
+    labelled = {_normalize(name): source for name, source in list_sources(definition).items()}
+    # A paper stays readable when the settings take the confirmation or the deadline from its step.
+    optional = (Source(STEP, code, part) for code in definition.steps for part in (*REVIEW_PARTS, *DEADLINE_PARTS))
+    return {name_by_code(source): source for source in (*optional, *labelled.values())} | labelled
+
+
+def find_sources(
+    placeholders: Sequence[str], definition: RegisterDefinition, index: Mapping[str, Source] | None = None
+) -> dict[str, Source]:
+    """Return the source of each placeholder of a form; refuse a form without any, or with unknown ones."""
+    remedy = N_("Copy the placeholders from the register's page of Word forms.")
+    if not placeholders:
+        raise Refused(
+            N_("This file has no placeholders."),
+            N_("Add placeholders to it, or upload it as it is on the page “Fill a form from above” (/filling/)."),
+            code="templates.no-placeholder",
+        )
+    sources = index or index_sources(definition)
+    if unknown := [name for name in placeholders if _normalize(name) not in sources]:
+        raise Refused(
+            N_("“{register}” does not have these placeholders: {names}."),
+            remedy,
+            code="reports.unknown-field",
+            register=definition.title,
+            names=[add_braces(name[:LONGEST_NAMED]) for name in unknown[:MOST_NAMED]],
+        )
+    return {name: sources[_normalize(name)] for name in placeholders}
+
+
+def name_by_code(source: Source) -> str:
+    """Return the name of a placeholder that stays when labels change, such as `approved.day`."""
+    return ".".join(filter(None, (source.code or source.group, source.part)))
+
+
+def add_braces(name: str) -> str:
+    """Write a placeholder as it is typed into a form."""
+    return "{{" + name + "}}"
+
+
+def _label_sources(definition: RegisterDefinition) -> Iterator[tuple[str, Source]]:
+    for code, field in definition.fields.items():
+        yield field.label.zh, Source(FIELD, code)
+    for code, person in _label_people(definition).items():
+        for part, label in PERSON_PARTS.items():
+            yield f"{person}.{label}", Source(PERSON, code, part)
+    for code, step in definition.steps.items():
+        for part, label in _list_step_parts(step).items():
+            yield f"{step.label.zh}.{label}", Source(STEP, code, part)
+    for part, label in ENTRY_PARTS.items():
+        yield label, Source(ENTRY, "", part)
+    if is_about_transfers(definition):
+        yield from ((label, Source(TRANSFER, "", part)) for part, label in LETTER_PARTS.items())
+
+
+def _list_step_parts(step: StepDefinition) -> dict[str, str]:
+    return {
+        **STEP_PARTS,
+        **(REVIEW_PARTS if step.review else {}),
+        **(DEADLINE_PARTS if step.within or step.due else {}),
+        **(MEETING_PARTS if step.meeting else {}),
+        **(VOTE_PARTS if step.meeting and step.meeting.has_vote else {}),
+    }
+
+
+def _label_people(definition: RegisterDefinition) -> dict[str, str]:
+    people = {code: field.label.zh for code, field in definition.fields.items() if field.type is FieldType.PERSON}
+    if any(step.membership and step.membership.change is Change.BEGINS for step in definition.steps.values()):
+        people[""] = APPLICANT
+    return people
+
+
+def _normalize(name: str) -> str:
+    return "".join(normalize("NFKC", strip_hidden_characters(name)).translate(DOTS).split())

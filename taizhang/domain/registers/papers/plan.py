@@ -1,0 +1,143 @@
+"""Calculate what a form would say for some entries, and what would stay empty. Nothing is written or revealed."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.papers.catalogue import MEGABYTE, BuiltForm, WordForm, is_for_entry
+from taizhang.domain.registers.papers.papers import Paper, Printout, list_papers
+from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber, Reason, Value, ValueReader
+from taizhang.kernel.errors import N_, Refused
+
+MOST_ENTRIES = 200
+LARGEST_ARCHIVE = 50 * MEGABYTE
+SENTENCES = {
+    Reason.EMPTY: _("“%(name)s” stays empty, because nothing is recorded."),
+    Reason.NO_FIELD: _("“%(name)s” stays empty, because the entry's version of the register does not have it."),
+    Reason.NO_ACCESS: _("“%(name)s” stays empty, because you do not have access to the person."),
+    Reason.LEFT: _("“%(name)s” is not a member of the entry's organisation on this day, and may have left."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Remark:
+    """A placeholder that stays empty, or needs a second look, in some entries."""
+
+    placeholder: str
+    reason: Reason
+    entries: list[Entry]
+
+    def __str__(self) -> str:
+        return f"{self.sentence} {gettext(', ').join(entry.number for entry in self.entries)}"
+
+    @property
+    def sentence(self) -> str:
+        """The remark in the active language, without its entries."""
+        person = self.placeholder.rpartition(".")[0] if self.reason is Reason.LEFT else ""
+        return SENTENCES[self.reason] % {"name": person or self.placeholder}
+
+
+@dataclass(frozen=True, slots=True)
+class FormPlan:
+    """The values of a form for each entry, the numbers that are masked in them, and whether the user may see all."""
+
+    form: WordForm | BuiltForm
+    values: Mapping[Entry, Mapping[str, Value]]
+    numbers: list[EntryNumber | PersonNumber]
+    may_reveal: bool
+    built: Mapping[Entry, Paper | Printout]  # of a form without a file
+
+    def list_remarks(self) -> list[Remark]:
+        """List what the user must be told."""
+        entries = defaultdict(list)
+        for entry, values in self.values.items():
+            for placeholder, value in values.items():
+                if value.reason:
+                    entries[placeholder, value.reason].append(entry)
+        return [Remark(placeholder, reason, rows) for (placeholder, reason), rows in entries.items()]
+
+
+def load_form_states(form: WordForm | BuiltForm, rows: EntryQuerySet, on: date) -> list[EntryState]:
+    """Load the entries for which a form is filled; refuse none, and too many."""
+    return load_states(_load_entries(rows, count_most_entries(form)), on)
+
+
+def plan_documents(
+    form: WordForm | BuiltForm, states: Sequence[EntryState], account: Account | None, today: date
+) -> FormPlan:
+    """Plan a document for each of the entries, which the user must be allowed to see; the operator has no account."""
+    reader = ValueReader(states, account, states[0].on, today)
+    built: Mapping[Entry, Paper | Printout] = {}
+    if isinstance(form, BuiltForm):
+        built = _plan_built(form, states, reader)
+        values = {entry: document.read_values() for entry, document in built.items()}
+    else:
+        sources = form.sources.items()
+        fitting = [state for state in states if is_for_entry(form, state)]
+        values = {state.entry: {name: reader.read(state, source) for name, source in sources} for state in fitting}
+    if not values:
+        raise Refused(
+            N_("None of these entries has reached the step of “{name}”."),
+            N_("Check the filter and the day. Removed entries are left out."),
+            code="templates.no-entry",
+            name=form.name,
+        )
+    numbers = [value.number for row in values.values() for value in row.values() if value.number]
+    numbers += [number for document in built.values() for number in document.list_numbers()]
+    return FormPlan(form, values, list(dict.fromkeys(numbers)), all(map(reader.may_reveal, numbers)), built)
+
+
+def count_most_entries(form: WordForm | BuiltForm) -> int:
+    """Count for how many entries a form is filled at a time: fewer if its file is large."""
+    return min(MOST_ENTRIES, LARGEST_ARCHIVE // len(form.content)) if isinstance(form, WordForm) else MOST_ENTRIES
+
+
+def choose_entries(rows: EntryQuerySet, keys: Collection[str]) -> EntryQuerySet:
+    """Choose entries by their identifiers or numbers, or all if there are no keys; refuse a key that fits none."""
+    if not keys:
+        return rows
+    known: dict[str, UUID] = {}
+    for entry in Entry.objects.filter(pk__in=rows.values("pk")).only("year", "serial"):
+        known[entry.number] = known[str(entry.pk)] = entry.pk
+    if unknown := [key for key in keys if key not in known]:
+        raise Refused(
+            N_("These entries do not exist or you do not have access to them: {names}."),
+            N_("Name each entry by its number, such as 2018-0007, or by its identifier."),
+            code="registers.entry.unknown",
+            names=unknown,
+        )
+    return rows.filter(pk__in=[known[key] for key in keys])
+
+
+def _plan_built(form: BuiltForm, states: Sequence[EntryState], reader: ValueReader) -> Mapping[Entry, Paper | Printout]:
+    """Plan a printout for every entry, or a paper for those that have reached it."""
+    if not form.paper:
+        return {state.entry: Printout(state, reader) for state in states}
+    reached = [(state, paper) for state in states for paper in list_papers(state) if paper.code == form.paper]
+    return {state.entry: Paper(state, reader, paper) for state, paper in reached}
+
+
+def _load_entries(rows: EntryQuerySet, most: int) -> list[Entry]:
+    entries: list[Entry] = list(rows.select_related("register", "organization").order_by("year", "serial")[: most + 1])
+    if not entries:
+        raise Refused(
+            N_("There is no entry from which to fill the form."),
+            N_("Check the filter and the day. Removed entries are left out."),
+            code="templates.no-entry",
+        )
+    if len(entries) > most:
+        raise Refused(
+            N_("This form is filled for up to {most} entries at a time."),
+            N_("Narrow the list with a filter."),
+            code="templates.many-entries",
+            most=most,
+        )
+    return entries

@@ -1,0 +1,197 @@
+"""What the steps that an office confirms rest on, and for whom that is closed."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.names import REVIEWING, find_last_places, not_standing, reviewers_of
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler
+from taizhang.domain.registers.definitions.fields import REFERENCES
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, Change, StepDefinition
+from taizhang.domain.registers.entries.parties import list_party_fields
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+
+@dataclass(frozen=True, slots=True)
+class Closure:
+    """A step that an office has confirmed or is asked to, with the fields and logs that it rests on."""
+
+    taken: StepTaken
+    step: StepDefinition
+    basis: frozenset[str]
+    office_id: UUID
+    office_name: str
+    office_path: str
+
+    @property
+    def was_confirmed(self) -> bool:
+        """Whether it counts."""
+        return self.taken.confirmed
+
+    @property
+    def needs_two(self) -> bool:
+        """Whether it took a second person, so that changing it does too."""
+        return self.was_confirmed and bool(self.step.review) and not is_recorded_by_owner(self.step, self.taken)
+
+    @property
+    def settled(self) -> bool:
+        """Whether it moves a member: nobody corrects who and where to, the step is undone instead."""
+        return self.step.membership is not None and self.step.membership.change is Change.MOVES
+
+    def refusal(self, what: object) -> Refused:
+        """Return the refusal of a change by somebody below the office."""
+        values = {"what": what, "step": self.step.label, "office": self.office_name}
+        if self.was_confirmed and self.settled:
+            rule = N_("“{what}” is closed: {office} approved “{step}” on this basis.")
+            return Refused(rule, N_("They must undo that step first."), code="registers.closed", **values)
+        if self.was_confirmed:
+            rule = N_("“{what}” is closed: {office} approved “{step}” on this basis.")
+            return Refused(rule, N_("Ask {office} to correct it."), code="registers.closed", **values)
+        rule = N_("“{what}” is closed while “{step}” is waiting for {office}.")
+        return Refused(
+            rule, N_("Undo that step first, and take it again afterwards."), code="registers.closed", **values
+        )
+
+
+def is_protected(definition: RegisterDefinition) -> bool:
+    """Return whether it matters who changes an entry of a register."""
+    return definition.is_guarded or changes_hands(definition) or bool(list_party_fields(definition))
+
+
+def may_wait(definition: RegisterDefinition, log: LogDefinition) -> bool:
+    """Return whether rows of a log can wait for a second person: all do, or those on which a confirmed step rests."""
+    reviewed = (step for step in definition.steps.values() if step.review)
+    return log.review or any(log.code in find_basis(definition, step) for step in reviewed)
+
+
+def find_basis(definition: RegisterDefinition, step: StepDefinition) -> frozenset[str]:
+    """Return the fields and logs that must be filled in for a step and those before it, or that their conditions read.
+
+    The name of an entry is among them only where it says who is meant.
+    """
+    steps = list_steps_up_to(definition, step)
+    codes = {step_definition.code for step_definition in steps}
+    fields = definition.typed_fields
+    found = {
+        code
+        for code, field_definition in fields.items()
+        if field_definition.required or field_definition.required_from in codes
+    }
+    names_somebody = definition.key in fields and fields[definition.key].type in REFERENCES
+    if not (names_somebody or any(step_definition.membership for step_definition in definition.steps.values())):
+        found.discard(definition.key)
+    found |= _list_decided_fields(definition, step) - {definition.key}
+    for each in steps:
+        found |= {
+            *each.rests_on,
+            *(definition.sources_of(each.requires) if each.requires else ()),
+        }
+        found |= {each.membership.person, each.membership.to} if each.membership else set()
+    for code in found & definition.fields.keys():
+        found |= definition.sources_of(formula) if (formula := definition.fields[code].formula) else set()
+    return frozenset(found & {*fields, *definition.logs})
+
+
+def _list_decided_fields(definition: RegisterDefinition, step: StepDefinition) -> set[str]:
+    """Return the fields of a step's form, and those of the step before if another side hands that in."""
+    before = [other for other in list_steps_up_to(definition, step) if other.code != step.code][-1:]
+    side = find_filler(definition, step), step.party
+    received = [other for other in before if (find_filler(definition, other), other.party) != side]
+    return {code for other in (step, *received) for code in other.fields}
+
+
+def list_steps_up_to(definition: RegisterDefinition, step: StepDefinition) -> list[StepDefinition]:
+    """List a step and those of the order before it."""
+    if definition.any_order:
+        return [step]
+    last = definition.order.index(step.between[0] if step.between else step.code)
+    return [
+        *(
+            step_definition
+            for step_definition in list(definition.steps.values())[: last + 1]
+            if not step_definition.between
+        ),
+        step,
+    ]
+
+
+def find_closures(states: Sequence[EntryState], on: date) -> dict[UUID, list[Closure]]:
+    """Return the closures of entries, the deciding one first: of the highest office, and there the latest."""
+    reviewed = [
+        (state, taken, step)
+        for state in states
+        for taken in state.steps
+        if (step := state.definition.steps.get(taken.step)) and (step.review or taken.confirmed_for_id)
+    ]
+    if not reviewed:
+        return {}
+    reviewers = Reviewers([state for state, _taken, _step in reviewed], on)
+    offices = [taken.confirmed_for_id or reviewers.find(state, step) for state, taken, step in reviewed]
+    heirs = {
+        at: reviewers.find(state, replace(step, review=step.review or NEAREST))
+        for at, (state, _taken, step) in enumerate(reviewed)
+        if state.entry.has_moved
+    }
+    places = find_last_places([*offices, *heirs.values()], on)
+    for at, heir in heirs.items():  # An office that the entry has left can no longer correct it.
+        if not trees.under(places[heir].path, places[offices[at]].path):
+            offices[at] = heir
+    closures: dict[UUID, list[Closure]] = {}
+    for (state, taken, step), office in zip(reviewed, offices, strict=True):
+        place = places[office]
+        closure = Closure(taken, step, find_basis(state.definition, step), office, place.short_name, place.path)
+        closures.setdefault(state.entry.pk, []).append(closure)
+    return {key: sorted(each, key=_rank) for key, each in closures.items()}
+
+
+def _rank(closure: Closure) -> tuple[bool, int, int]:
+    return not closure.was_confirmed, trees.depth(closure.office_path), -closure.taken.place
+
+
+def list_offices(closures: Mapping[UUID, Iterable[Closure]]) -> set[UUID]:
+    """Return the offices behind closures."""
+    return {closure.office_id for each in closures.values() for closure in each}
+
+
+class Reviewers:
+    """Who confirms the steps of some entries on a day; the queries do not grow with their number."""
+
+    def __init__(self, states: Collection[EntryState], on: date) -> None:
+        self._organizations = {state.entry.organization_id for state in states}
+        self._on = on
+        self._by_kind: dict[str, Mapping[UUID, UUID]] = {}
+        self._receivers: dict[str, UUID] = {}
+        codes = {find_receiver(state, step) for state in states for step in state.definition.steps.values()} - {""}
+        if codes:
+            self._receivers = dict(Organization.objects.filter(code__in=codes).values_list("code", "pk"))
+
+    def find(self, state: EntryState, step: StepDefinition) -> UUID:
+        """Return the organisation that receives a member, else the office above."""
+        if receiver := self._receivers.get(find_receiver(state, step)):
+            return receiver
+        if step.review not in self._by_kind:
+            kinds = REVIEWING if step.review == NEAREST else (step.review,)
+            self._by_kind[step.review] = reviewers_of(self._organizations, self._on, kinds)
+        return self._by_kind[step.review].get(state.entry.organization_id) or self._find_top(state)
+
+    def _find_top(self, state: EntryState) -> UUID:
+        """Return the top of the tree in which an organisation stood last."""
+        places = Placement.objects.filter(starts_on__lte=self._on).order_by("-starts_on")
+        last = places.filter(organization=state.entry.organization_id).values_list("path", flat=True).first()
+        top = places.filter(path=(*trees.above(last), last)[0]).first() if last else None
+        if top is None:
+            raise not_standing(state.entry.organization_id, self._on)
+        return top.organization_id
+
+
+def find_receiver(state: EntryState, step: StepDefinition) -> str:
+    """Return the code of the organisation to which a step moves a member, if it does."""
+    moves = step.membership is not None and step.membership.change is Change.MOVES
+    return str(state.entry.values.get(step.membership.to) or "") if moves and step.membership else ""

@@ -1,0 +1,184 @@
+"""Find the steps and log rows of registers that meet duties; duty_facts.toml says which ones do."""
+
+import tomllib
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from functools import cache, partial
+from pathlib import Path
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Min, Q, QuerySet
+from django.utils.timezone import localdate
+
+from taizhang.core.actor import Actor
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.records.actions.facts import follow_facts
+from taizhang.domain.records.facts import FactSource, find_last_entries
+from taizhang.domain.registers.entries.keepers import list_moves
+from taizhang.domain.registers.models import Entry, EntryMove, LogRow, StepTaken
+from taizhang.domain.registers.models.moves import select_row_keeper
+from taizhang.kernel.errors import N_
+
+TABLE = Path(__file__).with_suffix(".toml")
+RULES = {
+    "analysis": N_(
+        "It is met as soon as the register of admissions records that an applicant was chosen, observed or examined "
+        "in this period. No other record is needed."
+    ),
+    "contact": N_(
+        "It is met as soon as the registers record a contact with every floating member in this period, or a "
+        "confirmed transfer if there is no floating member. No other record is needed."
+    ),
+    "hours": N_(
+        "An office meets this duty as soon as its register of training records a session in this period. "
+        "No other record is needed."
+    ),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class RegisterFacts:
+    """The steps and logs of one register that are evidence of one kind."""
+
+    evidence: str
+    register: str
+    steps: Sequence[str] = ()
+    logs: Sequence[str] = ()
+    until: str = ""
+
+
+class Fact(NamedTuple):
+    """A step or a log row."""
+
+    entry: UUID
+    on: date
+    entered_at: datetime
+
+
+class WatchedEntry(NamedTuple):
+    """An entry that needs a fact of its own in each period, as long as it is open."""
+
+    entry: UUID
+    opened_on: date
+    ended_on: date | None
+
+
+@cache
+def load_table() -> list[RegisterFacts]:
+    """Load what each register is evidence of."""
+    table = tomllib.loads(TABLE.read_text("utf-8"))
+    return [RegisterFacts(evidence, code, **row) for evidence, rows in table.items() for code, row in rows.items()]
+
+
+def build_sources() -> list[FactSource]:
+    """Build one source of facts for each kind of evidence."""
+    return [
+        FactSource(
+            name=evidence,
+            evidence=evidence,
+            find=partial(find_met_duties, evidence),
+            find_entered=partial(find_entry_times, evidence),
+            rule=rule,
+            label=N_("Registers"),
+            address="/registers/",
+        )
+        for evidence, rule in RULES.items()
+    ]
+
+
+def follow_register_facts(entries: Iterable[Entry], by: Actor) -> None:
+    """Meet or reopen the duties that depend on some changed entries."""
+    organizations: dict[str, set[UUID]] = defaultdict(set)
+    evidence_of = {facts.register: facts.evidence for facts in load_table()}
+    for entry in entries:
+        if entry.register_code in evidence_of:
+            organizations[evidence_of[entry.register_code]].update(
+                [entry.organization_id, *(move.left_id for move in list_moves(entry))]
+            )
+    for evidence, keys in organizations.items():
+        follow_facts(evidence=evidence, organizations=keys, by=by)
+
+
+def follow_all_register_facts(by: Actor) -> None:
+    """Meet or reopen duties after entries have changed of which it is no longer known who kept them."""
+    organizations = list(Organization.objects.values_list("pk", flat=True))
+    for evidence in RULES:
+        follow_facts(evidence=evidence, organizations=organizations, by=by)
+
+
+def find_met_duties(evidence: str, duties: Sequence[Duty], on: date) -> dict[UUID, date]:
+    """Return the day on which the registers met each duty; leave out those that they have not met."""
+    registers = [facts for facts in load_table() if facts.evidence == evidence]
+    organizations = {duty.organization_id for duty in duties}
+    facts = _load_facts(registers, organizations, min(duty.first_on for duty in duties), on)
+    watched = _load_watched_entries(registers, organizations)
+    days = {duty.pk: _find_day(duty, facts[duty.organization_id], watched[duty.organization_id]) for duty in duties}
+    return {key: day for key, day in days.items() if day}
+
+
+def find_entry_times(evidence: str, days: Mapping[Duty, date]) -> dict[UUID, datetime]:
+    """Return when the facts that met each duty were entered, however late they were confirmed."""
+    registers = [facts for facts in load_table() if facts.evidence == evidence]
+    organizations = {duty.organization_id for duty in days}
+    facts = _load_facts(registers, organizations, min(duty.first_on for duty in days), max(days.values()))
+    return find_last_entries(days, ((key, fact.on, fact.entered_at) for key in facts for fact in facts[key]))
+
+
+def _find_day(duty: Duty, facts: Sequence[Fact], watched: Sequence[WatchedEntry]) -> date | None:
+    """Find the first day of a fact by which every watched entry that was open then had a fact of its own."""
+    first_days: dict[UUID, date] = {}
+    for fact in sorted(facts, key=lambda fact: fact.on):
+        if fact.on in duty.span:
+            first_days.setdefault(fact.entry, fact.on)
+    # An entry that is opened after the duty was met belongs to the next period.
+    for day in sorted(first_days.values()):
+        needed = (row for row in watched if row.opened_on <= day and (row.ended_on is None or row.ended_on > day))
+        if all(first_days.get(row.entry, date.max) <= day for row in needed):
+            return day
+    return None
+
+
+def _load_facts(
+    registers: Sequence[RegisterFacts], organizations: set[UUID], first: date, last: date
+) -> dict[UUID, list[Fact]]:
+    """Load the confirmed steps and log rows of some days, by organisation."""
+    steps = logs = Q(pk=None)
+    for facts in registers:
+        steps |= Q(entry__register_code=facts.register, step__in=facts.steps, day_unknown=False)
+        logs |= Q(entry__register_code=facts.register, log__in=facts.logs)
+    counted = Q(entry__in=_find_ever_kept(organizations), confirmed=True, on__range=(first, last))
+    by_organization: dict[UUID, list[Fact]] = defaultdict(list)
+    for rows in (StepTaken.objects.standing().filter(steps), LogRow.objects.standing().filter(logs)):
+        for key, entry, day, at in rows.filter(counted).values_list(select_row_keeper(), "entry", "on", "at"):
+            by_organization[key].append(Fact(entry, day, at))
+    return by_organization
+
+
+def _load_watched_entries(
+    registers: Sequence[RegisterFacts], organizations: set[UUID]
+) -> dict[UUID, list[WatchedEntry]]:
+    """Load the entries that each need a fact, by organisation."""
+    by_organization: dict[UUID, list[WatchedEntry]] = defaultdict(list)
+    for facts in (facts for facts in registers if facts.until):
+        entries = _find_ever_kept(organizations).filter(register_code=facts.register)
+        until = Min("steps_taken__on", filter=Q(steps_taken__step=facts.until, steps_taken__removed_at=None))
+        for entry in entries.annotate(until=until).defer("values"):
+            first = entry.opened_on
+            last = entry.until or entry.ended_on
+            for move in list_moves(entry):
+                by_organization[move.left_id].append(WatchedEntry(entry.pk, first, min(move.on, last or date.max)))
+                first = max(move.on, localdate(move.at)) + ONE_DAY  # An arrival reopens no duty that was met.
+            by_organization[entry.organization_id].append(WatchedEntry(entry.pk, first, last))
+    return by_organization
+
+
+def _find_ever_kept(organizations: set[UUID]) -> QuerySet[Entry]:
+    """Find the entries that some organisations keep, or kept before a move."""
+    present = Entry.objects.filter(organization__in=organizations).order_by().values("pk")
+    former = EntryMove.objects.filter(left__in=organizations).order_by().values("entry")
+    return Entry.objects.filter(pk__in=present.union(former), removed_at=None)

@@ -1,0 +1,199 @@
+"""Find the meetings that fit a step, propose one, and read the one that was chosen."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from difflib import SequenceMatcher
+from typing import TypeAlias
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q
+
+from taizhang.core.doubts import Doubt, report_doubts
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Placement, Post
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.records.false_records import is_false
+from taizhang.domain.records.models import Activity, ActivityQuerySet, Ballot
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_end_of_wait
+from taizhang.domain.registers.definitions.steps import MeetingDefinition, StepDefinition
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.entries.parties import locate_parties
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.meetings.facts import MeetingCount, find_failure, read_count, read_record
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.kernel.errors import N_, Refused
+
+COMMISSIONERS = (PostKind.ORGANIZATION, PostKind.PUBLICITY, PostKind.DISCIPLINE, PostKind.COMMISSIONER)
+MOST_RECORDS = 40
+LEAST_LIKENESS = 0.5  # the share of an entry's name that a question must repeat to be proposed
+
+
+@dataclass(frozen=True, slots=True)
+class RecordChoice:
+    """A record, and the vote in it if the step has one."""
+
+    record_id: UUID
+    ballot_id: UUID | None = None
+
+
+MeetingChoice: TypeAlias = RecordChoice | MeetingCount
+
+
+@dataclass(frozen=True, slots=True)
+class Occasion:
+    """When a step was taken, and at which meeting. A record has its own day, which counts instead."""
+
+    on: date
+    meeting: MeetingChoice | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A meeting that can be chosen. `subject` is its question, or its title and topics."""
+
+    choice: RecordChoice
+    facts: StepMeeting
+    subject: str
+
+
+def find_records(state: EntryState, step: StepDefinition) -> ActivityQuerySet:
+    """Find the records that fit a step: those of its owner, and of organisations that were merged into the owner."""
+    owner_id = _find_convener(state, step)
+    codes = [code for code, place in locate_parties(state.on).items() if place.organization_id == owner_id]
+    rule = require_rule(step)
+    is_own = Q(organization=owner_id) | Q(organization__code__in=codes)
+    fits = Q(institutions__overlap=list(rule.kinds))
+    if rule.without_committee:
+        day = OuterRef("held_on")
+        posts = Post.objects.filter(Q(ends_on=None) | Q(ends_on__gte=day), starts_on__lte=day, kind__in=COMMISSIONERS)
+        has_committee = Exists(posts.filter(organization=OuterRef("organization")))
+        fits |= Q(~has_committee, institutions__overlap=list(rule.without_committee))
+    records = Activity.objects.standing().filter(is_own, fits, ~is_false())
+    return records.filter(expected__gt=0) if rule.quorum else records
+
+
+def list_candidates(state: EntryState, step: StepDefinition, records: ActivityQuerySet) -> list[Candidate]:
+    """List the meetings among some records that were held since the steps before, the latest first."""
+    rule = require_rule(step)
+    order = state.definition.order
+    earlier = () if state.definition.any_order else order[: order.index(step.code)]
+    holding = (state.taken[code] for code in earlier if code in state.taken and state.definition.steps[code].holds_up)
+    first = max((taken.day for taken in holding if taken.day), default=date.min)
+    rows = records.filter(held_on__range=(first, state.on)).prefetch_related("ballots")[:MOST_RECORDS]
+    return [candidate for record in rows for candidate in _list_matters(rule, record)]
+
+
+def propose_candidate(state: EntryState, step: StepDefinition, candidates: Sequence[Candidate]) -> Candidate | None:
+    """Propose the latest meeting that is most clearly about an entry, or else that of the step before.
+
+    For a step that is dated already, only a meeting of that day is proposed.
+    """
+    day = next((taken.day for taken in state.steps if taken.step == step.code), None)
+    candidates = [candidate for candidate in candidates if day in (None, candidate.facts.held_on)]
+    if words := require_rule(step).about:
+        first = find_end_of_wait(state, step)
+        possible = (candidate for candidate in candidates if candidate.facts.held_on >= first)
+        fitting = (candidate for candidate in possible if any(word in candidate.subject for word in words))
+        latest = next((candidate for candidate in fitting if is_named(state, candidate.subject)), None)
+        return latest if latest and latest.facts.passed else None
+    name = state.entry.name
+    best = max(candidates, key=lambda candidate: _measure_likeness(name, candidate.subject), default=None)
+    is_personal = state.definition.of_person or state.definition.sensitive
+    if best is None or _measure_likeness(name, best.subject) >= (1 if is_personal else LEAST_LIKENESS):
+        return best
+    order = state.definition.order
+    earlier = [state.taken[code] for code in order[: order.index(step.code)] if code in state.taken]
+    before = earlier[-1].meeting if earlier else None
+    shared = RecordChoice(before.record_id) if before and before.record_id else None
+    return next((candidate for candidate in candidates if candidate.choice == shared), None)
+
+
+def is_named(state: EntryState, subject: str) -> bool:
+    """Check whether a text has the name of an entry, and not only as a part of another entry's longer name."""
+    entry = state.entry
+    if entry.name not in subject:
+        return False
+    others = Entry.objects.standing().filter(organization=entry.organization_id, register_code=entry.register_code)
+    for longer in others.filter(name__contains=entry.name).exclude(name=entry.name).values_list("name", flat=True):
+        subject = subject.replace(longer, "")
+    return entry.name in subject
+
+
+def read_choice(state: EntryState, step: StepDefinition, choice: MeetingChoice, on: date) -> StepMeeting:
+    """Return the facts of a choice, unsaved; `on` is the day of a meeting on paper. Refuse one that decided nothing."""
+    rule = require_rule(step)
+    meeting = read_count(rule, choice, on) if isinstance(choice, MeetingCount) else _read_chosen(state, step, choice)
+    if not rule.may_fail and (failure := find_failure(rule, meeting)):
+        raise failure
+    if rule.about and meeting.question and not is_named(state, meeting.question):
+        text = N_("The vote “{question}” does not name {name}.")
+        remedy = N_("Check that it was about this person.")
+        code = "registers.meeting.other"
+        report_doubts([Doubt(text, remedy, code=code, question=meeting.question, name=state.entry.name)])
+    if rule.kinds and meeting.record_id is None and meeting.yes is not None:
+        report_doubts(_doubt_voters(state, step, meeting))
+    return meeting
+
+
+def require_rule(step: StepDefinition) -> MeetingDefinition:
+    """Return which meetings fit a step; refuse a step that has none."""
+    if step.meeting is None:
+        rule = N_("“{step}” is not taken at a meeting.")
+        raise Refused(rule, N_("Enter only its day."), code="registers.meeting.none", step=step.label)
+    return step.meeting
+
+
+def explain_unfit() -> Refused:
+    """Build the refusal of a record that cannot be chosen, which does not tell whether it exists."""
+    return Refused(
+        N_("This record or vote does not fit the step, or has changed meanwhile."),
+        N_("Choose the meeting again."),
+        code="registers.meeting.unfit",
+    )
+
+
+def _find_convener(state: EntryState, step: StepDefinition) -> UUID:
+    owner_id = Owners([state], state.on).find(state, step).organization_id
+    return find_keeper(state, step.code) if owner_id == state.entry.organization_id else owner_id
+
+
+def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting) -> Iterator[Doubt]:
+    """Doubt more voters than members, unless the roster does not reach back to the meeting."""
+    places = Placement.objects.on(meeting.held_on)
+    place = places.filter(organization=_find_convener(state, step)).first()
+    if place is None:
+        return
+    below = places.under(place.path).values("organization")
+    roster = Membership.objects.on(meeting.held_on).filter(organization__in=below)
+    members = roster.count()
+    # An admission that is entered afterwards puts its probationer on the roster of a day before the roster begins.
+    if members < (meeting.expected or 0) and roster.filter(standing=Standing.FORMAL).exists():
+        text = N_("You entered {expected} voters, but the roster has {members} members on that day.")
+        remedy = N_("Count only those who are entitled to vote.")
+        yield Doubt(text, remedy, code="registers.meeting.voters", expected=meeting.expected, members=members)
+
+
+def _read_chosen(state: EntryState, step: StepDefinition, choice: RecordChoice) -> StepMeeting:
+    for record in find_records(state, step).filter(pk=choice.record_id):
+        for candidate in _list_matters(require_rule(step), record):
+            if candidate.choice == choice:
+                return candidate.facts
+    raise explain_unfit()
+
+
+def _list_matters(rule: MeetingDefinition, record: Activity) -> Iterator[Candidate]:
+    ballots: list[Ballot | None] = list(record.ballots.all()) if rule.has_vote else []
+    for ballot in ballots if rule.needs_vote else [*ballots, None]:
+        subject = ballot.question if ballot else " ".join((record.title, *record.topics))
+        yield Candidate(
+            RecordChoice(record.pk, ballot.pk if ballot else None), read_record(rule, record, ballot), subject
+        )
+
+
+def _measure_likeness(name: str, subject: str) -> float:
+    """Return the share of a name that a subject repeats in pieces of at least two characters."""
+    blocks = SequenceMatcher(None, name, subject, autojunk=False).get_matching_blocks()
+    return sum(block.size for block in blocks if block.size > 1) / max(len(name), 1)

@@ -1,0 +1,191 @@
+"""Find the organisation whose turn it is to take a step, or to report in a log."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from uuid import UUID
+
+from django.db.models import Case, F, When
+from django.utils.functional import cached_property
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Role
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import REVIEWING, Named, find_last_places
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_steps_ahead
+from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.parties import find_party, locate_parties
+from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
+from taizhang.domain.registers.steps.offices import find_last_steps, is_beyond
+from taizhang.kernel import trees
+
+AFTER_LATE_ARRIVAL = timedelta(days=7)  # for a step whose deadline had passed when the matter reached its owner
+PREPARATION = timedelta(days=7)  # before the earliest day of a step, in which it is listed
+Part = StepDefinition | LogDefinition
+# The name of a placement. A branch's short name, such as "First branch", may mean nothing without its parent's.
+DISTINCT_NAME = Case(When(kind__in=BRANCHES, name__endswith=F("short_name"), then="name"), default="short_name")
+
+
+@dataclass(frozen=True, slots=True)
+class Owner:
+    """An organisation that is to act, and the posts in which its people may; none stands for all."""
+
+    organization_id: UUID
+    short_name: str
+    kind: str
+    posts: tuple[Role, ...] = ()
+    is_party: bool = False
+
+    @property
+    def name(self) -> str:
+        """What a sentence calls it."""
+        return str(ROLES[Role.DISTRICT_OFFICE].name) if self.kind == Kind.DISTRICT else self.short_name
+
+
+class Owners:
+    """Who owns the steps and logs of some entries on a day; a few queries for any number, when first asked."""
+
+    def __init__(self, states: Sequence[EntryState], on: date) -> None:
+        self._states = states
+        self._on = on
+        self._nearest: dict[tuple[UUID, Filler], Owner] = {}
+
+    def find(self, state: EntryState, part: Part) -> Owner:
+        """Return the party that the entry names for a step or a log, or else the nearest of those who fill it in."""
+        if party := self._by_path.get(self._party_paths.get(_find_acting(state, part), "")):
+            return Owner(party.organization_id, party.name, party.kind, is_party=True)
+        filler = find_filler(state.definition, part) if isinstance(part, StepDefinition) else part.filled_by
+        return self.find_nearest(state, filler)
+
+    def find_nearest(self, state: EntryState, filler: Filler | None) -> Owner:
+        """Return the first organisation that fits, from that of the entry upwards."""
+        key = state.entry.organization_id, filler or Filler()
+        if key not in self._nearest:
+            self._nearest[key] = self.list_fitting(state, key[1])[0]
+        return self._nearest[key]
+
+    def list_fitting(self, state: EntryState, filler: Filler) -> list[Owner]:
+        """List all that fit, the nearest first."""
+        organization_id = state.entry.organization_id
+        last = self._last_places.get(organization_id) or Named(trees.ROOT, "", "", "", organization_id)
+        own = self._by_path.get(last.path, last)
+        line = [own, *(self._by_path[path] for path in reversed(trees.above(own.path)) if path in self._by_path)]
+        fitting = [place for place in line if _fits(place, filler, is_own=place is own)] or line[-1:]
+        return [Owner(place.organization_id, place.name, place.kind, filler.posts) for place in fitting]
+
+    def list_expected_steps(self, state: EntryState) -> list[StepDefinition]:
+        """List the next steps that somebody owes. Of two in the order, one is possible only under older rules."""
+        definition = state.definition
+        possible = state.next_steps
+        line = [step for step in possible if step.holds_up and not (definition.any_order or step.between)]
+        steps = [step for step in possible if step not in line[1:] and self.is_within_reach(state, step)]
+        return sorted(
+            (step for step in steps if step.expected or state.due_on(step)), key=lambda step: not step.holds_up
+        )
+
+    def is_within_reach(self, state: EntryState, step: StepDefinition) -> bool:
+        """Check whether the organisation of an entry is of a kind that may take it as far as a step."""
+        definition = state.definition
+        last_steps = find_last_steps(definition)
+        place = self._last_places.get(state.entry.organization_id) if last_steps else None
+        return not (place and is_beyond(definition, step.code, last_steps.get(place.kind)))
+
+    def find_charged_day(self, state: EntryState, step: StepDefinition) -> date | None:
+        """Return the last day with which a step's owner is charged; none while another organisation holds it up."""
+        due_on = state.due_on(step)
+        definition = state.definition
+        if due_on is None or step.between or definition.any_order:
+            return due_on
+        owner_id = self.find(state, step).organization_id
+        earlier = (definition.steps[code] for code in definition.order[: definition.order.index(step.code)])
+        holding = (other for other in earlier if other.holds_up and not other.between)
+        foreign = {other.code for other in holding if self.find(state, other).organization_id != owner_id}
+        if any(other.code in foreign for other in find_steps_ahead(state)):
+            return None
+        arrived_on = max((taken.on for code, taken in state.taken.items() if code in foreign), default=date.min)
+        return arrived_on + AFTER_LATE_ARRIVAL if arrived_on > due_on else due_on
+
+    def find_path(self, state: EntryState) -> str:
+        """Return the path of an entry's organisation; "" if it does not exist on the day."""
+        place = self._last_places.get(state.entry.organization_id)
+        return place.path if place and place.path in self._by_path else ""
+
+    @cached_property
+    def _last_places(self) -> dict[UUID, Named]:
+        places = find_last_places((state.entry.organization_id for state in self._states), self._on)
+        return {key: Named(*place, "", key) for key, place in places.items()}
+
+    @cached_property
+    def _by_path(self) -> dict[str, Named]:
+        paths = {path for place in self._last_places.values() for path in (place.path, *trees.above(place.path))}
+        places = Placement.objects.on(self._on).filter(path__in={*paths, *self._party_paths.values()})
+        rows = places.values_list("path", "kind", DISTINCT_NAME, "organization__code", "organization_id")
+        return {row[0]: Named(*row) for row in rows}
+
+    @cached_property
+    def _party_paths(self) -> dict[str, str]:
+        codes = {_find_acting(state, part) for state in self._states for part in _list_parts(state)}
+        places = locate_parties(self._on) if any(codes) else {}
+        return {code: places[code].path for code in codes if code in places}
+
+
+def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool = False) -> dict[UUID, str]:
+    """Say for whom and for what each entry waits; "" if for nobody, or only for a waiting time to pass."""
+    owners = Owners(states, on)
+    sentences = {state.entry.pk: "" for state in states}
+    for state in states:
+        steps = owners.list_expected_steps(state)
+        near = [step for step in steps if (find_end(state, step.earliest) or on) - on <= PREPARATION]
+        for step in near[:1]:
+            owner = owners.find(state, step)
+            is_reception = owner.is_party and step.membership
+            task = gettext("Receive the member") if is_reception else in_words(step.task or step.label)
+            words = {"owner": owner.name, "step": task}
+            sentences[state.entry.pk] = gettext("Waiting for %(owner)s: %(step)s") % words
+    review = gettext("Waiting for %(owner)s to review “%(step)s”")
+    if for_workbook:
+        review = pgettext("workbook", "Waiting for %(owner)s to confirm “%(step)s”")
+    return sentences | _describe_confirmations(states, on, review)
+
+
+def _describe_confirmations(states: Sequence[EntryState], on: date, sentence: str) -> dict[UUID, str]:
+    waiting = [
+        (state, step) for state in states if state.waiting and (step := state.definition.steps.get(state.waiting.step))
+    ]
+    reviewers = Reviewers([state for state, _step in waiting], on)
+    offices = [reviewers.find(state, step) for state, step in waiting]
+    places = Placement.objects.filter(organization__in=offices).order_by("starts_on")
+    names = {row[0]: Owner(*row).name for row in places.values_list("organization", DISTINCT_NAME, "kind")}
+    sentences = {}
+    for (state, step), office in zip(waiting, offices, strict=True):
+        words = {"owner": names[office], "step": in_words(step.label)}
+        sentences[state.entry.pk] = sentence % words
+    return sentences
+
+
+def _find_acting(state: EntryState, part: Part) -> str:
+    """Return the code of the party that acts, or of the branch whose acceptance is the receipt of a transfer."""
+    if isinstance(part, StepDefinition) and part.membership:
+        return find_receiver(state, part)
+    return part.party and find_party(state.entry, part)
+
+
+def _list_parts(state: EntryState) -> list[Part]:
+    return [*state.definition.steps.values(), *state.definition.logs.values()]
+
+
+def _fits(place: Named, filler: Filler, *, is_own: bool) -> bool:
+    """Check whether an organisation is at a filler's level and has one of its posts. Only offices count as above."""
+    is_office = place.kind in REVIEWING
+    is_top = place.kind == Kind.DISTRICT
+    levels = filler.levels or (OWN, ABOVE)
+    is_at_level = place.kind in levels or (OWN in levels if is_own else is_office and ABOVE in levels)
+    held = {Role.OFFICE: is_office and not is_top, Role.DISTRICT_OFFICE: is_top}
+    return is_at_level and (not filler.posts or any(held.get(post, True) for post in filler.posts))

@@ -1,0 +1,107 @@
+"""Find the step that its receiver can send back, and the steps and log rows that were sent back."""
+
+from itertools import takewhile
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+from taizhang.domain.registers.steps.closures import Reviewers
+from taizhang.domain.registers.steps.handovers import Sides, list_following
+from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner, is_recorded_for_owner
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.reviews.corrections import TIME_TO_CORRECT
+
+# An approved proposal never counts as confirmed, but names who approved it.
+ANSWERED = Q(confirmed=True) | ~Q(confirmed_by_name="") | Q(returned_at__isnull=False)
+
+
+def list_returnable(state: EntryState, rights: Rights, owners: Owners | None = None) -> list[StepTaken]:
+    """List the steps that a person has received and can send back instead of taking the next, the latest first."""
+    if state.waiting or not changes_hands(state.definition):
+        return []
+    sides = Sides(state, owners or Owners([state], state.on))
+    return [
+        taken
+        for taken in _list_last_steps(state)
+        if _receives(state, taken, sides, rights) and _is_open_to_return(state, taken, sides)
+    ]
+
+
+def list_preparations(state: EntryState) -> list[StepTaken]:
+    """List the office's own steps towards its next one, the latest first. They fall with what the office returns."""
+    if not any(step.owner and step.holds_up for step in state.next_steps):
+        return []
+    steps = [step for step in reversed(list(state.definition.steps.values())) if step.code in state.taken]
+    own = takewhile(lambda step: not step.review and is_recorded_by_owner(step, state.taken[step.code]), steps)
+    return [state.taken[step.code] for step in own]
+
+
+def _list_last_steps(state: EntryState) -> list[StepTaken]:
+    """List the steps on which nothing was built. One outside the order builds only on the step that it follows."""
+    if state.definition.any_order or state.closed:
+        return find_undoable(state)
+    steps = [step for step in state.definition.steps.values() if step.code in state.taken]
+    preparations = {taken.step for taken in list_preparations(state)}
+    line = [step.code for step in steps if not step.between and step.code not in preparations]
+    last = dict.fromkeys([*line[-1:], *(step.code for step in steps if not step.holds_up)])
+    return [state.taken[code] for code in last if all(code not in step.between[:1] for step in steps)]
+
+
+def _receives(state: EntryState, taken: StepTaken, sides: Sides, rights: Rights) -> bool:
+    """Return whether a person goes on after a step, and is not merely on the side that took it."""
+    entry = state.entry
+    step = state.definition.steps[taken.step]
+    if step.owner:
+        return rights.may_edit(entry, step.owner) and is_recorded_for_owner(step, taken)
+    following = next(iter(list_following(state.definition, step)), None)
+    if following and following.party:
+        goes_on = rights.may_take(entry, following)
+    else:
+        goes_on = rights.may_edit(entry, find_filler(state.definition, following) if following else None)
+    if not goes_on or taken.before_start or step.membership:
+        return False
+    posts = {grant.organization_id for grant in rights.grants}
+    sender_id = sides.find(step)
+    receiver_id = sides.find_receiver(step)
+    return sender_id != receiver_id and (receiver_id in posts or sender_id not in posts)
+
+
+def _is_open_to_return(state: EntryState, taken: StepTaken, sides: Sides) -> bool:
+    """Return whether the receiver may overrule a step: an assignment from above can be declined, a verdict cannot."""
+    steps = state.definition.steps
+    step = steps[taken.step]
+    if step.owner:
+        return True
+    receiver_id = sides.find_receiver(step)
+    if step.review or taken.confirmed_for_id:
+        return sides.is_above(receiver_id, taken.confirmed_for_id or Reviewers([state], state.on).find(state, step))
+    has_acted = any(sides.find(steps[code]) == receiver_id for code in state.taken if code in steps)
+    return not (has_acted and sides.is_above(sides.find(step), receiver_id))
+
+
+def find_returned_rows(entry: Entry) -> QuerySet[LogRow]:
+    """Find an entry's returned log rows, until their day is entered again or the log goes on a week later."""
+    later = entry.log_rows.filter(log=OuterRef("log"), at__gte=OuterRef("returned_at"), pk__gt=OuterRef("pk"))
+    is_settled = Exists(later.filter(Q(on=OuterRef("on")) | Q(at__gt=OuterRef("returned_at") + TIME_TO_CORRECT)))
+    rows: QuerySet[LogRow] = entry.log_rows.filter(~is_settled, returned_at__isnull=False)
+    return rows
+
+
+def find_last_step_return(taken: StepTaken) -> StepTaken | None:
+    """Return the same step or proposal as it was last sent back, unless one has counted since."""
+    same = StepTaken.objects.filter(entry=taken.entry_id, step=taken.step, proposes=taken.proposes)
+    last = same.filter(ANSWERED, in_finished_round=False).exclude(pk=taken.pk).order_by("at", "pk").last()
+    return last if last and last.returned_at else None
+
+
+def find_last_row_return(row: LogRow) -> LogRow | None:
+    """Return the returned row that a waiting one follows: that of its day, or else one that is not settled yet."""
+    same = Q(log=row.log, replaces=row.replaces_id, removes=row.removes, at__lte=row.at)
+    answered = LogRow.objects.filter(same, ANSWERED, entry=row.entry_id).order_by("at", "pk")
+    if last := (answered if row.replaces_id else answered.filter(on=row.on)).last():
+        return last if last.returned_at and last.returned_at <= row.at else None
+    return find_returned_rows(row.entry).filter(same, returned_at__lte=row.at).order_by("returned_at", "pk").last()

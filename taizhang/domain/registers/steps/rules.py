@@ -1,0 +1,288 @@
+"""When a step cannot be taken, confirmed or undone, and why."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.core.doubts import Doubt
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.procedures.transfers.letters import find_reception_day, find_reception_field
+from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import (
+    find_end,
+    find_end_of_wait,
+    find_filler,
+    find_step_before,
+    list_steps_between,
+)
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Change, Interval, StepDefinition
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.citations import cite
+from taizhang.domain.registers.steps.closures import Closure, find_basis, find_closures, find_receiver, list_offices
+from taizhang.domain.registers.steps.handovers import Sides, refuse_moved_deadline
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.domain.registers.steps.progress import find_undoable
+from taizhang.domain.registers.values.validation import missing, missing_from
+from taizhang.kernel.errors import N_, Refused
+
+FIRST_POSSIBLE = N_("The first possible day is {first}.")
+
+
+def require_possible(state: EntryState, step: str) -> StepDefinition:
+    """Return the definition of a step that can be taken now; no step is skipped."""
+    if state.correction and state.correction.proposes != Proposal.CORRECTION:
+        raise refuse_while_proposed(state.correction)
+    possible = state.next_steps
+    definition = next((step_definition for step_definition in possible if step_definition.code == step), None)
+    if definition is not None:
+        return definition
+    if state.waiting is not None:
+        label = state.definition.steps[state.waiting.step].label
+        raise Refused(
+            N_("“{step}” is waiting for review by the office above."),
+            N_("Continue when it has been approved."),
+            code="registers.waiting",
+            step=label,
+        )
+    raise _refuse_step(state, state.definition.steps.get(step))
+
+
+def _refuse_step(state: EntryState, step: StepDefinition | None) -> Refused:
+    """Return the refusal of a step that is not next; of a later one, with its rule and its first possible day."""
+    values: dict[str, Any] = {"known": [possible.label for possible in state.next_steps]}
+    remedy = N_("Possible now: {known}.") if state.next_steps else N_("Nothing is left to do here.")
+    if step and list_steps_between(state, step):
+        before = find_step_before(state, step)
+        values["first"] = max(before.on if before else date.min, find_end_of_wait(state, step))
+        values |= {"step": step.label, "citation": cite(state.definition, step)}
+        if values["citation"] and values["first"] > date.min:
+            remedy = N_("Possible now: {known}. “{step}” comes later, and not before {first}.")
+    return Refused(N_("This step cannot be taken now."), remedy, code="registers.step", **values)
+
+
+def refuse_while_proposed(proposal: StepTaken) -> Refused:
+    """Return the refusal of a change that must wait until a proposal is decided."""
+    return Refused(
+        N_("A change of this entry by {name} is waiting for a second person."),
+        N_("Have it reviewed or withdrawn first."),
+        code="registers.waiting",
+        name=proposal.by_name,
+    )
+
+
+def require_day(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse a day in the future, before the last step, or outside the days that block."""
+    before = _find_binding_step(state, step, on)
+    last = max(before.on if before else date.min, find_end_of_wait(state, step))
+    if on > state.on:
+        remedy = N_("Enter a day from {first} to {last}.") if last > date.min else N_("Enter a day up to {last}.")
+        raise Refused(
+            N_("“{step}” cannot have been on {day}."),
+            FIRST_POSSIBLE if last > state.on else remedy,
+            code="registers.day",
+            step=step.label,
+            day=on,
+            first=last,
+            last=state.on,
+        )
+    if before and on < before.on:
+        raise refuse_order(state.definition, step, on, before.step, last)
+    first = find_end(state, step.earliest)
+    final = find_end(state, step.latest)
+    if step.earliest and step.earliest.blocks and first and on < first:
+        rule = N_("“{step}” is possible from {first} at the earliest, counted from “{after}” on {day}.")
+        values = _name_time(state, step, step.earliest)
+        raise Refused(rule, N_("Wait until then."), code="registers.early", first=first, **values)
+    if step.latest and final and find_reception_day(state, step, on) > final:
+        rule = N_("“{step}” was possible until {last}, counted from “{after}” on {day}.")
+        values = _name_time(state, step, step.latest)
+        if field := find_reception_field(state, step):
+            rule = N_("“{field}” must not be later than {last}, counted from “{after}” on {day}.")
+            values["field"] = field.label
+        raise Refused(rule, N_("“{after}” must be done again first."), code="registers.late", last=final, **values)
+
+
+def _find_binding_step(state: EntryState, step: StepDefinition, on: date) -> StepTaken | None:
+    """Return the step that a day must follow. What a former branch did need not follow the placing in the new one."""
+    before = find_step_before(state, step)
+    if not (before and on < before.on and state.entry.person_id and state.definition.steps[before.step].group):
+        return before
+    earlier = find_step_before(replace(state, steps=[row for row in state.steps if row is not before]), step)
+    memberships = Membership.objects.on(max(on, earlier.on) if earlier else on).filter(person=state.entry.person_id)
+    return before if memberships.filter(organization=find_keeper(state, before.step)).exists() else earlier
+
+
+def refuse_order(definition: RegisterDefinition, step: StepDefinition, on: date, before: str, first: date) -> Refused:
+    """Return the refusal of a day that lies before that of an earlier step."""
+    return Refused(
+        N_("“{step}” cannot have been on {day}, before “{before}”."),
+        FIRST_POSSIBLE,
+        code="registers.day",
+        step=step.label,
+        day=on,
+        before=definition.steps[before].label,
+        first=first,
+        citation=cite(definition, step),
+    )
+
+
+def find_day_doubts(state: EntryState, step: StepDefinition, on: date) -> Iterator[Doubt]:
+    """Doubt a day that is allowed, but earlier than expected."""
+    if (first := find_end(state, step.earliest)) and on < first:
+        rule = N_("“{step}” is not expected before {first}.")
+        yield Doubt(
+            rule, N_("Check that it has really been done."), code="registers.early", step=step.label, first=first
+        )
+
+
+def require_no_gap(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse to leave out a step that the rules asked for on a day."""
+    for before in list_steps_between(state, step):
+        if before.since <= on:
+            raise Refused(
+                N_("Since {since}, “{before}” must come before “{step}”."),
+                N_("Enter that step first, or correct the day."),
+                code="registers.step",
+                since=before.since,
+                before=before.label,
+                citation=cite(state.definition, before),
+                step=step.label,
+            )
+
+
+def _name_time(state: EntryState, step: StepDefinition, interval: Interval) -> dict[str, Any]:
+    after = state.definition.steps[interval.after]
+    day = state.taken[after.code].on
+    return {"step": step.label, "after": after.label, "day": day, "citation": cite(state.definition, step)}
+
+
+def list_excused_steps(state: EntryState) -> set[str]:
+    """List the steps of an admission that were taken elsewhere; their values, such as the mentors, may be unknown."""
+    changes = {step.membership.change for step in state.definition.steps.values() if step.membership}
+    return {taken.step for taken in state.steps if taken.before_start and Change.BEGINS in changes}
+
+
+def require_values(state: EntryState, step: StepDefinition) -> None:
+    """Refuse a step while a value that it needs is missing, or its condition does not hold."""
+    after = frozenset({*state.taken, step.code})
+    empty = missing_from(state.definition.typed_fields.values(), state.entry.values, after)
+    # A new version may have given an earlier step a field that only its own takers can fill in.
+    empty = [field for field in empty if field.required_from == step.code or field.filled_by in (None, step.filled_by)]
+    empty = [field for field in empty if field.required_from not in list_excused_steps(state)]
+    if empty:
+        raise missing(empty[0])
+    if step.requires is not None and not step.requires.holds(state):
+        raise Refused(
+            N_("“{step}” is not possible yet. This condition must be met first: {condition}."),
+            N_("Complete the values and the logs first."),
+            code="registers.requires",
+            step=step.label,
+            condition=step.condition or FormulaWords(step.requires, state),
+        )
+
+
+def require_papers(step: StepDefinition, given: bool) -> None:
+    """Refuse a step without its papers: as files, or as a note on where they are kept."""
+    if step.needs_papers and not given:
+        raise Refused(
+            N_("“{step}” needs its papers: {papers}."),
+            N_("Write where they are kept.")
+            if step.place_only
+            else N_("Attach them, or write in the note which paper it is and where it is kept."),
+            code="registers.papers",
+            step=step.label,
+            papers=list(step.evidence) or [step.label],
+        )
+
+
+def require_office(state: EntryState, step: StepDefinition, reviewer_id: UUID, by: Actor) -> UUID:
+    """Return the office for which somebody confirms or returns a step: the one asked, or one above it."""
+    permission = Permission.PEOPLE_EDIT if find_receiver(state, step) else Permission.RECORDS_REVIEW
+    office_id = Rights.of(by, [reviewer_id]).find_office(reviewer_id, permission)
+    if office_id is None:
+        raise Refused(
+            N_("Another office reviews this step."),
+            N_("The review queue shows what is waiting for you."),
+            code="registers.reviewer",
+        )
+    return office_id
+
+
+def require_second_person(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Refuse whoever entered a value on which a step rests, and which nobody has confirmed since."""
+    authors = find_authors(state, taken)
+    if by.person_id is not None and (own := [code for code, author in authors.items() if author == by.person_id]):
+        raise Refused(
+            N_("You entered {fields} yourself, so you cannot approve “{step}”."),
+            N_("Another reviewer in the office must do this."),
+            code="reviews.own",
+            fields=[state.definition.fields[code].label for code in own],
+            step=state.definition.steps[taken.step].label,
+        )
+
+
+def find_authors(state: EntryState, taken: StepTaken) -> dict[str, UUID | None]:
+    """Return who last entered each value that the confirmation of a step is the first to cover."""
+    definition = state.definition
+    entry = state.entry
+    if taken.proposes:
+        return dict.fromkeys(definition.fields.keys() & set(taken.proposed_fields or ()), taken.by_person_id)
+    fields = find_basis(definition, definition.steps[taken.step]) & definition.fields.keys()
+    confirmed = (step for code, step in definition.steps.items() if step.review and code in state.taken)
+    fields = fields.difference(*(find_basis(definition, step) for step in confirmed))
+    authors = dict.fromkeys(fields & entry.values.keys(), entry.added_by_person_id)
+    for changed, person_id in entry.corrections.values_list("fields", "by_person_id"):
+        authors |= dict.fromkeys(fields.intersection(changed), person_id)
+    return {code: authors[code] for code in definition.fields if code in authors}
+
+
+def require_undoable(state: EntryState, taken: StepTaken, by: Actor) -> Closure | None:
+    """Refuse to undo a step before the last, a confirmed one below its office, and any by those who do not take it.
+
+    Return its closure if a second person must agree; a branch that has received a member decides alone.
+    """
+    if taken not in find_undoable(state):
+        raise Refused(
+            N_("Only the last step can be undone."), N_("Undo the later ones first."), code="registers.last-step"
+        )
+    step = state.definition.steps[taken.step]
+    organization_id = state.entry.organization_id
+    closures = find_closures([state], by.on)
+    rights = Rights.of(by, {organization_id, *list_offices(closures)})
+    closure = next((each for each in closures.get(state.entry.pk, ()) if each.taken == taken), None)
+    if closure is None or not closure.was_confirmed:
+        rights.require_step(state.entry, step)
+        if not (step.party or step.owner) and taken.by_person_id not in (None, by.person_id):
+            rights.require(find_filler(state.definition, step), organization_id, step.label)
+        _require_no_fixed_start(state, step, by)
+        return None
+    if not rights.acts_for(closure.office_id):
+        raise Refused(
+            N_("{office} approved “{step}”, and only they can undo it."),
+            N_("Ask {office} to correct it."),
+            code="registers.confirmed",
+            office=closure.office_name,
+            step=step.label,
+        )
+    return closure if closure.needs_two and not (rights.operator or find_receiver(state, step)) else None
+
+
+def _require_no_fixed_start(state: EntryState, step: StepDefinition, by: Actor) -> None:
+    """Refuse the sender of returned work to undo the step from which its time counts, if the receiver could."""
+    returned = {taken.step for taken in state.returned}
+    for timed in () if step.filled_by else state.definition.steps.values():
+        if timed.code in returned and not timed.review and timed.within and timed.within.after == step.code:
+            office_id = Sides(state, Owners([state], by.on)).find_receiver(timed)
+            if not Rights.of(by, [office_id]).acts_for(office_id):
+                office = find_last_places([office_id], by.on)[office_id].short_name
+                raise refuse_moved_deadline(step.label, timed, office)

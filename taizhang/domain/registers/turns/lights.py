@@ -1,0 +1,160 @@
+"""Say why the light of an entry warns, and what there is to do about it.
+
+A rule without a sentence of its own gets one from those parts of its condition that hold.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import ROUND_HALF_UP, Decimal
+
+from django.utils import translation
+
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.states import CENT, EntryState
+from taizhang.domain.registers.definitions.lights import PLACEHOLDER, LightRule
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.turns.outlook import find_next_deadline
+from taizhang.kernel.errors import N_
+from taizhang.kernel.formulas import Formula
+from taizhang.kernel.terms import CALL, Term
+
+LANGUAGES = ("zh-hans", "en")  # in the order of a Wording
+
+
+@dataclass(frozen=True, slots=True)
+class Alert:
+    """One reason for a light. Its `action` is the code of a log, or of a step that can be taken now."""
+
+    colour: str
+    sentence: Wording
+    action: str = ""
+    is_log: bool = False
+    action_label: Wording | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class _Clause:
+    words: Wording
+    action: str = ""
+
+
+def list_alerts(state: EntryState) -> list[Alert]:
+    """List the reasons for the colour that an entry has; a green one has none."""
+    colour = state.light
+    rules = [rule for rule in state.definition.light_rules if rule.colour == colour and rule.condition.holds(state)]
+    alerts = (_build_alert(state, rule, clause) for rule in rules for clause in _explain_rule(state, rule))
+    return list(dict.fromkeys(alerts))
+
+
+def list_red_alerts_of(state: EntryState, step: str) -> list[Alert]:
+    """List the reasons for a red light that an entry would not have without one of its steps."""
+    without = replace(state, steps=[taken for taken in state.steps if taken.step != step])
+    earlier = {alert.sentence for alert in list_alerts(without)}
+    return [alert for alert in list_alerts(state) if alert.colour == "red" and alert.sentence not in earlier]
+
+
+def describe_delay(state: EntryState) -> Wording | None:
+    """Say by how many days an entry has missed its next deadline, if it has one."""
+    deadline = find_next_deadline(state)
+    return _explain_delay(state, *deadline).words if deadline else None
+
+
+def _explain_delay(state: EntryState, due_on: date, step: StepDefinition) -> _Clause:
+    days = Decimal((state.on - due_on).days)
+    return _Clause(_say(N_("“{name}” is {number} days overdue"), name=step.label, number=days), step.code)
+
+
+def _build_alert(state: EntryState, rule: LightRule, clause: _Clause) -> Alert:
+    code = rule.action or clause.action
+    if step := next((step for step in state.next_steps if step.code == code), None):
+        return Alert(rule.colour, clause.words, code, False, _say(N_("Record “{step}”"), step=step.label))
+    if log := state.definition.logs.get(code):
+        label = log.add_label or _say(N_("Record “{step}”"), step=log.label)
+        return Alert(rule.colour, clause.words, code, True, label)
+    return Alert(rule.colour, clause.words)
+
+
+def _explain_rule(state: EntryState, rule: LightRule) -> Iterator[_Clause]:
+    if rule.sentence:
+        numbers = {name: _write_number(formula.value(state)) for name, formula in rule.numbers.items()}
+        texts = (PLACEHOLDER.sub(lambda match: numbers[match[1]], rule.sentence.words(lang)) for lang in LANGUAGES)
+        yield _Clause(Wording(*texts))
+        return
+    for alternative in _list_true_alternatives(state, rule.condition.term):
+        tests = _list_true_tests(state, alternative)
+        telling = [test for test in tests if not _is_precondition(state, test, tests)] or tests
+        clauses = [_explain_test(state, test) for test in telling]
+        zh = "，".join(clause.words.zh for clause in clauses)
+        en = "; ".join(clause.words.en for clause in clauses)
+        yield _Clause(Wording(zh, en), next((clause.action for clause in clauses if clause.action), ""))
+
+
+def _list_true_alternatives(state: EntryState, term: Term) -> list[Term]:
+    if term.operator == "or":
+        return [part for operand in term.operands for part in _list_true_alternatives(state, operand)]
+    return [term] if term.find_value(state) is True else []
+
+
+def _list_true_tests(state: EntryState, term: Term) -> list[Term]:
+    """List simple tests that together make a true condition true."""
+    if term.operator == "or":
+        return _list_true_tests(state, _list_true_alternatives(state, term)[0])
+    if term.operator == "and":
+        return [test for operand in term.operands for test in _list_true_tests(state, operand)]
+    return [term]
+
+
+def _is_precondition(state: EntryState, test: Term, tests: Sequence[Term]) -> bool:
+    """Check whether a test only says at which steps a rule applies, and not what is missing."""
+    if test.operator == "not" and _calls(test.operands[0], "done"):
+        is_about_log = any(not Formula("", other).mentions.isdisjoint(state.definition.logs) for other in tests)
+        return is_about_log or not state.definition.steps[test.operands[0].target].expected
+    return _calls(test, "done")
+
+
+def _explain_test(state: EntryState, test: Term) -> _Clause:
+    if _calls(test, "late") and (deadline := find_next_deadline(state)):
+        return _explain_delay(state, *deadline)
+    subject = test.operands[0] if test.operands else test
+    action = subject.target if subject.target in state.definition.logs or _calls(subject, "done") else ""
+    if sentence := _choose_sentence(state, test, subject):
+        name = state.definition.find_label(subject)
+        return _Clause(_say(sentence, name=name, number=subject.find_value(state)), action)
+    words = FormulaWords(Formula("", test), state)
+    return _Clause(Wording(*map(words.words, LANGUAGES)), action)
+
+
+def _choose_sentence(state: EntryState, test: Term, subject: Term) -> str:
+    """Choose the sentence for one of the usual comparisons."""
+    is_log = subject.target in state.definition.logs
+    if _calls(subject, "count") and is_log and subject.find_value(state) == 0:
+        return N_("“{name}” has no record yet")
+    if test.operator not in (">", ">="):
+        return ""
+    if _calls(subject, "lag"):
+        return N_("“{name}” is {number} percent behind the plan")
+    days = subject.find_value(state) if _calls(subject, "days_since") else None
+    if not isinstance(days, Decimal):
+        return ""
+    if is_log:
+        return N_("“{name}” has had no new record for {number} days")
+    return N_("“{name}” was {number} days ago") if days > 0 else N_("“{name}” is near")
+
+
+def _calls(term: Term, function: str) -> bool:
+    return term.operator == CALL and term.value == function
+
+
+def _say(sentence: str, number: object = None, **labels: Wording) -> Wording:
+    texts = []
+    for lang in LANGUAGES:
+        with translation.override(lang):
+            names = {name: label.words(lang) for name, label in labels.items()}
+            texts.append(translation.gettext(sentence).format(number=_write_number(number), **names))
+    return Wording(*texts)
+
+
+def _write_number(value: object) -> str:
+    return f"{value.quantize(CENT, ROUND_HALF_UP).normalize():,f}" if isinstance(value, Decimal) else "—"

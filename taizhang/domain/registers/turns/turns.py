@@ -1,0 +1,264 @@
+"""Calculate the turns of entries: who is to do what now."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import HORIZON
+from taizhang.domain.procedures.roster.disagreements import find_overtaken_step
+from taizhang.domain.procedures.roster.vacancies import list_vacancies, load_whereabouts
+from taizhang.domain.procedures.transfers.turns import address_letters
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_returned, find_steps_ahead
+from taizhang.domain.registers.definitions.fillers import POSTS, Filler
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rights import list_reserved_fields
+from taizhang.domain.registers.models import Entry, LogRow, Turn, TurnKind
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.steps.closures import find_receiver
+from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners
+from taizhang.domain.registers.steps.returns import find_returned_rows
+from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.periods import Period
+
+CLOSING_DAYS = timedelta(days=3)  # of a period, in which its figures are asked for
+OPTIONAL_RETURN = timedelta(days=92)  # for which returned work is listed that need never be entered again
+PROPOSALS: dict[str, TurnKind] = {
+    Proposal.CORRECTION: TurnKind.CONFIRM_CHANGE,
+    Proposal.REVOCATION: TurnKind.CONFIRM_UNDOING,
+    Proposal.REMOVAL: TurnKind.CONFIRM_REMOVAL,
+}
+
+_scheduled_steps: dict[str, str] = {}  # by the relation from an entry to a module's row
+
+
+@dataclass(frozen=True, slots=True)
+class _Matter:
+    """An entry, with what is needed to address its turns."""
+
+    state: EntryState
+    owners: Owners
+
+    def address(self, owner: Owner, kind: TurnKind, code: str, **details: Any) -> Turn:
+        """Build a turn of an owner."""
+        roles = [str(post) for post in owner.posts or POSTS]
+        details.setdefault("author_id", self.state.entry.added_by_person_id if self._is_open(kind, code) else None)
+        return self.build(owner.organization_id, kind, code, roles=roles, is_party=owner.is_party, **details)
+
+    def _is_open(self, kind: TurnKind, code: str) -> bool:
+        """Check whether the person who added the entry could act for the owner."""
+        definition = self.state.definition
+        if kind is TurnKind.STEP:
+            return find_filler(definition, definition.steps[code]) is None
+        return code in definition.logs and definition.logs[code].filled_by is None
+
+    def build(self, owner_id: UUID, kind: TurnKind, code: str, **details: Any) -> Turn:
+        """Build a turn of any organisation."""
+        entry = self.state.entry
+        return Turn(
+            entry_id=entry.pk,
+            register_code=entry.register_code,
+            version_id=entry.register_id,
+            path=self.owners.find_path(self.state),
+            owner_id=owner_id,
+            kind=kind.value,
+            code=code,
+            **details,
+        )
+
+
+def register_scheduled_step(step: str, relation: str) -> None:
+    """Leave a step off the to-do list for entries with a row of a module, which knows its day and lists it itself."""
+    _scheduled_steps[relation] = step
+
+
+def calculate_turns(states: Sequence[EntryState], on: date) -> list[Turn]:
+    """Calculate the turns of some entries; only a returned log row costs a query of its own."""
+    owners = Owners(states, on)
+    matters = {state.entry.pk: _Matter(state, owners) for state in states}
+    reviewed = [*_list_confirmations(matters), *_list_row_reviews(matters, on)]
+    begun = {(turn.entry_id, turn.code) for turn in reviewed}
+    owed = [turn for matter in matters.values() for turn in _list_owed(matter)]
+    reviewed += _list_follow_ups(list(matters.values()), on)
+    for relation, step in _scheduled_steps.items():
+        keys = [turn.entry_id for turn in owed if (turn.kind, turn.code, turn.due_on) == (TurnKind.STEP, step, None)]
+        if keys:
+            scheduled = Entry.objects.filter(pk__in=keys).exclude(**{relation: None})
+            begun.update((key, step) for key in scheduled.values_list("pk", flat=True))
+    owed = [turn for turn in owed if (turn.entry_id, turn.code) not in begun]
+    return [*reviewed, *address_letters(owed, states, on)]
+
+
+def _list_follow_ups(matters: Sequence[_Matter], on: date) -> Iterator[Turn]:
+    """Yield what changes of the roster ask for: other mentors, or the steps whose result it already has."""
+    where = load_whereabouts([matter.state for matter in matters], on)
+    for matter in matters:
+        state = matter.state
+        for field in (vacancy.field for vacancy in list_vacancies(state, where) if vacancy.is_owed):
+            yield matter.address(matter.owners.find_nearest(state, field.filled_by), TurnKind.REPLACE, field.code)
+        if step := find_overtaken_step(state, where):
+            yield matter.address(matter.owners.find_nearest(state, None), TurnKind.CATCH_UP, step.code)
+
+
+def _list_owed(matter: _Matter) -> list[Turn]:
+    """List the steps and rows that are owed. A light adds its sentence to one of them, or asks for another."""
+    state = matter.state
+    steps = (*matter.owners.list_expected_steps(state), *_list_lately_returned(state))
+    turns = {step.code: _ask_for_step(matter, step) for step in steps}
+    turns |= {log.code: turn for log in state.definition.logs.values() if (turn := _ask_for_report(matter, log))}
+    for alert in reversed(list_alerts(state)):
+        turn = turns.get(alert.action)
+        if not alert.action or (turn and turn.kind != TurnKind.STEP):
+            continue
+        if alert.is_log:
+            owner = matter.owners.find(state, state.definition.logs[alert.action])
+            turn = matter.address(owner, TurnKind.ROW, alert.action)
+        else:
+            turn = turn or _ask_for_step(matter, state.definition.steps[alert.action])
+        turn.starts_on = None
+        turn.remark_zh = alert.sentence.zh
+        turn.remark_en = alert.sentence.en
+        turns[alert.action] = turn
+    return [turn for turn in turns.values() if turn.starts_on != date.max]
+
+
+def _list_lately_returned(state: EntryState) -> Iterator[StepDefinition]:
+    for step in state.next_steps if state.returned else ():
+        taken = find_returned(state, step.code)
+        if taken and taken.returned_at and taken.returned_at >= end_of_day(state.on - OPTIONAL_RETURN):
+            yield step
+
+
+def _ask_for_step(matter: _Matter, step: StepDefinition) -> Turn:
+    state = matter.state
+    owner = matter.owners.find(state, step)
+    due_on = _find_last_day(matter, step)
+    if returned := find_returned(state, step.code):
+        details = {"subject_id": returned.pk, "author_id": returned.by_person_id, "remark_zh": returned.removed_because}
+        return matter.address(owner, TurnKind.RETURNED_STEP, step.code, due_on=due_on, is_handed_over=True, **details)
+    days = {"starts_on": _find_first_day(state, step, due_on), "due_on": due_on}
+    return matter.address(owner, TurnKind.STEP, step.code, is_handed_over=_is_handed_over(matter, owner), **days)
+
+
+def _find_last_day(matter: _Matter, step: StepDefinition) -> date | None:
+    """Return the earliest deadline of a step and of the same owner's later steps, which it holds up."""
+    state = matter.state
+    is_in_order = step.holds_up and not (step.between or state.definition.any_order)
+    later = [other for other in find_steps_ahead(state) if not other.between] if is_in_order else [step]
+    days = (matter.owners.find_charged_day(state, other) for other in later)
+    return min(filter(None, days), default=None)
+
+
+def _find_first_day(state: EntryState, step: StepDefinition, due_on: date | None) -> date | None:
+    """Return from when a step is listed. While it waits for periodic reports, only these are asked for."""
+    definition = state.definition
+    periodic = {code for code, log in definition.logs.items() if log.every}
+    if (
+        periodic
+        and step.requires
+        and periodic & definition.sources_of(step.requires)
+        and not step.requires.holds(state)
+    ):
+        return due_on - HORIZON if due_on else date.max
+    if listed_from := find_end(state, step.listed_from):
+        return listed_from
+    earliest = find_end(state, step.earliest)
+    return min(earliest, due_on or date.max) - PREPARATION if earliest else None
+
+
+def _is_handed_over(matter: _Matter, owner: Owner) -> bool:
+    """Check whether another organisation took or confirmed the last step, or else added the entry."""
+    state = matter.state
+    taken = [step for code, step in state.definition.steps.items() if code in state.taken]
+    if taken:
+        earlier = state.taken[taken[-1].code].confirmed_for_id or matter.owners.find(state, taken[-1]).organization_id
+    else:
+        filler = next((field.filled_by for field in list_reserved_fields(state.definition)), None)
+        earlier = matter.owners.find_nearest(state, filler).organization_id
+    return earlier != owner.organization_id
+
+
+def _ask_for_report(matter: _Matter, log: LogDefinition) -> Turn | None:
+    """Ask for a row from the end of the period after the last row, or of that in which the entry was opened."""
+    state = matter.state
+    if log.every is None or state.closed:
+        return None
+    rows = state.logs.get(log.code)
+    if not rows and _is_not_begun(state, log):
+        return None
+    period = (
+        Period.containing(rows[-1].on, log.every).next if rows else Period.containing(state.entry.opened_on, log.every)
+    )
+    owner = matter.owners.find(state, log)
+    return matter.address(owner, TurnKind.REPORT, log.code, starts_on=period.next.first - CLOSING_DAYS)
+
+
+def _is_not_begun(state: EntryState, log: LogDefinition) -> bool:
+    """Check whether a rule of the register allows no row yet, as before work has started.
+
+    The log of a procedure about a membership covers only some of its years, so it begins with its first row.
+    """
+    if any(step.membership and not step.membership.change.is_floating for step in state.definition.steps.values()):
+        return True
+    checks = [check for check in state.definition.checks if log.code in check.refuse_if.mentions]
+    trial = replace(state, logs={**state.logs, log.code: [LogRow(on=state.on, values={})]}) if checks else state
+    return any(check.refuse_if.holds(trial) for check in checks)
+
+
+def _list_confirmations(matters: dict[UUID, _Matter]) -> Iterator[Turn]:
+    """Yield the steps and proposals that wait for an office, or for the branch that receives a member."""
+    rows = (taken for matter in matters.values() for taken in (*matter.state.steps, matter.state.correction))
+    waiting = {taken.pk: taken for taken in rows if taken and not taken.confirmed}
+    for submission in Submission.objects.waiting().filter(subject_id__in=list(waiting)):
+        taken = waiting[submission.subject_id]
+        matter = matters[taken.entry_id]
+        step = matter.state.definition.steps.get(taken.step)
+        is_arrival = bool(step and find_receiver(matter.state, step))
+        permission = Permission.PEOPLE_EDIT if is_arrival else Permission.RECORDS_REVIEW
+        yield matter.build(
+            submission.reviewer_id,
+            TurnKind.RECEIVE if is_arrival else PROPOSALS.get(taken.proposes, TurnKind.CONFIRM_STEP),
+            taken.step,
+            roles=[role.value for role, form in ROLES.items() if permission in form.permissions],
+            is_party=is_arrival,
+            is_handed_over=True,
+            subject_id=taken.pk,
+            author_id=submission.submitted_by_id,
+        )
+
+
+def _list_row_reviews(matters: dict[UUID, _Matter], on: date) -> Iterator[Turn]:
+    """Yield the log rows that wait for a second person, and the new ones that were returned."""
+    keys = [key for key, matter in matters.items() if matter.state.definition.logs]
+    is_returned = Q(returned_at__gte=end_of_day(on - OPTIONAL_RETURN), replaces=None)
+    for row in LogRow.objects.filter(Q(removed_at=None) | is_returned, entry__in=keys, confirmed=False):
+        matter = matters[row.entry_id]
+        log = matter.state.definition.logs.get(row.log)
+        if log is None:
+            continue
+        details = {"subject_id": row.pk, "author_id": row.by_person_id, "is_handed_over": True}
+        if row.removed_at is None:
+            for confirmer in _list_confirmers(matter, log, row):
+                yield matter.address(confirmer, TurnKind.CONFIRM_ROW, row.log, **details)
+        elif not matter.state.closed and row in find_returned_rows(matter.state.entry):
+            owner = matter.owners.find(matter.state, log)
+            yield matter.address(owner, TurnKind.RETURNED_ROW, row.log, remark_zh=row.removed_because, **details)
+
+
+def _list_confirmers(matter: _Matter, log: LogDefinition, row: LogRow) -> list[Owner]:
+    """List the office that confirmed a step on the basis of a row, or else all who could have entered the row."""
+    fitting = [
+        *matter.owners.list_fitting(matter.state, log.filled_by or Filler()),
+        matter.owners.find(matter.state, log),
+    ]
+    by_key = {owner.organization_id: owner for owner in fitting}
+    return [by_key[row.reviewer_id]] if row.reviewer_id in by_key else list(by_key.values())

@@ -1,0 +1,229 @@
+"""Read a cell of a workbook by a field, and tell whether the field's type gives the cell back."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from typing import Any
+
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, REFERENCES, FieldDefinition
+from taizhang.domain.registers.values.printing import write_number
+from taizhang.domain.registers.values.units import find_factor, find_own_size, find_size, holds_percent
+from taizhang.domain.registers.values.validation import TEN_YEARS, Accepted, Place, not_possible, store_value
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables import spelling
+from taizhang.kernel.tables.cells import CellError, cell_text, identify_cell, is_empty, shown_text
+from taizhang.kernel.tables.shown import ShownFraction
+from taizhang.kernel.tables.values import is_percentage, names_unit, read_amount, read_day, read_number
+from taizhang.kernel.tables.vocabulary import says_nothing
+
+TEXTS = frozenset({FieldType.TEXT, FieldType.LONG_TEXT})
+DAYS = frozenset({FieldType.DAY, FieldType.MONTH, FieldType.MOMENT})
+ERROR = re.compile(r"#(?:N/A|DIV/0!|VALUE!|REF!|NAME\?|NUM!|NULL!|SPILL!|CALC!)")
+BARE_NUMBER = re.compile(r"-?\d+(?:\.\d+)?(?:e[+-]\d+)?")
+JANUARY_OR_OCTOBER = re.compile(r"(?:19|20)\d\d\.1")  # as a number, which has lost its last zero
+SHORT_YEAR_AND_ONE = re.compile(r"[1-9]\d\.1")
+LOST_MINUTES = re.compile(r"\d+\.\d")  # 8.3 may have been 8.30
+YEARS = range(1000, 3000)  # others are mistakes, or stand for “never”
+CALCULATED = 13  # significant digits, from which a number is the result of a division: nobody typed its last ones
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A cell as a field reads it, the text that it shows, and its exact value if the text does not tell that."""
+
+    value: Any
+    text: str
+    exact: str = ""
+
+    @classmethod
+    def of(cls, cell: Any, meant: Any = None) -> Cell:
+        """Describe a cell of a sheet, or what an answer says that it means."""
+        text = strip_hidden_characters(shown_text(cell)).strip()
+        if meant is not None:
+            return cls(meant, text, _write_exactly(meant))
+        if type(cell) is str:
+            return cls.recall(text)
+        exact = _write_exactly(cell)
+        if isinstance(cell, float) and JANUARY_OR_OCTOBER.fullmatch(text):
+            return cls(cell, text, exact)
+        return cls(cell, text, "" if _tells(text, exact, cell) else exact)
+
+    @classmethod
+    def recall(cls, text: str, exact: str = "") -> Cell:
+        """Describe a cell by its texts."""
+        if ERROR.fullmatch(text):
+            return cls(CellError(text), text)
+        return cls(float(exact) if BARE_NUMBER.fullmatch(exact) else exact or text, text, exact)
+
+    def with_unit(self, field: FieldDefinition, unit: str) -> Cell:
+        """Return a bare number of a column in another unit than its field's, so that it names that unit itself."""
+        if not _is_other_unit(field, unit) or is_percentage(self.value) or names_unit(self.value):
+            return self
+        try:
+            number = read_number(self.value)
+        except ValueError:
+            return self
+        if not number:
+            return self
+        if field.type is FieldType.MONEY:
+            exact = f"{write_number(number)}{unit}"
+            return Cell(exact, f"{self.text}{unit}", exact if self.exact else "")
+        return Cell.recall(f"{self.text}{unit}", write_number(number * (find_size(unit) or 1) / find_own_size(field)))
+
+
+def _is_other_unit(field: FieldDefinition, unit: str) -> bool:
+    """Return whether the numbers of a column count otherwise than those of a field; another currency does."""
+    if not unit or field.type not in NUMBERS - {FieldType.PERCENT}:
+        return False
+    if field.type is FieldType.MONEY:
+        return find_factor(unit) != find_own_size(field)
+    return find_size(unit) not in (None, find_own_size(field))
+
+
+def _write_exactly(cell: Any) -> str:
+    """Return all that a cell holds, as a text that can be read again."""
+    if isinstance(cell, ShownFraction):
+        return cell_text(float(cell))
+    try:
+        return cell_text(cell)
+    except Refused:
+        return ""
+
+
+def _tells(text: str, exact: str, cell: Any) -> bool:
+    """Return whether the text that a cell shows says all that the cell holds."""
+    if not exact or exact in (text, text.replace(",", "")):
+        return True
+    if isinstance(cell, float):
+        try:
+            return read_number(text, "%") == read_number(exact, "%")
+        except ValueError:
+            return False
+    if isinstance(cell, time):  # typed, 2:30 could be the afternoon
+        return exact == f"{text}:00"
+    held, shown = (list(map(int, re.findall(r"\d+", words))) for words in (exact, text))
+    return isinstance(cell, date | timedelta) and (held in (shown, [*shown, 0]) or shown == [*held, 0])
+
+
+def read_cell(field: FieldDefinition, cell: Cell, place: Place) -> Any:
+    """Return the value of a cell as it is stored, None for a word that says there is none; refuse a misfit."""
+    if field.type in TEXTS:
+        cell_text(cell.value)  # refuses a failed formula, and a number that has lost its last digits
+        return store_value(field, Accepted(cell.text or None), place)
+    if field.type in CHOICE_TYPES:
+        return _read_options(field, cell, place)
+    if field.type is FieldType.TIME and LOST_MINUTES.fullmatch(cell.text):
+        raise not_possible(field, cell.text)
+    is_of_calendar = field.type in DAYS or field.type is FieldType.TIME
+    value = store_value(field, _find_shown_day(cell) if is_of_calendar else _read_in_own_unit(field, cell.value), place)
+    if field.type in DAYS and value is not None and not _has_possible_year(value):
+        raise not_possible(field, cell.text)
+    return value
+
+
+def _read_options(field: FieldDefinition, cell: Cell, place: Place) -> Any:
+    """Return the options that a cell names by what it shows or by what it holds, first by whichever says more."""
+    if field.retired:  # a file may have been written before the option was retired
+        field = replace(field, retired=frozenset())
+    first, second = (cell.value, cell.text) if cell.exact else (cell.text, cell.value)
+    try:
+        return store_value(field, first, place)
+    except Refused:
+        return store_value(field, second, place)
+
+
+def _find_shown_day(cell: Cell) -> Any:
+    """Return what to read a day or time from: a number as it is shown, so that 1975.10 is October and 57% is none."""
+    if SHORT_YEAR_AND_ONE.fullmatch(cell.text):
+        return float(cell.text)  # which is refused
+    is_number = isinstance(cell.value, float)
+    return cell.text if is_number and not JANUARY_OR_OCTOBER.fullmatch(cell.text) else cell.value
+
+
+def _has_possible_year(stored: str) -> bool:
+    return int(stored.partition("-")[0]) in YEARS
+
+
+def _read_in_own_unit(field: FieldDefinition, cell: Any) -> Any:
+    """Return a number as it would be typed: an amount in yuan, another number without the word for its unit."""
+    if not field.unit or field.type not in NUMBERS or is_percentage(cell):
+        return cell
+    try:
+        return read_amount(cell, field.unit) if field.type is FieldType.MONEY else read_number(cell, field.unit)
+    except ValueError:
+        return cell
+
+
+def gives_back(field: FieldDefinition, cell: Any, unit: str, today: date) -> bool:
+    """Return whether the value that a field reads from a cell prints as the cell shows it, apart from spelling."""
+    return column_gives_back(field, [cell], unit, today)
+
+
+def column_gives_back(field: FieldDefinition, cells: Iterable[Any], unit: str, today: date) -> bool:
+    """Return whether a field gives back every cell of a column, and cells that differ stay different."""
+    if field.type in REFERENCES:  # whom they name depends on the entry
+        return not any(isinstance(cell, CellError) for cell in cells)
+    if unit and field.type is FieldType.MONEY and find_factor(unit) is None:
+        return False
+    if unit and field.type in NUMBERS - {FieldType.PERCENT}:
+        field = replace(field, unit=unit)
+    place = Place(None, today)  # type: ignore[arg-type]  # only references need an organisation
+    read = []
+    for given in {identify_cell(cell): cell for cell in cells if not is_empty(cell)}.values():
+        cell = Cell.of(given)
+        try:
+            value = read_cell(field, cell, place)
+        except Refused:
+            return False
+        if not _prints_alike(field, cell, value, today):
+            return False
+        read.append((cell, value))
+    return _stay_different(field, read)
+
+
+def _prints_alike(field: FieldDefinition, cell: Cell, value: Any, today: date) -> bool:
+    if field.type in NUMBERS:
+        return _prints_number(field, cell, Decimal(str(value)))
+    if field.type in DAYS:
+        return _prints_day(field, cell, today)
+    if field.type is FieldType.TIME:
+        return not re.search(r":\d\d:(?!00)", cell.text)  # it has no seconds
+    if field.type is FieldType.DURATION:
+        return not BARE_NUMBER.fullmatch(cell.text)
+    return True
+
+
+def _prints_number(field: FieldDefinition, cell: Cell, number: Decimal) -> bool:
+    if is_percentage(cell.value) and not holds_percent(field):
+        return False
+    if field.type is FieldType.MONEY:
+        number /= (find_factor(cell.value) or 1) if names_unit(cell.value) else find_own_size(field)
+    digits = spelling.find_digits(cell.text).replace(".", "").lstrip("0")
+    is_calculated = len(digits) >= CALCULATED and "." in cell.text and bool(number)
+    return is_calculated or spelling.shows_number(cell.text, number)
+
+
+def _prints_day(field: FieldDefinition, cell: Cell, today: date) -> bool:
+    if field.type is FieldType.MOMENT:
+        return isinstance(cell.value, date) or spelling.shows_only_day(cell.text, with_time=True)
+    if field.type is FieldType.MONTH and not read_day(_find_shown_day(cell), today + TEN_YEARS).month_only:
+        return False
+    if isinstance(cell.value, date):
+        return not isinstance(cell.value, datetime) or not spelling.CLOCK.search(cell.text)
+    return spelling.shows_only_day(cell.text)
+
+
+def _stay_different(field: FieldDefinition, read: list[tuple[Cell, Any]]) -> bool:
+    """Return whether cells that become one value differ only in spelling."""
+    if field.type is FieldType.FLAG:  # a dash beside 否 says that the question does not apply
+        return len({cell.text.isalnum() or not says_nothing(cell.text) for cell, value in read if not value}) <= 1
+    if field.type not in (FieldType.WHOLE, FieldType.DECIMAL):
+        return True
+    texts = [cell.text for cell, _value in read if isinstance(cell.value, str)]
+    return len(set(map(spelling.find_word, texts)) - {""}) <= 1 and not spelling.needs_last_zeros(texts)

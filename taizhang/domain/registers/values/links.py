@@ -1,0 +1,77 @@
+"""Links from one entry to another: what the other is called, and which entries a text may mean."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.db.models import Q, QuerySet
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.models import Entry, is_left_behind
+
+NUMBER = re.compile(r"([0-9]{4})-([0-9]{1,9})")
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """An entry as links show it: one with personal details has no name, and one that was removed no place."""
+
+    key: str
+    number: str
+    name: str
+    path: str = ""
+
+    @property
+    def label(self) -> str:
+        """Its number and its name."""
+        return f"{self.number} {self.name}".strip()
+
+
+def name_links(keys: Collection[UUID]) -> dict[str, str]:
+    """Return what the entries with these identifiers are called."""
+    return {link.key: link.label for link, _entry in _load(Entry.objects.filter(pk__in=keys))}
+
+
+def find_links(register: str, texts: Collection[str], on: date) -> dict[str, list[Link]]:
+    """Return the entries of a register that each text may mean, and each of these by its identifier.
+
+    A name that the present list has does not mean an entry that stayed in the list of an earlier year.
+    """
+    serials = {int(number[2]) for text in texts if (number := NUMBER.match(text))}
+    named = Q(pk__in=read_uuids(texts).values()) | Q(serial__in=serials) | Q(name__in=texts)
+    loaded = _load(Entry.objects.of(register).filter(named).annotate(is_past=is_left_behind(on)))
+    past = {entry.pk for _link, entry in loaded if entry.is_past}  # type: ignore[attr-defined]  # annotated
+    present = {(entry.organization_id, entry.name) for _link, entry in loaded if entry.pk not in past}
+    places = Placement.objects.on(on).filter(organization__in={entry.organization_id for _link, entry in loaded})
+    paths = dict(places.values_list("organization_id", "path"))
+    links = defaultdict[str, list[Link]](list)
+    for link, entry in loaded:
+        path = "" if entry.removed_at else paths.get(entry.organization_id, "")
+        is_superseded = entry.pk in past and (entry.organization_id, entry.name) in present
+        for text in {link.key, link.number, link.label, *(() if is_superseded else [link.name])}:
+            links[text].append(Link(link.key, link.number, link.name, path))
+    return {text: links[text] for text in (*texts, *(link.key for link, _entry in loaded))}
+
+
+def _load(rows: QuerySet[Entry]) -> list[tuple[Link, Entry]]:
+    entries = list(rows.defer("values").order_by("year", "serial"))
+    sealed = find_sealed_versions()
+    return [
+        (Link(str(entry.pk), entry.number, "" if entry.register_id in sealed else entry.name), entry)
+        for entry in entries
+    ]
+
+
+def read_uuids(texts: Iterable[str]) -> dict[str, UUID]:
+    """Return those texts that are identifiers."""
+    found = {}
+    for text in texts:
+        try:
+            found[text] = UUID(text)
+        except ValueError:
+            continue
+    return found

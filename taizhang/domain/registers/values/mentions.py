@@ -1,0 +1,212 @@
+"""Settle which person, organisation or entry a text means. An identifier counts only where the name would."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.domain.duties.packfile.definitions import KINDS, Wording
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.queries import distinguish_names
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import SEVERAL, FieldDefinition
+from taizhang.domain.registers.definitions.references import DISTRICT, OWN, Among
+from taizhang.domain.registers.values.directory import Listing, match_listings
+from taizhang.domain.registers.values.memberships import Member
+from taizhang.domain.registers.values.names import Names, is_called
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+NEAR = 5  # matches that a refusal lists
+WRONG_STANDING: Mapping[str, str] = {
+    Standing.FORMAL: N_("“{text}” was not a full member on {day}."),
+    Standing.PROBATIONARY: N_("“{text}” was not a probationary member on {day}."),
+}
+
+
+def find_top(path: str) -> str:
+    """Return the path of the district in which an organisation stands."""
+    return next(iter(trees.above(path)), path)
+
+
+class AmbiguousRefused(Refused):
+    """A name that several have, with the texts that mean one of them each."""
+
+    def __init__(self, field: FieldDefinition, text: str, choices: Collection[str]) -> None:
+        super().__init__(
+            N_("“{text}” in “{field}” has more than one match."),
+            N_("Choose one of: {known}."),
+            code="registers.ambiguous",
+            text=text[:60],
+            field=field.label,
+            known=sorted(choices),
+        )
+        self.choices = sorted(choices)
+        self.several = field.type in SEVERAL
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """A text in a field of an organisation's entry; what the field holds already, `kept`, may always stay."""
+
+    field: FieldDefinition
+    text: str
+    organization: UUID
+    names: Names
+    kept: Collection[str] = ()
+    day: date | None = None
+    party: UUID | None = None
+
+    @property
+    def among(self) -> Among:
+        """Who can be chosen."""
+        return self.field.among or Among()
+
+    @property
+    def member_day(self) -> date:
+        """The day on which a person must be a member: that of the step, if the field says who can be chosen."""
+        return min(self.day, self.names.on) if self.day and self.field.among else self.names.on
+
+    @property
+    def reach(self) -> str:
+        """The path below which something can be chosen."""
+        if self.field.type is FieldType.ORGANIZATION:
+            path = self.names.find_path(self.organization)
+            return path if self.among.within == OWN else find_top(path)
+        return find_top(self._home) if self.among.within == DISTRICT else self._home
+
+    @property
+    def _written(self) -> str:
+        return self.names.written.get(self.organization, {}).get(self.text, "")
+
+    @property
+    def _home(self) -> str:
+        return self.names.find_path(self.party or self.organization)
+
+    def _is_stored(self, key: str) -> bool:
+        """Whether the entry has a value or, while a file's rows have no entries yet, any of the organisation has."""
+        return key in self.kept or key in self.names.written.get(self.organization, {}).values()
+
+    def _keep_called(self, rows: Mapping[str, Mapping[str, Any]]) -> list[str]:
+        return [key for key, row in rows.items() if is_called(self.text, row, rows.values())]
+
+    def _refuse(self, rule: str, remedy: str, code: str, **values: Any) -> Refused:
+        return Refused(rule, remedy, code=code, **{"text": self.text[:60], "field": self.field.label, **values})
+
+
+class OrganizationMention(Mention):
+    """A text that names an organisation."""
+
+    def find(self) -> str:
+        """Return the code of an organisation by its code or a name; of several the one below where this is entered."""
+        if known := self.text if self.text in self.kept else self._written:
+            return known
+        directory = self.names.get_directory()
+        if kept := [code for code in self.kept if code in directory and directory[code].label == self.text]:
+            return kept[0]
+        called = self.names.find_organizations(self.text)
+        found = [listing for listing in called if self._admits(listing) or self._is_stored(listing.code)]
+        if called and not found:
+            raise self._refuse_organization(called[0])
+        if len(found) > 1:
+            found = [listing for listing in found if listing.path.startswith(self._home)]
+        if len(found) > 1:
+            found = [listing for listing in found if listing.code in self.kept]
+        if len(found) == 1:
+            return found[0].code
+        near = [listing.label for listing in self.suggest_organizations(NEAR)]
+        rule = N_("There is no single organisation called “{text}”.")
+        remedy = N_("Similar names: {known}.") if near else N_("Enter its code or its full name.")
+        raise self._refuse(rule, remedy, "registers.organization", known=near)
+
+    def find_exactly(self) -> str | None:
+        """Return the code of the only organisation that has this name, if it can be chosen."""
+        called = self.names.find_organizations(self.text)
+        return called[0].code if len(called) == 1 and self._admits(called[0]) else None
+
+    def suggest_organizations(self, most: int) -> list[Listing]:
+        """List the organisations that can be chosen and that the text may mean, those below the user's first."""
+        reach = self.reach
+        near = (listing for listing in self.names.get_directory().values() if listing.path.startswith(reach))
+        listings = [listing for listing in near if not listing.has_ended and self._admits(listing)]
+        return match_listings(self.text, listings, self._home, most)
+
+    def _admits(self, listing: Listing) -> bool:
+        is_within = not self.among.within or listing.path.startswith(self.reach)
+        return is_within and (not self.among.kinds or listing.kind in self.among.kinds)
+
+    def _refuse_organization(self, listing: Listing) -> Refused:
+        rule = N_("“{text}” cannot be chosen as “{field}”.")
+        if self.among.kinds and listing.kind not in self.among.kinds:
+            kinds = [Wording(*map(str, KINDS[kind])) for kind in self.among.kinds]
+            return self._refuse(rule, N_("Choose one of these kinds: {kinds}."), "registers.organization", kinds=kinds)
+        remedy = N_("Choose one that belongs to {organization}.")
+        above = next(other.label for other in self.names.get_directory().values() if other.path == self.reach)
+        return self._refuse(rule, remedy, "registers.organization", organization=above)
+
+
+class PersonMention(Mention):
+    """A text that names a member."""
+
+    def find(self) -> str:
+        """Return the identifier of a member who can be chosen."""
+        if self.text in self.kept:
+            return self.text
+        kept = self.names.describe_people(self.kept)
+        if len(found := self._keep_called(kept)) == 1:
+            return found[0]
+        if self._written:
+            return self._written
+        members = self._find_members()
+        rows = self.names.describe_people({*found, *members})
+        if len(found := self._keep_called(rows)) == 1:
+            if self._is_stored(found[0]) or self.among.standing in ("", members[found[0]].standing):
+                return found[0]
+            remedy = N_("Choose another member, or correct the day.")
+            name = rows[found[0]]["person__name"]
+            raise self._refuse(
+                WRONG_STANDING[self.among.standing], remedy, "registers.person", text=name, day=self.member_day
+            )
+        # What tells namesakes apart is said only of the user's own members.
+        if len(rows) > 1 and all(member.path.startswith(self._home) for member in members.values()):
+            raise AmbiguousRefused(self.field, self.text, distinguish_names(rows.values()).values())
+        rule = N_("There is no single member called “{text}” in this organisation.")
+        if self.member_day != self.names.on:
+            rule = N_("There was no single member called “{text}” in this organisation on {day}.")
+        remedy = N_("Check the name, or choose the member from the list.")
+        raise self._refuse(rule, remedy, "registers.person", day=self.member_day)
+
+    def label_person(self, key: str) -> str:
+        """Return the text that means one of the people who have this name; "" if that person cannot be chosen."""
+        members = self._find_members()
+        if key not in members or self.among.standing not in ("", members[key].standing):
+            return ""
+        return distinguish_names(self.names.describe_people(members).values())[UUID(key)]
+
+    def _find_members(self) -> dict[str, Member]:
+        members = self.names.find_people(self.text, self.member_day)
+        return {key: member for key, member in members.items() if member.path.startswith(self.reach)}
+
+
+class EntryMention(Mention):
+    """A text that names an entry."""
+
+    def find(self) -> str:
+        """Return the identifier of an entry of this organisation, or of one below it."""
+        links = self.names.find_links(self.field.register, self.text)
+        found = [link for link in links if link.key in self.kept]
+        found = found or [link for link in links if link.path.startswith(self.reach)]
+        if len(found) == 1:
+            return found[0].key
+        if found:
+            raise AmbiguousRefused(self.field, self.text, [link.label for link in found])
+        rule = N_("“{field}”: there is no entry “{text}” of this organisation or of those below it.")
+        raise self._refuse(rule, N_("Enter its number, such as 2018-0007."), "registers.link")
+
+
+def get_mention_class(field: FieldDefinition) -> type[OrganizationMention | PersonMention | EntryMention]:
+    """Return the class that reads the texts of a field."""
+    if field.type is FieldType.ORGANIZATION:
+        return OrganizationMention
+    return EntryMention if field.type is FieldType.ENTRY else PersonMention

@@ -1,0 +1,38 @@
+"""Keep a field of an organisation in step with the text that it is `filled_from`, which programs and files use."""
+
+from collections.abc import Mapping
+from typing import Any
+from uuid import UUID
+
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.values.mentions import OrganizationMention
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.written_texts import find_misfit
+
+Values = Mapping[str, Any]
+
+
+def list_paired_fields(fields: Mapping[str, FieldDefinition]) -> list[FieldDefinition]:
+    """List the fields of organisations whose text is among some fields too."""
+    return [field for field in fields.values() if field.filled_from in fields]
+
+
+def complete_pairs(
+    fields: Mapping[str, FieldDefinition], values: Values, stored: Values, organization: UUID, names: Names
+) -> dict[str, Any]:
+    """Return new or changed values with the other half of each pair of which only one half changes."""
+    completed = dict(values)
+    for field in list_paired_fields(fields):
+        source = field.filled_from
+        code, text = (values.get(key, stored.get(key)) for key in (field.code, source))
+        is_chosen = code != stored.get(field.code) or bool(find_misfit(values, field.code))
+        if text and is_chosen == (text != stored.get(source)):
+            continue
+        meant = OrganizationMention(field, text or "", organization, names).find_exactly()
+        if meant == code:
+            continue
+        if text and not is_chosen:
+            completed[field.code] = meant
+        elif code in names.get_directory():
+            completed[source] = names.get_directory()[code].label
+    return completed

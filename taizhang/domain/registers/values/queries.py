@@ -1,0 +1,174 @@
+"""Find the version of a register, what is known of organisations, and the names to which values refer."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.utils import translation
+
+from taizhang.core.cache import cached
+from taizhang.domain.orgs.facts import get_organization_facts
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Organization, Placement, Post
+from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
+from taizhang.domain.registers.catalogue.year_end import refuse_ended
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import (
+    COLUMNS,
+    COUNTED,
+    PEOPLE,
+    REFERENCES,
+    SECRETARY,
+    FieldDefinition,
+)
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.values.directory import load_directory
+from taizhang.domain.registers.values.links import name_links, read_uuids
+from taizhang.domain.registers.values.names import load_people
+from taizhang.kernel.errors import N_, Refused
+
+ZH = "zh-hans"  # workbooks of offices are in Chinese, whatever the reader's language
+Names = Mapping[str, str]  # by stored value
+Rows = Sequence[Mapping[str, Any]]
+
+
+def load_known(codes: Collection[str], organizations: Collection[UUID], on: date) -> dict[UUID, dict[str, Any]]:
+    """Return the facts with these codes by organisation; the number of queries does not grow with the organisations."""
+    found: dict[UUID, dict[str, Any]] = {key: {} for key in organizations}
+    if set(codes) & set(COUNTED):
+        for key, facts in get_organization_facts(organizations, on).items():
+            found[key].update(facts.values())
+    if set(codes) & set(COLUMNS):
+        for row in Organization.objects.filter(pk__in=organizations).values("pk", *COLUMNS):
+            found[row.pop("pk")].update(row)
+    if SECRETARY in codes:
+        posts = Post.objects.on(on).filter(organization__in=organizations, kind=PostKind.SECRETARY)
+        for organization, name in posts.values_list("organization_id", "person__name"):
+            found[organization][SECRETARY] = name
+    return found
+
+
+@cached(Register._meta.db_table)
+def find_version(code: str, on: date, *, ended: bool) -> Register | None:
+    """Find the version of a register that is kept on a day or, with `ended`, was kept until then."""
+    registers = Register.objects.begun(on) if ended else Register.objects.on(on)
+    return registers.filter(code=code).first()
+
+
+def find_register(code: str, on: date, *, ended: bool = False) -> Register:
+    """Return the version of a register that is kept on a day, or was kept until then; refuse an unknown one."""
+    register = find_version(code, on, ended=ended)
+    if register is None:
+        if (last := find_version(code, on, ended=True)) and last.withdrawn_at is None:
+            raise refuse_ended(last)
+        raise Refused(
+            N_("There is no register “{name}” on this day."),
+            N_("Choose one from the list of registers."),
+            code="registers.unknown",
+            name=code,
+        )
+    return register
+
+
+def find_names(fields: Iterable[FieldDefinition], rows: Rows, on: date) -> dict[str, str]:
+    """Return the names by the stored values; the queries do not grow with the rows."""
+    return find_all_names([(fields, rows)], on)
+
+
+def find_all_names(parts: Iterable[tuple[Iterable[FieldDefinition], Rows]], on: date) -> dict[str, str]:
+    """Return the same for rows with different fields, such as an entry and its logs."""
+    referred = _Referred()
+    for fields, rows in parts:
+        referred.add(fields, rows)
+    names = {str(key): name for key, name in distinguish_names(load_people(referred.people).values()).items()}
+    return names | label_organizations(referred.codes, on) | referred.name_entries()
+
+
+class _Referred:
+    """The people, the codes of organisations and the entries that stand in some values."""
+
+    def __init__(self) -> None:
+        self.people = set[str]()
+        self.codes = set[str]()
+        self.entries = set[str]()
+
+    def add(self, fields: Iterable[FieldDefinition], rows: Rows) -> "_Referred":
+        kinds = {
+            **dict.fromkeys(PEOPLE, self.people),
+            FieldType.ORGANIZATION: self.codes,
+            FieldType.ENTRY: self.entries,
+        }
+        for field in fields:
+            if field.type in kinds:
+                stored = flatten(row[field.code] for row in rows if row.get(field.code))
+                kinds[field.type].update(map(str, stored))  # an earlier version may have stored a number or a flag
+        return self
+
+    def name_entries(self) -> dict[str, str]:
+        return name_links(read_uuids(self.entries).values()) if self.entries else {}
+
+
+def flatten(values: Iterable[Any]) -> Iterable[Any]:
+    """Return stored values one by one, also those of fields with several."""
+    return (each for value in values for each in (value if isinstance(value, list) else [value]))
+
+
+def name_organizations(codes: Iterable[str], on: date) -> dict[str, str]:
+    """Return by their codes what organisations are called in a workbook: no other one has that name."""
+    directory = load_directory(on)
+    return {code: directory[code].unique_name or code for code in codes if code in directory}
+
+
+def label_organizations(codes: Collection[str], on: date) -> dict[str, str]:
+    """Return what they are called on pages and in fields, where a name that others have too stands with the code."""
+    directory = load_directory(on) if codes else {}
+    return {code: directory[code].label for code in codes if code in directory}
+
+
+def write_names(definition: RegisterDefinition, entries: Sequence[Entry], on: date) -> Mapping[UUID, Names]:
+    """Return by organisation how a workbook names those to whom its entries refer, each unlike the others there.
+
+    Whoever moved away keeps the name; of two people called alike each has the year of birth and last digits.
+    """
+    fields = [field for field in definition.typed_fields.values() if field.type in REFERENCES]
+    referred: defaultdict[UUID, set[str]] = defaultdict(set)
+    for entry in entries if fields else ():
+        referred[entry.organization_id] |= _Referred().add(fields, [entry.values]).people
+    others = _Referred().add(fields, [entry.values for entry in entries])
+    called = label_organizations(others.codes, on) | others.name_entries()
+    return {key: {**called, **names} for key, names in _name_people(referred, on).items()}
+
+
+def _name_people(referred: Mapping[UUID, set[str]], on: date) -> Mapping[UUID, Names]:
+    """Tell the people of each organisation apart from its members, and from each other."""
+    known = load_people({key for people in referred.values() for key in people})
+    alike = defaultdict[str, list[Mapping[str, Any]]](list)
+    names = {row["person__name"] for row in known.values()}
+    members = Membership.objects.on(on).placed(on).filter(person__name__in=names)
+    for row in members.values("org_path", *NAME_COLUMNS) if known else ():
+        alike[row["person__name"]].append(row)
+    paths = dict(Placement.objects.on(on).filter(organization__in=referred).values_list("organization_id", "path"))
+    found = {}
+    for organization, people in referred.items():
+        rows = [known[key] for key in people if key in known]
+        path = paths.get(organization)
+        same = (row for name in {row["person__name"] for row in rows} for row in alike[name])
+        here = [row for row in same if path and row["org_path"].startswith(path)]
+        with translation.override(ZH):
+            told = distinguish_names([*rows, *here])
+        found[organization] = {str(row["person_id"]): told[row["person_id"]] for row in rows}
+    return found
+
+
+def find_known_names(
+    definition: RegisterDefinition, organizations: Iterable[Organization], on: date
+) -> Mapping[UUID, Mapping[str, str]]:
+    """Return by organisation the stored values of the names that our workbook of its entries has."""
+    entries = list(Entry.objects.of(definition.code).standing().filter(organization__in=organizations))
+    return {
+        organization: {name: key for key, name in names.items()}
+        for organization, names in write_names(definition, entries, on).items()
+    }

@@ -1,0 +1,81 @@
+"""Say what an adoption keeps of an office's settings, and what becomes of entries; for the page and the command."""
+
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.versions.adoption import AdoptionPlan, Obstacle
+from taizhang.domain.registers.versions.revisions.local_changes import ORDER, LocalChange
+
+OBSTACLES = {
+    Obstacle.EARLIER_VERSION: _("Entries that were left on a still earlier version, and keep it: {count}."),
+    Obstacle.EARLIER_RULES: _("Finished entries and those amid changed steps, which keep the earlier rules: {count}."),
+    Obstacle.LOST_STEP: _("Entries that keep their version, because the new one lacks a step that they took: {count}."),
+    Obstacle.MISFIT: _("Entries that keep their version, because a value does not fit the new columns: {count}."),
+    Obstacle.FINISHED: _("Finished entries that keep their version, so that they stay finished: {count}."),
+    Obstacle.DOUBLE: _(
+        "Finished entries that keep their version, because another entry has their name: {count}. They still count in "
+        "the figures, so remove those that are duplicates."
+    ),
+}
+SETTINGS = {
+    "title": _("Name of the register"),
+    "add_label": _("Name of the button for a new entry"),
+    "columns": _("Shown in the list"),
+    "lights": pgettext_lazy("register", "Lights"),
+    "rates": _("Rates and limits"),
+    "stages": _("Stage that it belongs to"),
+    "kept_by": _("Maintained by"),
+    ORDER: _("Position of the step"),
+    **dict.fromkeys(("key", "period", "journal"), _("Kind of list")),
+}
+
+
+class Remark(NamedTuple):
+    """A sentence, and the entries that it asks the reader to look at."""
+
+    sentence: str
+    entries: list[Entry]
+
+
+def list_remarks(plan: AdoptionPlan) -> Iterator[Remark]:
+    """Yield which entries cannot follow and why, and in which an organisation is filled in."""
+    staying: list[Entry] = list(Entry.objects.standing().filter(pk__in=plan.obstacles).defer("values"))
+    for obstacle, sentence in OBSTACLES.items():
+        if entries := [entry for entry in staying if plan.obstacles[entry.pk] is obstacle]:
+            yield Remark(str(sentence).format(count=len(entries)), entries)
+    for matches in plan.matches:
+        names = {"field": in_words(matches.field.label), "source": in_words(matches.source.label)}
+        if count := len(matches.codes) - len(matches.unmatched):
+            text = gettext("Entries that get “{field}”, because “{source}” names exactly one organisation: {count}.")
+            yield Remark(text.format(count=count, **names), [])
+        if entries := matches.unmatched:
+            text = gettext("Entries in which you must choose “{field}”, because “{source}” has no such match: {count}.")
+            yield Remark(text.format(count=len(entries), **names), entries)
+
+
+def describe_lost(plan: AdoptionPlan) -> str:
+    """Say which of the office's settings the new version does not keep, if any."""
+    sentence = gettext("These settings of yours contradict the new version and are not kept: {settings}.")
+    return sentence.format(settings=name_changes(plan, plan.upgrade.lost)) if plan.upgrade.lost else ""
+
+
+def name_changes(plan: AdoptionPlan, changes: Iterable[LocalChange]) -> str:
+    """Name the columns, steps and other settings that some changes concern."""
+    earlier = plan.succession.versions[0].definition
+    return gettext(", ").join(dict.fromkeys(_name_change(earlier, change) for change in changes))
+
+
+def _name_change(earlier: RegisterDefinition, change: LocalChange) -> str:
+    part = change.path[0]
+    code = change.path[1] if len(change.path) > 1 else ""
+    if part in ("fields", "steps", "logs", "measures") and code in getattr(earlier, part):
+        return in_words(getattr(earlier, part)[code].label)
+    written = change.after or change.before
+    label = written.get("label") or written.get("title") if isinstance(written, dict) else None
+    return str(label["zh"] if label else SETTINGS.get(part, gettext("other settings")))

@@ -1,0 +1,123 @@
+"""Count what other steps, takers and deadlines mean for the entries that a register has."""
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from enum import Enum, auto
+from typing import NamedTuple
+
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.calculation.states import EntryState, iterate_states
+from taizhang.domain.registers.calculation.step_order import find_steps_ahead
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.values.validation import missing_from
+from taizhang.domain.registers.values.written_texts import is_given
+from taizhang.domain.registers.versions.stored_values import Succession
+
+
+class Effect(Enum):
+    """What can happen to an entry when its definition changes."""
+
+    NEXT_STEP = auto()
+    OTHER_TAKER = auto()
+    OTHER_DEADLINE = auto()
+    OVERDUE = auto()
+    SPARED = auto()  # Its turn began before a new deadline.
+    PASSED = auto()  # It is beyond a step that it has not taken.
+    FINISHED = auto()
+    REOPENED = auto()
+    STILL_WAITING = auto()
+    UNCONFIRMED = auto()  # It took a step before that needed confirmation.
+    LACKS_VALUE = auto()
+    SHARED = auto()
+
+
+class Consequence(NamedTuple):
+    """An effect, with the step or field that it concerns."""
+
+    effect: Effect
+    subject: Wording | None = None
+
+
+def count_consequences(succession: Succession) -> list[tuple[Consequence, int]]:
+    """Count the entries by what happens to them. They are not read if the procedure stays the same."""
+    definition = succession.definition
+    procedure = _describe_procedure(definition)
+    if all(_describe_procedure(version.readable or definition) == procedure for version in succession.versions):
+        return []
+    counts = Counter[Consequence]()
+    for before in iterate_states(succession.entries.listed(succession.on), succession.on):
+        after = replace(before, definition=definition)
+        for compare in (_compare_turn, _compare_deadlines, _compare_past, _compare_fields):
+            counts.update(compare(before, after))
+    return sorted(counts.items(), key=lambda item: item[0].effect.value)
+
+
+def _describe_procedure(definition: RegisterDefinition) -> list[object]:
+    steps = definition.steps.values()
+    fields = [field for field in definition.fields.values() if field.required_from or field.party]
+    return [
+        *((step.code, step.filled_by, step.owner, step.review, step.within, step.due, step.closes) for step in steps),
+        *((field.code, field.required_from, field.party) for field in fields),
+    ]
+
+
+def _find_turn(state: EntryState) -> StepDefinition | None:
+    return next((step for step in find_steps_ahead(state) if step.expected), None)
+
+
+def _compare_turn(before: EntryState, after: EntryState) -> Iterator[Consequence]:
+    old = _find_turn(before)
+    new = _find_turn(after)
+    if before.closed and not after.closed:
+        yield Consequence(Effect.REOPENED)
+    if old and not new:
+        yield Consequence(Effect.FINISHED)
+    elif new and (old is None or old.code != new.code):
+        yield Consequence(Effect.NEXT_STEP, new.label)
+    elif (
+        old
+        and new
+        and not after.waiting
+        and (old.filled_by or old.owner, old.party) != (new.filled_by or new.owner, new.party)
+    ):
+        yield Consequence(Effect.OTHER_TAKER, new.label)
+
+
+def _compare_deadlines(before: EntryState, after: EntryState) -> Iterator[Consequence]:
+    earlier = {step.code: before.due_on(step) for step in find_steps_ahead(before)}
+    for step in find_steps_ahead(after):
+        old = earlier.get(step.code) or date.max
+        new = after.due_on(step) or date.max
+        if new != old:
+            yield Consequence(Effect.OVERDUE if new < after.on <= old else Effect.OTHER_DEADLINE, step.label)
+        elif new == date.max and step.within and step.within.since == after.on and step.within.after in after.taken:
+            yield Consequence(Effect.SPARED, step.label)
+
+
+def _compare_past(before: EntryState, after: EntryState) -> Iterator[Consequence]:
+    was_ahead = {step.code for step in find_steps_ahead(before)}
+    is_ahead = {step.code for step in find_steps_ahead(after)}
+    for code, step in after.definition.steps.items():
+        old = before.definition.steps.get(code)
+        if old and after.waiting and after.waiting.step == code and old.review != step.review:
+            yield Consequence(Effect.STILL_WAITING, step.label)
+        elif old and code in after.taken and step.review and not old.review:
+            yield Consequence(Effect.UNCONFIRMED, step.label)
+        elif step.expected and code not in is_ahead and (old is None or code in was_ahead):
+            yield Consequence(Effect.PASSED, step.label)
+
+
+def _compare_fields(before: EntryState, after: EntryState) -> Iterator[Consequence]:
+    values = after.entry.values
+    taken = frozenset(() if after.closed else after.taken)
+    lacked = {field.code for field in missing_from(before.definition.typed_fields.values(), values, taken)}
+    for field in missing_from(after.definition.typed_fields.values(), values, taken):
+        if field.code not in lacked:
+            yield Consequence(Effect.LACKS_VALUE, field.label)
+    for code, field in after.definition.fields.items():
+        old = before.definition.fields.get(code)
+        if field.party and old and not old.party and is_given(values, code):
+            yield Consequence(Effect.SHARED, field.label)

@@ -1,0 +1,203 @@
+"""Read what one version of a register stored as the next one stores it: as somebody would read it aloud.
+
+A field is found again by its code, else by its label; an option by its label, as codes of options may change places.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from decimal import Decimal
+from typing import Any
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.burden.fields import normalize_label
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
+from taizhang.domain.registers.values.printing import print_value, write_number
+from taizhang.domain.registers.values.protected_numbers import is_encrypted
+from taizhang.domain.registers.values.stored_forms import is_written
+from taizhang.domain.registers.values.units import find_factor, find_own_size, name_yuan
+from taizhang.domain.registers.values.validation import Place, store_value
+from taizhang.domain.registers.values.written_texts import (
+    drop_cells,
+    find_misfit,
+    is_given,
+    reread,
+    select_cell,
+    store_cell,
+    written_key,
+)
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.vocabulary import plain_word
+
+ASIDE = "before:"  # begins the name of a value that no field has any more and that the new one of its name cannot read
+
+Fields = Mapping[str, FieldDefinition]
+Values = Mapping[str, Any]
+Names = Mapping[str, str]
+
+
+@dataclass(frozen=True)
+class Move:
+    """A field of the new version, and the one of the earlier version whose values it takes over.
+
+    A move that is `correcting` comes from the settings page, which shows what it does: it reads the digits of an amount
+    in its new unit, where any other leaves the amount what it is in yuan. One that `keeps_text` marks what does not
+    fit, where any other refuses it.
+    """
+
+    old: FieldDefinition | None  # None where the earlier version has no such field
+    new: FieldDefinition
+    correcting: bool = False
+    keeps_text: bool = False
+    _known: dict[str, Values] = field(default_factory=dict, init=False, compare=False)  # by what was stored
+
+    @property
+    def source(self) -> str:
+        """The name under which the values are stored now."""
+        return self.old.code if self.old else self.new.code
+
+    @cached_property
+    def alike(self) -> bool:
+        """Whether values that have the form of the new field are stored, and mean the same, as before."""
+        old = self.old
+        new = self.new
+        if old is None or (old.type, old.register, old.unit) != (new.type, new.register, new.unit):
+            return False
+        return self._factor == 1 and all(code == found for code, found in self._options.items())
+
+    @cached_property
+    def judges_misfits(self) -> bool:
+        """Whether a marked text may fit now, or may no longer stay."""
+        return self.old is None or (self.old.options, self.old.strict) != (self.new.options, self.new.strict)
+
+    def concerns(self, values: Values) -> bool:
+        """Return whether a row has something in this field that must be read again."""
+        if not is_given(values, self.source):
+            return False
+        if not self.alike or self.source != self.new.code:
+            return True
+        stored = values.get(self.source)
+        return self.judges_misfits if stored is None else not is_written(self.new, stored)
+
+    def read(self, values: Values, place: Place, names: Names) -> Values:
+        """Return what the new field stores for the cell of a row; each distinct cell is read once."""
+        if self.new.type in REFERENCES:  # whom a text names depends on the entry
+            return self._read(values, place, names)
+        cell = repr(select_cell(values, self.source))
+        if cell not in self._known:
+            self._known[cell] = self._read(values, place, names)
+        return self._known[cell]
+
+    def _read(self, values: Values, place: Place, names: Names) -> Values:
+        stored = values.get(self.source)
+        if self.old is None:
+            return self._revive(values, place)
+        if self.alike and stored is not None and is_written(self.new, stored):
+            return _rename_cell(values, self.source, self.new.code)
+        cell = self._convert(self.old, values, place, names, self._unlimited)
+        if not self.keeps_text and stored is not None and find_misfit(cell, self.new.code) is not None:
+            self._convert(self.old, values, place, names, replace(self._unlimited, strict=True))  # says why
+        return cell
+
+    def _convert(
+        self, old: FieldDefinition, values: Values, place: Place, names: Names, new: FieldDefinition
+    ) -> Values:
+        stored = values.get(old.code)
+        if stored is not None and self._factor != 1:
+            return store_cell(new, write_number(Decimal(str(stored)) * self._factor), place)
+        if stored is not None and not self.correcting and old.type is new.type is FieldType.MONEY:
+            return store_cell(new, print_value(old, stored), place, old.unit or name_yuan())
+        return reread(self._relabel(old), new, values, place, names)
+
+    def _revive(self, values: Values, place: Place) -> Values:
+        """Return what a still earlier version stored under this code, or set it aside: nobody could correct it."""
+        code = self.new.code
+        stored = values.get(self.new.code)
+        if stored is None or (self.new.type in PROTECTED and is_encrypted(stored)):
+            return select_cell(values, code)
+        try:
+            revived = store_value(self._unlimited, stored, place)
+        except Refused:
+            revived = None
+        if revived is None:
+            return _rename_cell(values, code, f"{ASIDE}{code}")
+        return select_cell(values, code) if revived == stored else {code: revived}
+
+    def _relabel(self, old: FieldDefinition) -> FieldDefinition:
+        """Return the earlier field with the labels that its options have now."""
+        labels = {code: self.new.options[found] for code, found in self._options.items() if found}
+        return replace(old, options={**old.options, **labels})
+
+    @cached_property
+    def _unlimited(self) -> FieldDefinition:
+        """The new field without its limits, which are for what is entered from now on."""
+        return replace(self.new, least=None, most=None)
+
+    @cached_property
+    def _options(self) -> Mapping[str, str | None]:
+        """The code of each old option in the new version; a renamed one keeps its code."""
+        old = self.old.options if self.old else {}
+        if self.correcting:  # the page never gives an option another code
+            return {code: code if code in self.new.options else None for code in old}
+        words = {plain_word(label.zh): code for code, label in self.new.options.items()}
+        known = {plain_word(label.zh) for label in old.values()}
+        renamed = {code for code, label in self.new.options.items() if plain_word(label.zh) not in known}
+        return {code: words.get(plain_word(label.zh), code if code in renamed else None) for code, label in old.items()}
+
+    @cached_property
+    def _factor(self) -> Decimal:
+        """By how much a number grows when only its label names the unit: 3.5 below 万元 is 35,000 below 元."""
+        if self.old is None or self.old.unit or self.new.unit:
+            return Decimal(1)
+        before = _find_labelled_size(self.old)
+        after = _find_labelled_size(self.new)
+        return before / after if before and after else Decimal(1)
+
+
+@dataclass(frozen=True, slots=True)
+class Carried:
+    """The values of a row as the new version stores them, the moves that read them, and those that were refused."""
+
+    values: dict[str, Any]
+    read: Sequence[Move]
+    unfit: Sequence[tuple[Move, Refused]]
+
+
+def plan_moves(old: Fields, new: Fields, *, correcting: bool, keeps_text: bool) -> Iterator[Move]:
+    """Yield for each field that people fill in where its values come from."""
+    left = {normalize_label(field.label.zh): field for code, field in old.items() if field.typed and code not in new}
+    for code, definition in new.items():
+        if definition.typed:
+            same = old.get(code)
+            earlier = same if same and same.typed else left.pop(normalize_label(definition.label.zh), None)
+            yield Move(earlier, definition, correcting, keeps_text)
+
+
+def carry(moves: Sequence[Move], stored: Values, place: Place, names: Names) -> Carried:
+    """Read again the values of a row that are stored in another way now; what is refused or has no field stays."""
+    cells: dict[str, Any] = {}
+    read = []
+    unfit = []
+    for move in moves:
+        if move.concerns(stored):
+            try:
+                cells |= move.read(stored, place, names)
+            except Refused as refused:
+                unfit.append((move, refused))
+            else:
+                read.append(move)
+    replaced = (code for move in read for code in (move.source, move.new.code))
+    return Carried(drop_cells(stored, replaced) | cells, read, unfit)
+
+
+def _rename_cell(values: Values, code: str, new_code: str) -> Values:
+    keys = {code: new_code, written_key(code): written_key(new_code)}
+    return {keys[key]: value for key, value in select_cell(values, code).items()}
+
+
+def _find_labelled_size(definition: FieldDefinition) -> Decimal | None:
+    """Return how many yuan the label of a number names; money is stored in yuan whatever its label says."""
+    if definition.type not in NUMBERS:
+        return None
+    return find_own_size(definition) if definition.type is FieldType.MONEY else find_factor(definition.label.zh)

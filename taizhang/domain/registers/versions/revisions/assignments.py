@@ -1,0 +1,157 @@
+"""Change who takes and confirms a step, which fields its form has, and what a named organisation may do."""
+
+from collections.abc import Collection, Sequence
+
+from django.utils import translation
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fillers import ABOVE, OWN
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
+from taizhang.domain.registers.values.queries import ZH
+from taizhang.domain.registers.versions.revisions.contents import Written
+from taizhang.domain.registers.versions.revisions.fields import FieldRevision, put
+from taizhang.kernel.errors import N_, Refused
+
+# A taker is one of these, or PARTY followed by the code of a field.
+ANYBODY = ""
+DISTRICT = Kind.DISTRICT.value
+OFFICES = {ABOVE: (ABOVE, DISTRICT), DISTRICT: (DISTRICT,)}  # with their levels; no office is above the district
+CUSTOM = "custom"  # levels or posts that only a file can name
+PARTY = "party:"
+READS = "reads"
+
+
+def read_taker(step: StepDefinition) -> str:
+    """Return who takes a step, in the terms of the settings page."""
+    if step.party:
+        return PARTY + step.party
+    if step.filled_by is None:
+        return ABOVE if step.owner else ANYBODY
+    levels = step.filled_by.levels
+    is_plain = levels in ((OWN,), (ABOVE,), *OFFICES.values()) and not step.filled_by.posts
+    return levels[0] if is_plain else CUSTOM
+
+
+def _read_office(written: Written) -> str:
+    """Return the office for which a step or field is reserved, if it is one that the page offers."""
+    filler = written.get("filled_by")
+    return next((office for office, levels in OFFICES.items() if filler in (office, list(levels))), "")
+
+
+class AssignmentRevision(FieldRevision):
+    """Who does what in a definition, while it is changed."""
+
+    def __init__(self, earlier: RegisterDefinition) -> None:
+        super().__init__(earlier)
+        self._steps: dict[str, Written] = self._content.get("steps") or {}
+        self._fields: dict[str, Written] = self._content["fields"]
+
+    def set_taker(self, step: str, taker: str) -> None:
+        """Give a step to somebody else, with its fields; one that was deliberately open to all stays so."""
+        written = self._steps[step]
+        was_reserved = bool(_read_office(written))
+        written.pop("owner", None)
+        written.pop("by", None)  # These words named the earlier taker.
+        put(written, "filled_by", OWN if taker == OWN else list(OFFICES.get(taker, ())))
+        self._set_party_of(step, taker.removeprefix(PARTY) if taker.startswith(PARTY) else "")
+        for code in self._list_fields(step):
+            if self._fields[code].get("filled_by") or not was_reserved:
+                self._reserve_field(code)
+
+    def set_reviewer(self, step: str, reviewer: str) -> None:
+        """Say who confirms a step: nobody, the nearest office above, or that of a kind."""
+        put(self._steps[step], "review", reviewer == NEAREST or reviewer)
+
+    def add_step_field(self, step: str, code: str, *, required: bool) -> None:
+        """Put a field on the form of a step. It can be required at only one step."""
+        field = self._fields[code]
+        is_new = code not in self._list_fields(step)
+        self._detach_field(step, code)
+        if required:
+            field["required_from"] = step
+        else:
+            self._steps[step]["fields"] = [*(self._steps[step].get("fields") or ()), code]
+        if is_new:
+            self._reserve_field(code)
+
+    def remove_step_field(self, step: str, code: str) -> None:
+        """Take a field off the form of a step. It stays a column, with its values."""
+        self._detach_field(step, code)
+        if _read_office(self._fields[code]) == _read_office(self._steps[step]) != "":
+            self._reserve_field(code)
+
+    def set_party(self, code: str, *, reads: bool, reports: Sequence[str]) -> None:
+        """Say whether the organisation that a field names reads its entry, and in which logs it reports."""
+        if not (reads or reports or self._read_party(code, "steps")):
+            self._fields[code].pop("party", None)
+            return
+        if not (reads or reports):
+            raise Refused(
+                N_("The organisation in “{field}” takes a step, so it must be able to read the entry."),
+                N_("Give its steps to somebody else first."),
+                code="registers.revision",
+                field=self._fields[code]["label"]["zh"],
+            )
+        self._withdraw_parts("reports", reports)
+        self._write_party(code, "reports", reports)
+
+    def add_report_log(self, code: str) -> str:
+        """Add a log for the reports of the organisation that a field names; return its code."""
+        with translation.override(ZH):
+            label = gettext("Reports of “{field}”").format(field=self._fields[code]["label"]["zh"][:40])
+            text = {"type": FieldType.LONG_TEXT.value, "required": True, "label": {"zh": gettext("Progress made")}}
+        log = self._make_code(label)
+        written = {"label": {"zh": label}, "fields": {"words": text}}
+        self._content["logs"] = {**(self._content.get("logs") or {}), log: written}
+        return log
+
+    def _refuse_retyped_parties(self) -> None:
+        for field in self._fields.values():
+            if field.get("party") and field["type"] != FieldType.ORGANIZATION:
+                raise Refused(
+                    N_("The organisation in “{field}” takes part in the entries, so the column must keep its type."),
+                    N_("Clear what it may do first."),
+                    code="registers.revision",
+                    field=field["label"]["zh"],
+                )
+
+    def _list_fields(self, step: str) -> list[str]:
+        named = self._steps[step].get("fields") or ()
+        return [code for code, field in self._fields.items() if code in named or field.get("required_from") == step]
+
+    def _detach_field(self, step: str, code: str) -> None:
+        put(self._steps[step], "fields", [other for other in self._steps[step].get("fields") or () if other != code])
+        if self._fields[code].get("required_from") == step:
+            del self._fields[code]["required_from"]
+
+    def _reserve_field(self, code: str) -> None:
+        """Reserve a field for the office that takes all of its steps, unless a new entry needs it."""
+        if self._fields[code].get("required") or code in self._keys:
+            return
+        offices = {_read_office(written) for step, written in self._steps.items() if code in self._list_fields(step)}
+        levels = OFFICES.get(offices.pop(), ()) if len(offices) == 1 else ()
+        put(self._fields[code], "filled_by", list(levels))
+
+    def _set_party_of(self, step: str, code: str) -> None:
+        self._withdraw_parts("steps", [step])
+        if code:
+            self._write_party(code, "steps", [*self._read_party(code, "steps"), step])
+
+    def _withdraw_parts(self, key: str, parts: Collection[str]) -> None:
+        """Take steps or logs from the parties that have them, because each has only one."""
+        for code in self._fields:
+            if held := self._read_party(code, key):
+                self._write_party(code, key, [part for part in held if part not in parts])
+
+    def _read_party(self, code: str, key: str) -> list[str]:
+        party = self._fields[code].get("party")
+        return list(party.get(key) or ()) if isinstance(party, dict) else []
+
+    def _write_party(self, code: str, key: str, parts: Sequence[str]) -> None:
+        party = self._fields[code].get("party")
+        party = party if isinstance(party, dict) else {}
+        put(party, key, list(parts))
+        self._fields[code]["party"] = party or READS

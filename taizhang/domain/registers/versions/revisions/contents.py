@@ -1,0 +1,93 @@
+"""Read a definition as plain data, and keep its stages and papers valid while its steps and labels change."""
+
+import re
+from collections.abc import Mapping
+from itertools import count, groupby
+from typing import Any, cast
+
+from taizhang.core.yaml_syntax import ProblemLog, parse_yaml
+from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.papers.placeholders import add_braces, name_by_code
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.word.placeholders import PLACEHOLDER
+
+Written = dict[str, Any]  # a part of a definition file
+
+
+def read_content(definition: RegisterDefinition) -> Written:
+    """Return what the file of a definition says."""
+    item = parse_yaml(definition.text.encode(), ProblemLog(definition.code, kind=RegisterFileRefused.kind))
+    return cast(Written, item.plain() if item else {})
+
+
+def list_ordered_steps(content: Written) -> list[str]:
+    """Return the codes of the steps that are taken in order."""
+    return [code for code, step in (content.get("steps") or {}).items() if not step.get("between")]
+
+
+def find_unreachable(content: Written) -> dict[str, str]:
+    """Return the steps that come after the end of an entry, each with that end."""
+    line = [] if content.get("any_order") else list_ordered_steps(content)
+    end = next((code for code in line if content["steps"][code].get("closes")), None)
+    return dict.fromkeys(line[line.index(end) + 1 :], end) if end else {}
+
+
+def read_stage_names(content: Written) -> dict[str, str]:
+    """Return the name of each step's stage."""
+    stages = (content.get("stages") or {}).values()
+    return {code: str(stage["label"]["zh"]).strip() for stage in stages for code in stage["steps"]}
+
+
+def write_stages(content: Written, names: Mapping[str, str]) -> None:
+    """Group the steps by the names of their stages. A step without one is in the stage of the step before it."""
+    steps = list_ordered_steps(content)
+    name = next(filter(None, map(names.get, steps)), "")
+    if not name:
+        content.pop("stages", None)
+        return
+    complete = {}
+    for step in steps:
+        complete[step] = name = names.get(step) or name
+    earlier = content.get("stages") or {}
+    codes = {str(stage["label"]["zh"]).strip(): code for code, stage in earlier.items()}
+    free = (code for number in count(1) if (code := f"stage_{number}") not in earlier)
+    stages: Written = {}
+    for name, members in groupby(steps, complete.__getitem__):
+        code = codes[name] = codes.get(name) or next(free)
+        if code in stages:
+            raise Refused(
+                N_("The steps of the stage “{stage}” do not follow each other."),
+                N_("Change their order, or the names of their stages."),
+                code="registers.revision",
+                stage=name,
+            )
+        stages[code] = {**earlier.get(code, {"label": {"zh": name}}), "steps": list(members)}
+    content["stages"] = stages
+
+
+def list_light_rules(content: Written, colour: str) -> list[Written]:
+    """Return the rules of a light, whether the file has one or a list."""
+    rules = (content.get("lights") or {}).get(colour) or []
+    return rules if isinstance(rules, list) else [rules]
+
+
+def write_papers_by_code(content: Written, definition: RegisterDefinition) -> Written:
+    """Return content whose papers name fields and steps by their codes, so that they outlive a change of labels."""
+    papers = {
+        code: _replace_labels(content["papers"][code], paper.sources) for code, paper in definition.papers.items()
+    }
+    return {**content, "papers": papers} if papers else content
+
+
+def _replace_labels(part: Any, sources: Mapping[str, Source]) -> Any:
+    def rename(match: re.Match[str]) -> str:
+        source = sources.get(match[1].strip())
+        return add_braces(name_by_code(source)) if source and source.code else match[0]
+
+    if isinstance(part, dict):
+        return {key: _replace_labels(value, sources) for key, value in part.items()}
+    if isinstance(part, list):
+        return [_replace_labels(value, sources) for value in part]
+    return PLACEHOLDER.sub(rename, part) if isinstance(part, str) else part

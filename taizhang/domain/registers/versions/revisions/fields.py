@@ -1,0 +1,256 @@
+"""Change the fields of a definition: their labels, types, units and options, and which of them are the key."""
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from copy import deepcopy
+from itertools import count
+from typing import Any
+from uuid import UUID
+
+from django.utils import translation
+from django.utils.translation import pgettext
+
+from taizhang.domain.registers.columns.fields import make_codes
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PEOPLE, PROTECTED, SEVERAL
+from taizhang.domain.registers.definitions.reader.limits import MOST_OPTIONS
+from taizhang.domain.registers.definitions.reader.values import LONGEST_LABEL, MEASURED
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.values.queries import ZH
+from taizhang.domain.registers.values.units import find_factor, name_yuan, strip_unit
+from taizhang.domain.registers.values.validation import split_names
+from taizhang.domain.registers.versions.revisions.contents import Written, read_content
+from taizhang.domain.registers.versions.stored_values import list_stored_texts
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.units import find_unit
+from taizhang.kernel.tables.vocabulary import plain_heading, plain_word
+
+MONTH = re.compile(r"\d{4}\D\s*\d{1,2}\s*[^\d\s]?")  # 2026-03, or with the words for year and month
+MASKED = re.compile(r"\d\*{3}")
+
+
+class FieldRevision:
+    """The fields of a definition while they are changed. A field of a log has the code “log.field”."""
+
+    def __init__(self, earlier: RegisterDefinition) -> None:
+        self.earlier = earlier
+        self.fills: dict[str, str] = {}  # by field, what the entries get that have nothing in it
+        self.own_fills: dict[UUID, dict[str, str]] = {}  # the entries that get another text than that
+        self._original = read_content(earlier)
+        self._content = deepcopy(self._original)
+        self._keys = [code for code in earlier.keys if code != earlier.period]
+
+    def rename_field(self, code: str, label: str) -> None:
+        """Give a field another label; its values stay."""
+        set_label(self._find_field(code), "label", label)
+
+    def list_fields(self, codes: Collection[str]) -> None:
+        """Say which fields the list shows; those that it showed keep their order."""
+        keys = {self.earlier.key, *self.earlier.keys}  # these are shown anyway
+        if set(codes) | keys != set(self.earlier.columns) | keys:
+            ordered = dict.fromkeys((*self.earlier.columns, *self._content["fields"]))
+            self._content["columns"] = [code for code in ordered if code in codes]
+
+    def add_field(self, label: str, written: Mapping[str, Any]) -> str:
+        """Add a field, which the list shows; return its code."""
+        refuse_double(label, self._content["fields"])
+        code = self._make_code(label)
+        self._content["columns"] = [*(self._content.get("columns") or self.earlier.columns), code]
+        self._content["fields"][code] = {"label": {"zh": label}, **written}
+        return code
+
+    def add_options(self, code: str, labels: Iterable[str]) -> list[str]:
+        """Offer more options, or retired ones again; return their codes."""
+        return _add_options(self._find_field(code), labels)
+
+    def change_options(self, code: str, labels: Mapping[str, str], retired: Collection[str]) -> None:
+        """Rename the options of a field, and say which are no longer offered; entries keep those."""
+        options = self._find_field(code)["options"]
+        for option, label in labels.items():
+            set_label(options, option, label)
+            put(options[option], "retired", option in retired)
+        if options != _find_field(self._original, code)["options"]:
+            _refuse_same_options(options)
+
+    def set_type(self, code: str, kind: FieldType, options: Iterable[str] = ()) -> None:
+        """Give a field another type; a new choice offers what is stored in it, and these options."""
+        written = self._find_field(code)
+        before = FieldType(written["type"])
+        if kind is not before:
+            _refuse_opening(before, kind, written["label"]["zh"])
+            _change_type(written, kind)
+            if kind is FieldType.IDENTITY:
+                self._content["sensitive"] = True
+        if kind in CHOICE_TYPES:
+            is_new = before not in CHOICE_TYPES and code in self.earlier.fields
+            _add_options(written, [*(self._list_stored_options(code, kind) if is_new else ()), *options])
+
+    def set_unit(self, code: str, unit: str) -> None:
+        """Correct the unit in which a number was written: stored digits are read again in the new one."""
+        written = self._find_field(code)
+        is_money = written["type"] == FieldType.MONEY
+        if unit != (written.get("unit") or (name_yuan() if is_money else "")):
+            put(written, "unit", unit)
+            _follow_unit(written)
+
+    def set_summed(self, code: str, summed: bool) -> None:
+        """Say whether the numbers of a field are added up."""
+        self._find_field(code)["summed"] = summed
+
+    def set_keys(self, codes: Sequence[str], period: str = "") -> None:
+        """Say which fields identify an entry, and which names its period; with neither the list is a journal."""
+        codes = [code for code in codes if code != period]
+        earlier = self.earlier
+        content = self._content
+        if (set(codes), period) == (set(self._keys), content.get("period", "")):
+            return
+        naming = codes or ([] if period else self._keys)  # the entries of a journal keep their names
+        put(content, "key", naming[0] if len(naming) == 1 else naming)
+        put(content, "period", period)
+        put(content, "journal", not (codes or period))
+        for code in {*earlier.keys} - {*codes, period, *([earlier.key] if earlier.of_person else [])}:
+            put(content["fields"][code], "required", False)
+        for code in [period] if period else codes if len(codes) == 1 else ():
+            content["fields"][code]["required"] = True
+        self._keys = codes
+
+    def add_period(self, text: str) -> str:
+        """Add a field for the period to the key, and give it to the entries that there are; return its code."""
+        with translation.override(ZH):
+            label = pgettext("field of a register", "Period")
+        kind = FieldType.MONTH if not text or MONTH.fullmatch(text) else FieldType.TEXT
+        code = self.add_field(label, {"type": kind.value})
+        self.set_keys(self._keys, code)
+        self.fill(code, text)
+        return code
+
+    def fill(self, code: str, text: str) -> None:
+        """Give a value to the entries that have nothing in a field."""
+        put(self.fills, code, text)
+
+    def fill_entries(self, entries: Iterable[UUID], code: str, text: str) -> None:
+        """Give some entries another value than the one that `fill` gives to all."""
+        for entry in entries:
+            self.own_fills.setdefault(entry, {})[code] = text
+
+    def _find_field(self, code: str) -> Written:
+        return _find_field(self._content, code)
+
+    def _list_stored_options(self, code: str, kind: FieldType) -> list[str]:
+        """Return the stored texts that can be options: all readers see these, so none has a protected number."""
+        texts = list_stored_texts(self.earlier, code)
+        parts = (part for text in texts for part in (split_names(text) if kind in SEVERAL else [text]))
+        return [part for part in parts if len(part) <= LONGEST_LABEL and not MASKED.search(mask_numbers(part))]
+
+    def _make_code(self, label: str) -> str:
+        steps = self._content.get("steps") or {}
+        logs = self._content.get("logs") or {}
+        return make_codes([label], (*self._content["fields"], *steps, *self.earlier.steps, *logs))[0]
+
+
+def set_label(owner: Written, key: str, label: str) -> None:
+    """Set a Chinese text; the English one would no longer say the same."""
+    if str(owner[key]["zh"]).strip() != label:
+        owner[key] = {"zh": label}
+
+
+def put(owner: Written, key: str, value: Any) -> None:
+    """Set a value, or take out the one that there is."""
+    if value:
+        owner[key] = value
+    elif key in owner and (owner[key] or isinstance(value, dict)):
+        del owner[key]
+
+
+def refuse_double(label: str, others: Mapping[str, Mapping[str, Any]]) -> None:
+    """Refuse a name that the headings of a workbook could not tell from another."""
+    for other in (str(part["label"]["zh"]) for part in others.values()):
+        if plain_heading(other) == plain_heading(label):
+            raise Refused(
+                N_("The register has “{other}” already."),
+                N_("Choose a name that differs by more than its brackets."),
+                code="registers.same-name",
+                other=other,
+            )
+
+
+def _find_field(content: Written, code: str) -> Written:
+    log, _dot, name = code.rpartition(".")
+    written: Written = (content["logs"][log] if log else content)["fields"][name]
+    return written
+
+
+def _change_type(written: Written, kind: FieldType) -> None:
+    """Set a type, and take out what it cannot have. Label and unit pass on in which unit the digits count."""
+    before = FieldType(written["type"])
+    label = str(written["label"]["zh"])
+    written["type"] = kind.value
+    if kind not in NUMBERS - {FieldType.PERCENT} and (unit := written.pop("unit", "")) and unit not in label:
+        set_label(written, "label", f"{strip_unit(label)}\uff08{unit}\uff09")
+    if kind is FieldType.MONEY:
+        named = (unit for unit in (written.get("unit", ""), find_unit(label)) if find_factor(unit))
+        put(written, "unit", next(named, ""))
+    _follow_unit(written)
+    is_kept = {
+        "options": kind in CHOICE_TYPES,
+        "register": False,
+        "filled_from": False,
+        "among": {before, kind} <= PEOPLE,
+        "unit": before is not FieldType.DURATION,
+        "summed": kind in MEASURED,
+        **dict.fromkeys(("least", "most"), {before, kind} <= NUMBERS),
+    }
+    for key in (key for key, kept in is_kept.items() if not kept):
+        written.pop(key, None)
+
+
+def _follow_unit(written: Written) -> None:
+    """Take out of the label of a number the unit that the field now states itself; pages add it."""
+    label = str(written["label"]["zh"])
+    unit = written.get("unit")
+    if unit and written["type"] in NUMBERS and not (unit == name_yuan() == find_unit(label)):
+        set_label(written, "label", strip_unit(label, unit))
+
+
+def _add_options(written: Written, labels: Iterable[str]) -> list[str]:
+    options = written.setdefault("options", {})
+    known = {plain_word(str(option["zh"])): code for code, option in options.items()}
+    free = (code for number in count(len(options) + 1) if (code := f"o{number}") not in options)
+    codes = []
+    for label in labels:
+        if plain_word(label) not in known:
+            known[plain_word(label)] = code = next(free)
+            options[code] = {"zh": label}
+        codes.append(known[plain_word(label)])
+        put(options[codes[-1]], "retired", False)
+    if not 1 <= len(options) <= MOST_OPTIONS:
+        raise Refused(
+            N_("“{field}” would have {count} options."),
+            N_("Give it 1 to {most} options, or keep it as text."),
+            code="registers.options",
+            field=written["label"]["zh"],
+            count=len(options),
+            most=MOST_OPTIONS,
+        )
+    return codes
+
+
+def _refuse_same_options(options: Mapping[str, Written]) -> None:
+    seen = set[str]()
+    for label in (str(option["zh"]) for option in options.values()):
+        if plain_word(label) in seen:
+            rule = N_("Two options are called “{label}”.")
+            remedy = N_("Rename one of them, or retire it.")
+            raise Refused(rule, remedy, code="registers.same-option", label=label)
+        seen.add(plain_word(label))
+
+
+def _refuse_opening(before: FieldType, kind: FieldType, label: str) -> None:
+    if before in PROTECTED and kind not in PROTECTED:
+        raise Refused(
+            N_("The numbers in “{field}” are encrypted, so it cannot become another type."),
+            N_("Keep the type, or add a new field."),
+            code="registers.protected",
+            field=label,
+        )

@@ -1,0 +1,166 @@
+"""Write the next version of a definition from single changes; what they do not touch stays as it is."""
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from decimal import Decimal
+from hashlib import sha256
+
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.yaml_syntax import Problem
+from taizhang.domain.registers.columns.fields import dump_definition
+from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.versions.revisions.contents import list_light_rules, write_papers_by_code
+from taizhang.domain.registers.versions.revisions.fields import put, set_label
+from taizhang.domain.registers.versions.revisions.steps import StepRevision
+from taizhang.kernel.errors import N_, Refused
+
+OF_FORMULAS = ("formulas.", "conditions.")  # how the codes of their refusals begin
+USING_STEPS = ("steps", "lights", "measures", "checks", "papers", "rates")  # parts of a file
+LATE = re.compile(r"\s*late\(\s*days\s*=\s*(\d+)\s*\)\s*")
+
+
+def find_delay(definition: RegisterDefinition, colour: str) -> tuple[int, int] | None:
+    """Return the position of the rule by which a light comes on after a delay, and its days.
+
+    A rule whose sentence spells out a number is passed over, because other days would make that sentence wrong.
+    """
+    for position, rule in enumerate(rule for rule in definition.light_rules if rule.colour == colour):
+        match = LATE.fullmatch(rule.condition.text)
+        if match and not (rule.sentence and match[1] in rule.sentence.zh):
+            return position, int(match[1])
+    return None
+
+
+class Revision(StepRevision):
+    """A definition while it is changed."""
+
+    def __init__(self, earlier: RegisterDefinition) -> None:
+        super().__init__(earlier)
+        self.brings_kept_entries = False  # those that were left on a still earlier version
+
+    @property
+    def basis(self) -> tuple[str, str]:
+        """The document on which the register rests, and its clause."""
+        basis = self._content["basis"]
+        return str(basis["document"]), str(basis.get("clause") or "")
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether anything differs from the earlier version."""
+        is_edited = list(self._steps) != list(self.earlier.steps) or self._content != self._original
+        return is_edited or bool(self.fills) or self.brings_kept_entries
+
+    def describe(self, *, title: str, document: str, clause: str, ends_on: date) -> None:
+        """Set its name, what it rests on, and its last day."""
+        set_label(self._content, "title", title)
+        if (document, clause) != self.basis:
+            self._content["basis"] = {"document": document, **({"clause": clause} if clause else {})}
+        self.end_on(ends_on)
+
+    def begin_on(self, day: date) -> None:
+        """Set the day from which the next version applies; earlier days show the versions before it."""
+        if day != self.earlier.starts_on:
+            self._content["valid"]["from"] = day.isoformat()
+
+    def end_on(self, day: date) -> None:
+        """Set the last day of the register."""
+        if day != self.earlier.ends_on:
+            self._content["valid"]["to"] = day.isoformat()
+
+    def name_adding(self, label: str) -> None:
+        """Name the button that adds an entry; without a name it has the usual one."""
+        put(self._content, "add_label", label and {"zh": label})
+
+    def set_light(self, colour: str, days: int | None) -> None:
+        """Let a light come on when a step is more than so many days late, or never."""
+        rules = list(list_light_rules(self._content, colour))
+        position, before = find_delay(self.earlier, colour) or (len(rules), None)
+        if days == before:
+            return
+        if days is not None and not any(step.get("within") or step.get("due") for step in self._steps.values()):
+            raise Refused(
+                N_("No step has a deadline, so this light could never come on."),
+                N_("Give a step a deadline first."),
+                code="registers.light",
+            )
+        lights = self._content.get("lights") or {}
+        rule = {} if before is None else rules.pop(position)
+        others = [] if days is None else [{**rule, "if": f"late(days={days})"}]
+        rules = [*rules[:position], *others, *rules[position:]]
+        put(lights, colour, rules[0] if len(rules) == 1 else rules)
+        put(self._content, "lights", lights)
+
+    def change_rates(self, code: str, first_day: date, changes: Mapping[str, Decimal]) -> None:
+        """Change some of the latest numbers of a table from a day on; earlier days keep theirs."""
+        since = dict(self.earlier.rates[code].since)
+        since[first_day] = {**since[max(since)], **changes}
+        rows = [
+            {"from": day.isoformat(), "rates": {key: f"{rate:f}" for key, rate in rates.items()}}
+            for day, rates in since.items()
+        ]
+        written = self._content["rates"][code]
+        self._content["rates"][code] = {**written, "since": rows} if isinstance(written, dict) else rows
+
+    def count_by_year_like(self, model: RegisterDefinition) -> None:
+        """Take over those formulas of another definition that differ only in adding up the running year."""
+        by_year = {formula.text.replace("year_total(", "total("): formula.text for formula in model.formulas}
+        for part, key in (("fields", "formula"), ("checks", "refuse_if")):
+            for written in (self._content.get(part) or {}).values():
+                if written.get(key) in by_year:
+                    written[key] = by_year[written[key]]
+
+    def hash(self) -> str:
+        """Return a hash of all that the revision does, by which a preview is confirmed."""
+        effects = (self.earlier.sha256, self._content, self.fills, self.brings_kept_entries)
+        return sha256(repr(effects).encode()).hexdigest()
+
+    def build(self) -> RegisterDefinition:
+        """Return the next version; refuse one that contradicts itself, without speaking of lines of its file."""
+        self._refuse_retyped_parties()
+        content = write_papers_by_code(self._content, self.earlier)
+        text = dump_definition({**content, "version": self.earlier.version + 1})
+        try:
+            return parse_definition(text.encode(), self.earlier.code)
+        except RegisterFileRefused as refused:
+            problem = refused.problems[0]
+            raise self._explain_step(problem) or self._explain(problem.refused) from refused
+
+    def _explain_step(self, problem: Problem) -> Refused | None:
+        """Return why a step cannot be removed, moved or made an end, if that is the cause of a problem."""
+        part, _dot, below = problem.path.partition(".")
+        code = below.partition(".")[0]
+        named = {str(value) for value in problem.refused.values.values()}
+        steps = [step.label for step in self.earlier.steps.values() if step.code in named]
+        removed = [step.label for step in self.earlier.steps.values() if step.code not in self._steps]
+        if not (steps or (removed and part in USING_STEPS)):
+            return None
+        written = self._content[part].get(code) if part in USING_STEPS else None
+        label = written.get("label") or written.get("title") if isinstance(written, dict) else None
+        return Refused(
+            N_("“{user}” depends on this step as it is: {steps}."),
+            N_("Keep the step in its place; you can rename it."),
+            code="registers.revision",
+            user=label["zh"] if label else pgettext("register", "Lights") if part == "lights" else self.earlier.title,
+            steps=steps or removed,
+        )
+
+    def _explain(self, fault: Refused) -> Refused:
+        """Return why the next version is refused; the page shows no formulas, so it names the columns instead."""
+        written = self._content["fields"]
+        retyped = [field.label for code, field in self.earlier.fields.items() if written[code]["type"] != field.type]
+        if retyped and fault.code.startswith(OF_FORMULAS):
+            return Refused(
+                N_("A formula, figure or check of the register needs the present type of: {fields}."),
+                N_("Keep the type, or add a new field."),
+                code="registers.revision",
+                fields=retyped,
+            )
+        return Refused(
+            N_("This does not agree with the other settings of the register: {reason}"),
+            N_("Nothing was changed."),
+            code="registers.revision",
+            reason=fault.sentence(gettext),
+        )

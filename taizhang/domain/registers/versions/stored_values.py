@@ -1,0 +1,256 @@
+"""Read everything that a register stores by a new version of its definition, and write it as that version does."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import islice
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, Q, QuerySet
+
+from taizhang.core.bulk import update_many
+from taizhang.domain.burden.fields import normalize_label
+from taizhang.domain.registers.calculation.states import calculate_row
+from taizhang.domain.registers.definitions.fields import REFERENCES
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.models import Correction, Entry, EntryQuerySet, LogRow, Register, StepTaken
+from taizhang.domain.registers.values.keys import identify, name_entries
+from taizhang.domain.registers.values.names import Names
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.stored_forms import any_of, has_cell, is_unwritten
+from taizhang.domain.registers.values.validation import Place, missing
+from taizhang.domain.registers.values.written_texts import drop_cells, is_given, is_misfit, print_cell
+from taizhang.domain.registers.versions.conversion import Carried, Fields, Move, carry, plan_moves
+from taizhang.domain.registers.versions.value_changes import Outcome, say_earlier
+
+BATCH = 2000
+
+Values = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Succession:
+    """A version of a register, and the versions whose entries are to follow it.
+
+    One that is `correcting` comes from the settings page (see `Move`); it refuses a key that cannot tell entries
+    apart. `fills` has, by field, the stored value for the entries that have none, and `own_fills` has the
+    exceptions by entry. Entries that are `staying` keep their version.
+    """
+
+    definition: RegisterDefinition
+    versions: Sequence[Register]
+    on: date
+    correcting: bool = False
+    fills: Values = field(default_factory=dict)
+    own_fills: Mapping[UUID, Values] = field(default_factory=dict)
+    staying: Sequence[UUID] = ()
+
+    @classmethod
+    def of_all(cls, definition: RegisterDefinition, on: date) -> "Succession":
+        """Return the succession of all versions of a register."""
+        return cls(definition, list(Register.objects.filter(code=definition.code).order_by("version")), on)
+
+    @property
+    def entries(self) -> EntryQuerySet:
+        """The entries that follow, removed ones too."""
+        return Entry.objects.filter(register__in=self.versions).exclude(pk__in=self.staying)
+
+    def plan_moves(self, version: Register, old: Fields, new: Fields) -> list[Move]:
+        """Return the moves of a version's fields; the settings page corrects only the last version, which it shows."""
+        is_shown = self.correcting and version == self.versions[-1]
+        return list(plan_moves(old, new, correcting=is_shown, keeps_text=self.correcting))
+
+
+def read_stored_values(succession: Succession, *, write: bool = False) -> Outcome:
+    """Read the values of entries and log rows; rows that already have the new form are passed over."""
+    definition = succession.definition
+    outcome = Outcome()
+    used = set(succession.entries.order_by().values_list("register", flat=True).distinct())
+    # A corrected version reads what was written for a broken one.
+    earlier = {version: version.readable or definition for version in succession.versions if version.pk in used}
+    is_renamed = any(_describe_naming(old) != _describe_naming(definition) for old in earlier.values())
+    reader = _Reader(succession, outcome, Names(succession.on), write=write, is_renamed=is_renamed)
+    for version, old in earlier.items():
+        entries = succession.entries.filter(register=version)
+        moves = succession.plan_moves(version, old.fields, definition.fields)
+        reader.read_entries(entries, moves)
+        if write:
+            reader.write_corrections(Correction.objects.filter(entry__in=entries), moves)
+            reader.write_proposals(StepTaken.objects.filter(entry__in=entries).exclude(proposes=""), moves)
+        for old_log, log in match_logs(old, definition):
+            rows = LogRow.objects.filter(entry__in=entries.values("pk"), log=old_log.code)
+            reader.read_log(rows, succession.plan_moves(version, old_log.fields, log.fields), old_log, log)
+    return outcome
+
+
+def match_logs(old: RegisterDefinition, new: RegisterDefinition) -> Iterator[tuple[LogDefinition, LogDefinition]]:
+    """Yield the logs of an earlier version with those that take over their rows, by code or else by label."""
+    named = {normalize_label(log.label.zh): log for log in new.logs.values()}
+    for code, log in old.logs.items():
+        definition = new.logs.get(code) or named.get(normalize_label(log.label.zh))
+        if definition is not None:
+            yield log, definition
+
+
+def list_stored_texts(definition: RegisterDefinition, code: str) -> list[str]:
+    """Return the distinct texts that the entries of a register show in a field, the earliest first."""
+    entries = Entry.objects.of(definition.code).standing().filter(register__version=definition.version)
+    rows = list(entries.filter(has_cell(code)).order_by("year", "serial").values_list("values", flat=True))
+    stored = definition.fields[code]
+    names = find_names([stored], rows, definition.ends_on) if stored.type in REFERENCES else {}
+    return list(dict.fromkeys(print_cell(stored, values, names) for values in rows))
+
+
+@dataclass(frozen=True)
+class _Reader:
+    """Reads the rows of one version after another, and notes what it finds."""
+
+    succession: Succession
+    outcome: Outcome
+    known: Names  # the people and organisations that texts have named so far
+    write: bool
+    is_renamed: bool  # the names or keys of entries may change, so that all must be looked at
+
+    def read_entries(self, entries: QuerySet[Entry], moves: Sequence[Move]) -> None:
+        """Read the values of entries, and name them by their key."""
+        concerned = entries if self.is_renamed else self._find_changing(entries, moves)
+        for part in _in_parts(concerned.select_related("organization").order_by("year", "serial")):
+            before = [(entry.values, entry.name) for entry in part]
+            names = _find_spoken_names(moves, part, self.succession.on)
+            for entry in part:
+                self._read_entry(entry, moves, names)
+            if self.is_renamed:
+                self._rename([entry for entry in part if entry.pk not in self.outcome.left])
+            if self.write:
+                changed = [entry for entry, old in zip(part, before, strict=True) if (entry.values, entry.name) != old]
+                update_many(Entry, changed, ("values", "name"))
+
+    def _read_entry(self, entry: Entry, moves: Sequence[Move], names: Mapping[str, str]) -> None:
+        carried = self._carry(moves, entry.values, entry, names)
+        for move, why in carried.unfit:
+            self.outcome.refuse(entry, move.new.label.zh, say_earlier(move, entry.values, names), why)
+        if not carried.unfit:
+            if entry.removed_at is None and self.succession.correcting:
+                self.outcome.compare(entry, carried, _add_names(carried, names, self.succession.on))
+            entry.values = carried.values
+
+    def _carry(self, moves: Sequence[Move], values: Values, entry: Entry, names: Mapping[str, str]) -> Carried:
+        """Carry the values of an entry, and fill the fields that were empty or are new."""
+        fills = {**self.succession.fills, **self.succession.own_fills.get(entry.pk, {})}
+        values = drop_cells(values, (move.new.code for move in moves if move.old is None and move.new.code in fills))
+        carried = carry(moves, values, Place(entry.organization, self.succession.on, self.known), names)
+        filled = [move for move in moves if move.new.code in fills and not is_given(carried.values, move.new.code)]
+        cells = {move.new.code: fills[move.new.code] for move in filled}
+        return Carried(carried.values | cells, [*carried.read, *filled], carried.unfit)
+
+    def _rename(self, entries: Sequence[Entry]) -> None:
+        """Name entries by the new key, and note those that lack it or share it."""
+        definition = self.succession.definition
+        outcome = self.outcome
+        needed = definition.keys if len(definition.keys) == 1 else (definition.period,) if definition.period else ()
+        closing = {code for code, step in definition.steps.items() if step.closes}
+        names = name_entries(definition, [entry.values for entry in entries], self.succession.on)
+        for entry, name in zip(entries, names, strict=True):
+            lacking = [definition.fields[code] for code in needed if not is_given(entry.values, code)]
+            if entry.removed_at is not None:
+                entry.name = entry.name if lacking else name
+            elif lacking:
+                outcome.refuse(entry, lacking[0].label.zh, "", missing(lacking[0]))
+            else:
+                outcome.renamed += entry.name != name
+                entry.name = name
+                if self.succession.correcting and definition.keys and entry.step not in closing:
+                    outcome.by_key[entry.organization_id, identify(definition, entry.values)].append(entry)
+
+    def write_corrections(self, rows: QuerySet[Correction], moves: Sequence[Move]) -> None:
+        """Let earlier values follow too: past days show them, and none keeps a protected number in clear.
+
+        A value that was corrected because it is wrong becomes marked text.
+        """
+        lenient = _make_lenient(moves)
+        earlier = self._find_changing(rows.exclude(entry__in=self.outcome.left).annotate(values=F("before")), moves)
+        for part in _in_parts(earlier.select_related("entry__organization")):
+            names = _find_spoken_names(moves, part, self.succession.on)
+            for row in part:
+                row.before = self._carry(lenient, row.before, row.entry, names).values
+            update_many(Correction, part, ["before"])
+
+    def write_proposals(self, rows: QuerySet[StepTaken], moves: Sequence[Move]) -> None:
+        """Let proposed values follow too, so that confirming them writes the new form."""
+        lenient = _make_lenient(moves)
+        codes = {move.source: move.new.code for move in moves}
+        proposals = rows.exclude(entry__in=self.outcome.left).annotate(values=F("proposed_values"))
+        for part in _in_parts(proposals.select_related("entry__organization")):
+            names = _find_spoken_names(moves, part, self.succession.on)
+            for row in part:
+                row.proposed_values = self._carry(lenient, row.values, row.entry, names).values
+                row.proposed_fields = [codes.get(code, code) for code in row.proposed_fields]
+            StepTaken.objects.bulk_update(part, ["proposed_values", "proposed_fields"])
+
+    def read_log(self, rows: QuerySet[LogRow], moves: Sequence[Move], old: LogDefinition, new: LogDefinition) -> None:
+        """Read the rows of a log, and calculate them again."""
+        again = _list_formulas(old) != _list_formulas(new) or old.code != new.code
+        concerned = rows if again else rows.filter(any_of(map(_is_concerned, moves)))
+        for part in _in_parts(concerned.select_related("entry__organization")):
+            names = _find_spoken_names(moves, part, self.succession.on)
+            changed = [row for row in part if self._read_row(row, new, moves, names)]
+            if self.write:
+                update_many(LogRow, changed, ("values", "log"))
+
+    def _read_row(self, row: LogRow, log: LogDefinition, moves: Sequence[Move], names: Mapping[str, str]) -> bool:
+        """Give a row of a log its new values; return whether they differ."""
+        carried = carry(moves, row.values, Place(row.entry.organization, self.succession.on, self.known), names)
+        for move, why in carried.unfit if row.removed_at is None else ():
+            label = f"{log.label.zh} · {move.new.label.zh}"
+            self.outcome.refuse(row.entry, label, say_earlier(move, row.values, names), why)
+        if carried.unfit:
+            return False
+        before = (row.values, row.log)
+        values = drop_cells(carried.values, _list_formulas(log))
+        row.values = values | calculate_row(log, values)
+        row.log = log.code
+        return (row.values, row.log) != before
+
+    def _find_changing(self, rows: QuerySet[Any], moves: Sequence[Move]) -> QuerySet[Any]:
+        return rows if self.succession.fills else rows.filter(any_of(map(_is_concerned, moves)))
+
+
+def _make_lenient(moves: Sequence[Move]) -> list[Move]:
+    return [replace(move, new=replace(move.new, strict=False), keeps_text=True) for move in moves]
+
+
+def _is_concerned(move: Move) -> Q:
+    """Return the condition that a value is stored in another way now, as `Move.concerns` asks of one row."""
+    if not move.alike or move.source != move.new.code:
+        return has_cell(move.source)
+    return is_unwritten(move.new) | is_misfit(move.source) if move.judges_misfits else is_unwritten(move.new)
+
+
+def _describe_naming(definition: RegisterDefinition) -> list[object]:
+    """Return all that decides what entries are called and how they are told apart."""
+    parts = (definition.fields[code] for code in definition.named_by)
+    return [definition.journal, definition.period, *((part.code, part.type, part.options, part.unit) for part in parts)]
+
+
+def _list_formulas(log: LogDefinition) -> dict[str, str]:
+    return {code: definition.formula.text for code, definition in log.fields.items() if definition.formula}
+
+
+def _find_spoken_names(moves: Sequence[Move], rows: Sequence[Any], on: date) -> Mapping[str, str]:
+    """Return the names of people and organisations in fields that become another type; a link keeps its target."""
+    retyped = (move.old for move in moves if move.old and move.old.type is not move.new.type)
+    leaving = [old for old in retyped if old.type in REFERENCES]
+    return find_names(leaving, [row.values for row in rows], on) if leaving else {}
+
+
+def _add_names(carried: Carried, names: Mapping[str, str], on: date) -> Mapping[str, str]:
+    """Return the names with those of the people and organisations that texts have become."""
+    arriving = [move.new for move in carried.read if move.new.type in REFERENCES]
+    return {**names, **find_names(arriving, [carried.values], on)} if arriving else names
+
+
+def _in_parts(rows: QuerySet[Any]) -> Iterator[list[Any]]:
+    waiting = rows.iterator(BATCH)
+    while part := list(islice(waiting, BATCH)):
+        yield part

@@ -1,0 +1,165 @@
+"""Find the supplied registers, their newer editions, their example rows, and which documents are demo names."""
+
+import re
+import tomllib
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from hashlib import sha256
+from operator import attrgetter
+from pathlib import Path
+from typing import Any
+
+from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import STEP, list_columns
+from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.versions.repetition import is_next_version
+from taizhang.kernel.periods import add_months, full_years
+from taizhang.packs import REGISTERS
+
+EXAMPLES = REGISTERS / "examples.toml"
+EARLIER = REGISTERS / "earlier.toml"
+# Supplied registers that are no longer offered, each with the one that holds its subject. Their files can be published.
+REPLACED = {"face-to-face": "secretary-talks"}
+YEAR = "year"  # the column of an example that has years as numbers
+HEADER = re.compile(r"^(version|valid|basis):.*$", re.MULTILINE)
+VALID = re.compile(r"^valid: \{.*\}$", re.MULTILINE)
+
+
+@dataclass(frozen=True, slots=True)
+class Example:
+    """Fictional rows of a register, below the keys and headings of their columns; `words` stand around them."""
+
+    keys: Sequence[str]
+    headings: Sequence[str]
+    rows: Sequence[Sequence[Any]]
+    words: Mapping[str, str]
+
+
+@cache
+def load_supplied() -> Sequence[RegisterDefinition]:
+    """Load every version of every supplied register, in the order of codes and versions."""
+    definitions = map(_load_file, REGISTERS.rglob("*.yaml"))
+    return sorted(definitions, key=lambda definition: (definition.code, definition.version))
+
+
+@cache
+def load_versions(code: str) -> Sequence[RegisterDefinition]:
+    """Load the supplied versions of one register in their order; the names of their files begin with its code."""
+    definitions = (_load_file(path) for path in REGISTERS.rglob("*.yaml") if path.name.startswith(code))
+    return sorted((definition for definition in definitions if definition.code == code), key=attrgetter("version"))
+
+
+@cache
+def _load_file(path: Path) -> RegisterDefinition:
+    return load_definition(path)
+
+
+def find_supplied(on: date) -> dict[str, RegisterDefinition]:
+    """Return by code the latest supplied version that has begun by a day, or else the first, dated for that day."""
+    versions: dict[str, RegisterDefinition] = {}
+    for definition in load_supplied():
+        if definition.code not in versions or definition.starts_on <= on:
+            versions[definition.code] = definition
+    return {code: move_to_year(definition, on.year) for code, definition in versions.items()}
+
+
+def date_supplied(definition: RegisterDefinition, on: date) -> RegisterDefinition:
+    """Return an unchanged supplied file with the year in which it is, or was, adopted; any other file as it is."""
+    if all(definition.sha256 != supplied.sha256 for supplied in load_versions(definition.code)):
+        return definition
+    adopted = Register.objects.filter(code=definition.code, version=definition.version).first()
+    return move_to_year(definition, adopted.ends_on.year if adopted else on.year)
+
+
+def move_to_year(definition: RegisterDefinition, year: int) -> RegisterDefinition:
+    """Return a supplied definition that has ended before a year as one for that year."""
+    return definition if year <= definition.ends_on.year else _parse_for_year(definition.text, definition.code, year)
+
+
+@cache
+def _parse_for_year(text: str, code: str, year: int) -> RegisterDefinition:
+    return parse_definition(VALID.sub(f"valid: {{from: {year}-01-01, to: {year}-12-31}}", text, count=1).encode(), code)
+
+
+def find_newer_supplied(published: RegisterDefinition, on: date) -> RegisterDefinition | None:
+    """Return the supplied version that follows a later edition of a register's regulation, or else improves it.
+
+    Each change of the settings takes a version number, so a supplied version is recognised by its `changes`.
+    """
+    files = load_versions(published.code)
+    for supplied in reversed(files):
+        if supplied.starts_on <= on and is_newer_edition(supplied, published):
+            return move_to_year(supplied, on.year)
+    nearest = min(files, key=lambda supplied: len(supplied.steps.keys() ^ published.steps.keys()), default=None)
+    if nearest is None or is_newer_edition(nearest, published) or not is_next_version(nearest, published):
+        return None
+    if nearest.changes is None:
+        return nearest if nearest.version > published.version else None
+    return None if published.changes and published.changes.zh == nearest.changes.zh else nearest
+
+
+def is_newer_edition(supplied: RegisterDefinition, published: RegisterDefinition) -> bool:
+    """Return whether a supplied version follows an edition that has superseded that of a published one."""
+    earlier = published.edition
+    return earlier is not None and earlier != supplied.edition == earlier.find_current(supplied.starts_on)
+
+
+def was_supplied(definition: RegisterDefinition) -> bool:
+    """Return whether some release supplied a definition as it is, apart from its number, validity and basis."""
+    present = map(hash_supplied, load_versions(definition.code))
+    return hash_supplied(definition) in (*present, *_load_earlier().get(definition.code, ()))
+
+
+def hash_supplied(definition: RegisterDefinition) -> str:
+    """Return a short hash of a file without its white space, number, validity and basis."""
+    return sha256("".join(HEADER.sub("", definition.text).split()).encode()).hexdigest()[:8]
+
+
+def find_demo_document(definition: RegisterDefinition) -> str:
+    """Return the document on which a register rests if its name only stands in for a real one."""
+    document = definition.basis.zh.partition(" ")[0]
+    return document if document in _load()["demo_documents"] else ""
+
+
+def find_example(definition: RegisterDefinition, on: date = date.min) -> Example | None:
+    """Return the example of a supplied register, unless an office has changed it so that the rows no longer fit.
+
+    Its days are moved by whole years, as near to a day as they can be while its steps lie in the past.
+    """
+    stored = _load()["workbooks"].get(definition.code)
+    if stored is None:
+        return None
+    keys = stored["columns"]
+    headings = {item.key: item.title for item in list_columns(definition)}
+    required = {code for code, field in definition.typed_fields.items() if field.required}
+    if not required <= set(keys) <= headings.keys():
+        return None
+    rows = _move_days(keys, stored["rows"], on)
+    return Example(keys, [headings[key] for key in keys], rows, _load()["words"])
+
+
+def _move_days(keys: Sequence[str], rows: Sequence[Sequence[Any]], on: date) -> list[list[Any]]:
+    cells = [(key, cell) for row in rows for key, cell in zip(keys, row, strict=True) if isinstance(cell, date)]
+    past = [day for key, day in cells if key.startswith(STEP)] or [day for _key, day in cells]
+    last = max(past, default=on)
+    years = max(0, full_years(last, on))
+    return [[_move_cell(key, cell, years) for key, cell in zip(keys, row, strict=True)] for row in rows]
+
+
+def _move_cell(key: str, cell: Any, years: int) -> Any:
+    if isinstance(cell, date):
+        return add_months(cell, 12 * years)
+    return cell + years if key == YEAR else cell
+
+
+@cache
+def _load() -> dict[str, Any]:
+    return tomllib.loads(EXAMPLES.read_text("utf-8"))
+
+
+@cache
+def _load_earlier() -> dict[str, list[str]]:
+    return tomllib.loads(EARLIER.read_text("utf-8"))

@@ -1,0 +1,153 @@
+"""What a new version of a register does to stored values: what changes, what does not fit, and what collides."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+from uuid import UUID
+
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.protected_numbers import mask_digits
+from taizhang.domain.registers.values.units import name_yuan
+from taizhang.domain.registers.values.written_texts import find_misfit
+from taizhang.domain.registers.versions.conversion import Carried, Move
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.identity import mask_numbers
+
+SHOWN = 50  # values that do not fit are named
+EXAMPLES = 5  # of each outcome in a field
+
+Values = Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Misfit:
+    """A stored value that a new version cannot hold: in which entry and field it stands, and why."""
+
+    entry: Entry
+    field: str
+    value: str
+    why: Refused
+
+    def __str__(self) -> str:
+        if is_sealed(self.entry.register_id):  # who publishes may not be one who may open it
+            return f"{self.entry.number} · {self.field}"
+        return f"{self.entry.number} {self.entry.name} · {self.field}: {self.value}"
+
+
+@dataclass(frozen=True, slots=True)
+class ValueChange:
+    """A cell of an entry as it read before and as it reads now; one that `is_marked` is kept as text."""
+
+    entry: Entry
+    code: str
+    before: str
+    after: str
+    is_marked: bool
+
+
+@dataclass(slots=True)
+class FieldOutcome:
+    """How many cells of a field were read again, how many of them read differently or do not fit, and the first."""
+
+    definition: FieldDefinition
+    is_encrypted: bool  # from now on, which cannot be undone
+    read: int = 0
+    changed: int = 0
+    marked: int = 0
+    examples: list[ValueChange] = field(default_factory=list)
+
+    def add(self, change: ValueChange) -> None:
+        """Count a cell that reads differently, or no longer fits."""
+        if change.is_marked:
+            self.marked += 1
+        else:
+            self.changed += 1
+        if (self.marked if change.is_marked else self.changed) <= EXAMPLES:
+            self.examples.append(change)
+
+
+@dataclass
+class Outcome:
+    """What was found while stored values were read by a new version."""
+
+    count: int = 0  # of the values that it cannot hold, of which the first are named
+    misfits: list[Misfit] = field(default_factory=list)
+    unfit: set[UUID] = field(default_factory=set)  # the entries of all those values
+    left: set[UUID] = field(default_factory=set)  # removed entries that do not fit: they stay as they are
+    fields: dict[str, FieldOutcome] = field(default_factory=dict)
+    changes: list[ValueChange] = field(default_factory=list)
+    renamed: int = 0
+    by_key: defaultdict[object, list[Entry]] = field(default_factory=lambda: defaultdict(list))
+
+    @property
+    def collisions(self) -> list[list[Entry]]:
+        """The groups of entries that the new key cannot tell apart."""
+        return [entries for entries in self.by_key.values() if len(entries) > 1]
+
+    @property
+    def is_refused(self) -> bool:
+        """Whether the entries cannot follow the new version."""
+        return bool(self.count or self.collisions)
+
+    @property
+    def touches_values(self) -> bool:
+        """Whether anything that is stored is concerned."""
+        return bool(self.fields or self.renamed) or self.is_refused
+
+    @property
+    def encrypts(self) -> bool:
+        """Whether texts become encrypted numbers."""
+        return any(outcome.is_encrypted for outcome in self.fields.values())
+
+    def refuse(self, entry: Entry, label: str, value: str, why: Refused) -> None:
+        """Remember what cannot be held; nobody can correct an entry that was removed."""
+        if entry.removed_at is not None:
+            self.left.add(entry.pk)
+            return
+        self.count += 1
+        self.unfit.add(entry.pk)
+        if len(self.misfits) < SHOWN:
+            self.misfits.append(Misfit(entry, label, value, why))
+
+    def compare(self, entry: Entry, carried: Carried, names: Mapping[str, str]) -> None:
+        """Remember how the cells of an entry read before and after."""
+        for move, change in _list_changes(entry, carried, names):
+            was_marked = find_misfit(entry.values, move.source) is not None
+            if move.alike and was_marked and change.is_marked:
+                continue
+            if change.code not in self.fields:
+                is_encrypted = move.new.type in PROTECTED and move.old is not None and move.old.type not in PROTECTED
+                self.fields[change.code] = FieldOutcome(move.new, is_encrypted)
+            self.fields[change.code].read += 1
+            if (change.before, was_marked) != (change.after, change.is_marked):
+                self.fields[change.code].add(change)
+                self.changes.append(change)
+
+
+def say_earlier(move: Move, values: Values, names: Mapping[str, str]) -> str:
+    """Return a cell as it read before a move; one that becomes a protected number is masked as such."""
+    text = _say(move.old, values, names) if move.old else ""
+    return mask_digits(text) if move.new.type in PROTECTED else text
+
+
+def _list_changes(entry: Entry, carried: Carried, names: Mapping[str, str]) -> Iterator[tuple[Move, ValueChange]]:
+    for move in carried.read:
+        before = say_earlier(move, entry.values, names)
+        after = _say(move.new, carried.values, names)
+        is_marked = find_misfit(carried.values, move.new.code) is not None
+        yield move, ValueChange(entry, move.new.code, before, after, is_marked)
+
+
+def _say(definition: FieldDefinition, values: Values, names: Mapping[str, str]) -> str:
+    """Return a cell in words, with its unit and without protected numbers."""
+    value = values.get(definition.code)
+    if value is None:
+        return find_misfit(values, definition.code) or ""
+    unit = definition.unit or (name_yuan() if definition.type is FieldType.MONEY else "")
+    text = mask_numbers(print_value(definition, value, names))
+    return text if definition.type in (FieldType.PERCENT, FieldType.DURATION) else f"{text} {unit}".strip()

@@ -1,0 +1,1 @@
+"""What admission, transfers and the roster add to the pages of registers."""

@@ -1,0 +1,37 @@
+"""Give the details of an applicant the inputs that the roster has for them."""
+
+from typing import Any
+
+from django import forms
+
+from taizhang.core.language import join_sentences
+from taizhang.domain.orgs.code_lists import load_code_list
+from taizhang.domain.procedures.admission.person_fields import CODE_LISTS, NUMBER, map_person_fields
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.web.orgs.people.forms import ItemsForm, list_schooling_choices
+from taizhang.web.registers.forms import ValuesForm
+
+
+def offer_code_lists(form: ValuesForm, definition: RegisterDefinition) -> None:
+    """Offer the national lists in the text fields of a form. A stored or sent word in another spelling stays."""
+    lists = {name: [("", "—"), *((word, word) for word in item.options.values())] for name, item in CODE_LISTS.items()}
+    lists["education"] = list_schooling_choices()
+    for name, field in map_person_fields(definition).items():
+        built = form.fields.get(field.code)
+        if built is None or built.disabled or built.widget.is_hidden:
+            continue
+        if name in (NUMBER, "job"):
+            form[field.code].help_text = join_sentences(ItemsForm.declared_fields[name].help_text, built.help_text)
+        if field.type is FieldType.TEXT and name in lists:
+            _offer(built, lists[name], form[field.code].value() or "")
+        elif field.type is FieldType.TEXT and name == "job":
+            built.widget.attrs |= {"list": "occupations", "autocomplete": "off"}
+            form.occupations = load_code_list("occupation")
+
+
+def _offer(field: Any, choices: list[tuple[str, Any]], value: str) -> None:
+    is_offered = forms.ChoiceField(choices=choices).valid_value(value)
+    field.choices = choices if is_offered else [*choices, (value, value)]
+    field.widget = forms.Select({"lang": "zh-Hans"}, field.choices)
+    field.max_length = None  # It is no attribute of a list; the validator stays.

@@ -1,0 +1,82 @@
+"""What an office reads above its list of applicants: how many are at each stage, and its plan for the year."""
+
+from dataclasses import dataclass, replace
+
+from django import forms
+from django.db.models import Count
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.outcomes import keep_admitted
+from taizhang.domain.registers.calculation.stages import FINISHED, map_stages
+from taizhang.domain.registers.models import AdmissionPlan, Entry
+from taizhang.web.registers.lists.board import Stage
+from taizhang.web.registers.lists.filters import name_stages
+from taizhang.web.registers.lists.selection import EntrySelection
+from taizhang.web.registers.lookups import REVIEW, VIEW
+from taizhang.web.ui.pages import cached_for_user, find_organization, tree_day
+
+LARGEST_PLAN = 999_999
+
+
+class PlanForm(forms.Form):
+    """The plan of an office; an empty number removes it."""
+
+    number = forms.IntegerField(min_value=0, max_value=LARGEST_PLAN, required=False)
+
+
+@dataclass(frozen=True, slots=True)
+class AdmissionSummary:
+    """The numbers of an office. `planned` is None unless it has a plan."""
+
+    office: str  # its code
+    stages: list[Stage]
+    admitted: int
+    moved: int  # those of the admitted whom another office has now
+    planned: int | None
+    may_plan: bool = False
+
+
+def summarize_admissions(selection: EntrySelection) -> AdmissionSummary | None:
+    """Count the applicants of the chosen office, or else of the user's own. A branch has no summary."""
+    request = selection.request
+    definition = selection.definition
+    office = _find_office(selection) if is_about_applicants(definition) else None
+    if office is None or office.kind in definition.kept_by:
+        return None
+    key = ("admissions", definition.sha256, office.organization_id)
+    summary = cached_for_user(request, key, lambda: _count(selection, office))
+    may_plan = policy.may(request.account, REVIEW, office.organization_id, on=request.today)
+    return replace(summary, may_plan=may_plan and request.on == request.today)
+
+
+def _find_office(selection: EntrySelection) -> Placement | None:
+    request = selection.request
+    if selection.filter.organization:
+        return find_organization(request, selection.filter.organization, VIEW)
+    grants = [grant for grant in policy.held(request.account, request.today) if VIEW in ROLES[grant.role].permissions]
+    places = Placement.objects.on(tree_day(request)).filter(
+        organization__in=[grant.organization_id for grant in grants if grant.part.covers(grant.part.path)]
+    )
+    return places.exclude(kind__in=selection.definition.kept_by).select_related("organization").order_by("path").first()
+
+
+def _count(selection: EntrySelection, office: Placement) -> AdmissionSummary:
+    definition = selection.definition
+    on = selection.request.on
+    rows = selection.reached.under(office.path)
+    counts = dict(rows.order_by().values_list("step_then").annotate(count=Count("pk")))
+    stage_of = map_stages(definition)
+    stages = [
+        Stage(code, label, sum(count for step, count in counts.items() if stage_of.get(step) == code))
+        for code, label in name_stages(definition).items()
+        if code != FINISHED
+    ]
+    plans = AdmissionPlan.objects.filter(register_code=definition.code, organization=office.organization_id)
+    planned = plans.filter(year=on.year).values_list("number", flat=True).first()
+    admitted = keep_admitted(rows, definition, office.path, on.year, on).count()
+    elsewhere = Entry.objects.of(definition.code).standing(on).filter(has_moved=True).exclude(pk__in=rows.values("pk"))
+    moved = keep_admitted(elsewhere, definition, office.path, on.year, on).count()
+    return AdmissionSummary(office.organization.code, stages, admitted + moved, moved, planned)

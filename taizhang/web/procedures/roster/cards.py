@@ -1,0 +1,158 @@
+"""What the page of an entry says about its people: moves, an ending, a roster that differs, and those who have left."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from typing import Any
+
+from django import forms
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.procedures.roster.actions.handovers import APPLICANT_ENDINGS, build_destination_field, can_pass
+from taizhang.domain.procedures.roster.disagreements import find_overtaken_step, list_differing_days, list_lost_changes
+from taizhang.domain.procedures.roster.vacancies import list_serving, list_successors, list_vacancies, load_whereabouts
+from taizhang.domain.registers.calculation.endings import GROUNDS
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.people import find_changing_step, list_naming_fields
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.entries.keepers import list_moves
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.web.registers.forms import ValuesForm
+from taizhang.web.registers.pickers import build_picker
+from taizhang.web.ui.formats import format_day
+
+INSIDE = "inside"
+DEPARTURES = [
+    (INSIDE, _("Moved to another branch")),
+    *((ground.value, _(GROUNDS[ground])) for ground in APPLICANT_ENDINGS),
+]
+
+
+class DepartureForm(forms.Form):
+    """Where an applicant has gone."""
+
+    ground = forms.ChoiceField(label=_("What has happened"), choices=DEPARTURES, initial=INSIDE)
+    to = forms.CharField(label=_("New branch in this district"), required=False)
+    on = forms.DateField(label=_("Date"))
+
+    def __init__(self, state: EntryState, data: Any = None) -> None:
+        super().__init__(data, prefix="departure", initial={"on": state.on})
+        self.fields["to"].widget = build_picker(build_destination_field(state), state.entry.organization_id, state.on)
+
+
+@dataclass(frozen=True, slots=True)
+class Replacement:
+    """The form in which the people of a field are replaced."""
+
+    code: str
+    title: str
+    warning: str
+    form: forms.Form
+    is_owed: bool
+
+
+class PeopleCard:
+    """The facts and forms about the people of an entry; `refused` is one of these forms with its errors."""
+
+    def __init__(self, state: EntryState, refused: forms.Form | None = None) -> None:
+        self._state = state
+        self._where = load_whereabouts([state], state.on)
+        self._refused = {refused.prefix: refused} if refused else {}
+        self._vacancies = {vacancy.field.code: vacancy for vacancy in list_vacancies(state, self._where)}
+        self.ending = gettext(GROUNDS[state.ending]) if state.ending else ""
+        self.overtaken = find_overtaken_step(state, self._where)
+
+    def list_differences(self) -> Iterator[str]:
+        """Say where the roster has another day than the entry, or lacks a change."""
+        for doubt in list_differing_days(self._state):
+            yield doubt.sentence(gettext)
+        for _change, step in list_lost_changes(self._state, self._where):
+            yield gettext("“%(step)s” is recorded here, but the roster does not show it.") % {
+                "step": in_words(step.label)
+            }
+
+    def list_moves(self) -> Iterator[str]:
+        """Say from where the entry came."""
+        for move in list_moves(self._state.entry):
+            if move.on <= self._state.on:
+                words = {"day": format_day(move.on), "name": find_nearest_place(move.left_id, move.on).name}
+                yield gettext("Taken over from %(name)s on %(day)s") % words
+
+    def mark_facts(self, facts: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Note below a field who has taken over, and who has left."""
+        for fact in facts:
+            notes = []
+            if successors := list_successors(self._state, fact["code"]):
+                notes.append(gettext("Succeeded by %(names)s") % {"names": self._join_names(successors)})
+            if vacancy := self._vacancies.get(fact["code"]):
+                notes += map(self._describe_gone, vacancy.gone)
+            if notes:
+                fact["note"] = " · ".join(notes)
+        return facts
+
+    @cached_property
+    def replacements(self) -> list[Replacement]:
+        """The fields whose people can be replaced; successors can also be corrected."""
+        state = self._state
+        replacements = []
+        for field in () if state.closed else list_naming_fields(state.definition):
+            vacancy = self._vacancies.get(field.code)
+            if list_successors(state, field.code) or (vacancy and vacancy.is_current):
+                names = self._join_names(vacancy.remaining if vacancy else list_serving(state, field.code))
+                form = build_replacement_form(state, field.code, initial={field.code: names})
+                is_owed = bool(vacancy and vacancy.is_owed)
+                title, warning = _describe_vacancy(state, in_words(field.label))
+                replacements.append(
+                    Replacement(field.code, title, warning, self._refused.get(form.prefix, form), is_owed)
+                )
+        return replacements
+
+    @cached_property
+    def departure(self) -> forms.Form | None:
+        """The form for an applicant who leaves."""
+        if not can_pass(self._state, self._where):
+            return None
+        form = DepartureForm(self._state)
+        return self._refused.get(form.prefix, form)
+
+    def _describe_gone(self, last: Membership) -> str:
+        has_ended = last.ending and not last.holds(self._state.on)
+        ground = gettext(GROUNDS[last.ending]) if has_ended else gettext("Belongs to another branch")
+        return f"{self._join_names([last.person_id])}{gettext(': ')}{ground}"
+
+    def _join_names(self, people: Iterable[object]) -> str:
+        return gettext(", ").join(self._names.get(str(key), "") for key in people)
+
+    @cached_property
+    def _names(self) -> dict[str, str]:
+        fields = list_naming_fields(self._state.definition)
+        return find_names(
+            fields, [{field.code: list_serving(self._state, field.code) for field in fields}], self._state.on
+        )
+
+
+def _is_admitted(state: EntryState) -> bool:
+    step = find_changing_step(state.definition, Change.BEGINS)
+    return bool(step and step.membership and step.membership.since in state.taken)
+
+
+def _describe_vacancy(state: EntryState, label: str) -> tuple[str, str]:
+    """Say what is to be done, and why. After an admission its sponsors are not replaced."""
+    words = {"field": label}
+    if _is_admitted(state):
+        warning = gettext("The “%(field)s” stay on record, but not all of them are in this branch.") % words
+        return gettext("Name who continues the education and observation"), warning
+    return gettext("Replace the %(field)s") % words, gettext("Too few of the “%(field)s” are still here.") % words
+
+
+def build_replacement_form(state: EntryState, code: str, **options: Any) -> ValuesForm:
+    """Build the form that asks for the people of one field."""
+    field = replace(state.definition.fields[code], required=True, required_from="")
+    form = ValuesForm([field], organization=state.entry.organization_id, on=state.on, prefix=f"new-{code}", **options)
+    if _is_admitted(state):
+        form.fields[code].label = gettext("Members in charge of the observation")
+    return form

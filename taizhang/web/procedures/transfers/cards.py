@@ -1,0 +1,127 @@
+"""What the two sides of a transfer see and can do on its page."""
+
+from typing import Any
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.procedures.transfers.letters import find_completion_day, is_arrival, list_letters
+from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.web.procedures.admission.probationers import ProbationerOffer, offer_probationer
+from taizhang.web.procedures.transfers.lookups import is_only_receiver, is_receiver
+from taizhang.web.registers.entries.step_card import StepCard
+from taizhang.web.registers.entries.step_forms import DayForm, StepForm
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.pages import PageRequest
+
+
+class ReceivingForm(DayForm):
+    """From which day on a member belongs to the receiving branch."""
+
+    on = DayField(label=_("Received on"))
+
+    def __init__(self, taken: StepTaken, data: Any = None) -> None:
+        super().__init__(taken, data)
+        self.auto_id = "id_receiving_%s"
+
+
+class TransferCard(StepCard):
+    """The steps of a transfer. Inside the district, the receiver's answer takes the place of the sender's forms."""
+
+    def __init__(
+        self, request: PageRequest, state: EntryState, shape: TransferShape, refused: StepForm | DayForm | None
+    ) -> None:
+        self.refused_answer = refused if isinstance(refused, ReceivingForm) else None
+        super().__init__(request, state, None if self.refused_answer else refused)
+        self.shape = shape
+        self.direction = shape.find_direction(state.entry.values)
+        self.letter = next(iter(list_letters([state])), None)
+
+    @cached_property
+    def answer(self) -> ReceivingForm | None:
+        """The form with which the reader accepts the member."""
+        letter = self.letter
+        taken = (self.state.waiting or letter.issue) if letter and letter.receiver else None
+        if not (taken and self.may_write and is_receiver(self.request, self.state.entry)):
+            return None
+        form = self.refused_answer or ReceivingForm(taken)
+        form.initial["on"] = self.request.today
+        return form
+
+    @property
+    def is_own_turn(self) -> bool:
+        """Whether the entry waits for the reader."""
+        return super().is_own_turn or (self.answer is not None and not self.may_edit)
+
+    @property
+    def may_reissue(self) -> bool:
+        """Whether the reader can replace a letter that has ended without a move, or has expired."""
+        shape = self.shape
+        has_failed = not self.state.taken.keys().isdisjoint((shape.refused, shape.expired, shape.withdrawn))
+        return self.may_edit and (has_failed or bool(self.letter and self.letter.has_expired))
+
+    def may_take(self, step: StepDefinition) -> bool:
+        """Check whether the reader is offered the form of a step."""
+        letter = self.letter
+        shape = self.shape
+        left_out = set[str]()
+        if letter and letter.issue and letter.place:
+            left_out = {shape.receipt.code, shape.refused} if letter.receiver else {shape.receipt.code}
+        if letter and letter.valid_until and not letter.has_expired:
+            left_out.add(shape.expired)
+        return step.code not in left_out and super().may_take(step)
+
+    def may_decide(self, taken: StepTaken) -> bool:
+        """Check whether the reader confirms a step otherwise than by accepting the member."""
+        return (self.answer is None or bool(taken.proposes)) and super().may_decide(taken)
+
+    def may_undo(self, taken: StepTaken) -> bool:
+        """Check whether the reader can undo a step; an arrival is corrected on the roster."""
+        return taken.step != self.shape.arrived and super().may_undo(taken)
+
+    def find_day_form(self, taken: StepTaken) -> DayForm | None:
+        """Return the form that corrects the day of a step, likewise."""
+        return None if taken.step == self.shape.arrived else super().find_day_form(taken)
+
+    def name_step(self, step: StepDefinition) -> str:
+        """Name a step. The register words a refusal as the sender sees it."""
+        is_own_refusal = step.code == self.shape.refused and is_only_receiver(self.request, self.state.entry)
+        return gettext("Reception refused") if is_own_refusal else in_words(step.label)
+
+    def select_facts(self, facts: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Return the filled-in details in words that fit both sides."""
+        selected = [fact for fact in facts if fact["value"]]
+        field = self.state.definition.fields.get(self.shape.received_on)
+        day = find_completion_day(self.state, self.shape)
+        if field and day and field.code not in self.state.entry.values:
+            selected.append({"code": field.code, "name": in_words(field.label), "value": format_day(day)})
+        return [
+            fact | {"name": gettext("Name of the member")} if fact["code"] == self.shape.member else fact
+            for fact in selected
+        ]
+
+    @property
+    def is_arrival(self) -> bool:
+        """Whether the member came from outside."""
+        return is_arrival(self.shape, self.state.entry)
+
+    def offer_continuation(self) -> list[ProbationerOffer]:
+        """Offer to continue the admission of a probationer who has arrived."""
+        if not (self.may_write and self.state.taken.keys() & {self.shape.arrived, self.shape.receipt.code}):
+            return []
+        member = self.state.entry.values.get(self.shape.member)
+        memberships = Membership.objects.on(self.request.today).filter(person=member)
+        return offer_probationer(self.request, memberships.first())
+
+
+def build_card(request: PageRequest, state: EntryState, refused: StepForm | DayForm | None) -> StepCard:
+    """Build the steps of any entry for its reader."""
+    shape = find_shape(state.definition)
+    return TransferCard(request, state, shape, refused) if shape else StepCard(request, state, refused)

@@ -1,0 +1,134 @@
+"""The forms that issue a letter of transfer, and that take one from outside with its member."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import uuid5
+
+from django import forms
+from django.utils.translation import gettext
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, refuse_arrivals
+from taizhang.domain.procedures.transfers.letters import names_other_year, propose_number
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.values.links import read_uuids
+from taizhang.domain.registers.values.mentions import PersonMention
+from taizhang.domain.registers.values.names import Names
+from taizhang.kernel.ids import uuid7
+from taizhang.web.orgs.people.forms import GROUPS, RegistrationForm
+from taizhang.web.orgs.people.locked_days import CONSENT
+from taizhang.web.registers.entries.forms import NewEntryForm
+from taizhang.web.registers.forms import build_field
+from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.pages import PageRequest
+
+DIRECTION = "direction"  # the parameter that chooses the form
+PROPOSED = "proposed-number"  # the hidden input with a number that the user has yet to check
+Keepers = Sequence[tuple[str, str]]
+
+
+class LetterForm(NewEntryForm):
+    """A letter to a branch of the district, or to a name outside. `?member=` proposes its member."""
+
+    def __init__(
+        self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers, shape: TransferShape
+    ) -> None:
+        self.shape = shape
+        self.direction = _choose_direction(request, shape)
+        stay = _find_stay(request, keepers)
+        own = [keeper for keeper in keepers if stay and keeper[0] == stay.organization.code]
+        super().__init__(request, definition, own or keepers)
+        self._ask_for_destination()
+        if shape.dues_until in self.fields:
+            help_text = gettext("Such as 2018-05. If it is left empty, the letter has the month of the recorded dues.")
+            self.fields[shape.dues_until].help_text = help_text
+        self.proposed = request.POST.get(PROPOSED, "")
+        if shape.number and not self.is_bound:
+            self.proposed = propose_number(definition, shape, self.beginning.keepers, request.today)
+            self.initial[shape.number] = self.proposed
+        if stay and not self.is_bound:
+            field = definition.fields[shape.member]
+            mention = PersonMention(field, stay.person.name, stay.organization_id, Names(request.today))
+            self.initial[shape.member] = mention.label_person(str(stay.person_id))
+
+    def clean(self) -> None:
+        """Ask once about a proposed number if the letter is dated in another year."""
+        super().clean()
+        day = self.cleaned_data.get(self.sections[0].name("on")) if self.sections else None
+        is_kept = self.cleaned_data.get(self.shape.number) == self.proposed
+        if day and is_kept and names_other_year(self.proposed, day.year):
+            number = propose_number(self.definition, self.shape, self.beginning.keepers, day)
+            text = gettext("The next number of {year} is {number}. Correct the number, or save again to keep it.")
+            self.add_error(self.shape.number, text.format(year=day.year, number=number))
+            self.proposed = ""
+
+    def pair_fields(self, organization: forms.BoundField, text: forms.BoundField) -> None:
+        """Leave the destination to the direction."""
+        if organization.name != self.shape.branch:
+            super().pair_fields(organization, text)
+
+    def _ask_for_destination(self) -> None:
+        shape = self.shape
+        is_inside = self.direction is Direction.INSIDE
+        for code in self.fields.keys() & ({shape.destination, shape.addressee} if is_inside else {shape.branch}):
+            self.fields[code].required = False
+            self.fields[code].widget = forms.HiddenInput()
+        if is_inside and shape.branch in self.fields:
+            self[shape.branch].label = gettext("Receiving branch")
+            self.fields[shape.branch].required = True
+        elif shape.destination in self.fields:
+            self[shape.destination].help_text = gettext("Its full name, with the city or county.")
+            addressee = self[shape.addressee if shape.addressee in self.fields else shape.destination]
+            advice = gettext("Address the letter to a Party committee or its organisation department, not to a branch.")
+            addressee.help_text = f"{addressee.help_text} {advice}".strip()
+
+    def list_inputs(self) -> list[forms.BoundField]:
+        """List the values in the order in which a clerk knows them, and the day of the letter."""
+        shape = self.shape
+        days = [section.name("on") for section in self.sections[:1]]
+        names = ("organization", shape.member, shape.branch, shape.destination, shape.number, *days, *self.codes)
+        return [self[name] for name in dict.fromkeys(names) if name in self.fields]
+
+
+def _choose_direction(request: PageRequest, shape: TransferShape) -> Direction:
+    """Return the direction of the address; a post that has only a text needs none there."""
+    is_typed = request.POST.get(shape.destination) and not request.POST.get(shape.branch)
+    return Direction.OUT if is_typed or request.GET.get(DIRECTION) == Direction.OUT else Direction.INSIDE
+
+
+def _find_stay(request: PageRequest, keepers: Keepers) -> Membership | None:
+    people = read_uuids([request.GET.get("member", "")]).values()
+    stays = Membership.objects.on(request.today).filter(person__in=people, organization__code__in=dict(keepers))
+    stay: Membership | None = stays.select_related("person", "organization").first()
+    return stay
+
+
+class ArrivalForm(RegistrationForm):
+    """The roster's form for a new member, after the letter."""
+
+    def __init__(self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers) -> None:
+        shape = find_shape(definition)
+        if shape is None or not shape.takes_arrivals:
+            raise refuse_arrivals()
+        branch = keepers[0][1] if len(keepers) == 1 else request.GET.get("organization", "")
+        initial = {"id": uuid7(), "starts_on": request.today, "organization": branch}
+        super().__init__(request.POST or None, request, initial=initial)
+        codes = {name: getattr(shape, name) for name in ("origin", "number", "issued_on", "dues_until")}
+        self._of_letter = [name for name, code in codes.items() if code]
+        self.fields |= {name: build_field(definition.fields[codes[name]]) for name in self._of_letter}
+        self.fields["origin"].required = True
+        if shape.issued_on:
+            self.fields["issued_on"] = DayField(label=self.fields["issued_on"].label)
+        self.fields["starts_on"] = DayField(label=gettext("Received on"))
+
+    def list_groups(self) -> list[tuple[StrOrPromise, Sequence[str]]]:
+        """List the legends with the names of their inputs."""
+        others = [(legend, (*names, CONSENT) if "starts_on" in names else names) for legend, names in GROUPS]
+        return [(gettext("Letter"), self._of_letter), *others]
+
+    def read_letter(self) -> IncomingLetter:
+        """Return the letter."""
+        values: dict[str, Any] = {"number": "", **{name: self.cleaned_data[name] for name in self._of_letter}}
+        return IncomingLetter(**values, id=uuid5(self.cleaned_data["id"], "letter"))

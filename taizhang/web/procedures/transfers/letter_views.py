@@ -1,0 +1,53 @@
+"""Answer a letter of transfer as the branch that receives its member."""
+
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponsePermanentRedirect
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
+from taizhang.domain.procedures.transfers.turns import RECEIVE
+from taizhang.domain.registers.actions.steps.steps import undo_step
+from taizhang.web.procedures.transfers.cards import ReceivingForm
+from taizhang.web.procedures.transfers.lookups import find_transfer_register, get_received_step
+from taizhang.web.registers.lists.filters import MINE
+from taizhang.web.registers.lookups import get_entry
+from taizhang.web.registers.views.entries import render_entry
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal
+
+
+@page(RECEIVE)
+def arrivals(request: PageRequest) -> HttpResponse:
+    """Lead to the transfers that wait for the user; stored notices have this address."""
+    if register := find_transfer_register(request):
+        return HttpResponsePermanentRedirect(reverse("registers:entries", args=[register.code], query={"turn": MINE}))
+    return see_other(reverse("registers:registers"))
+
+
+@page(RECEIVE, methods=("POST",))
+def receiving(request: PageRequest, key: UUID) -> HttpResponse:
+    """Receive a member."""
+    step = get_received_step(request, key)
+    form = ReceivingForm(step, request.POST)
+    if form.is_valid():
+        with catch_refusal(form, "on"):
+            accept_member(entry=step.entry, on=form.cleaned_data["on"], by=request.by)
+            show_message(request, gettext("The member has been received."))
+            return see_other(reverse("registers:entry", args=[step.entry_id]))
+    return render_entry(request, get_entry(request, step.entry_id), step_form=form)
+
+
+@page(RECEIVE, methods=("POST",))
+def refusal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Refuse a member with a reason, or undo that one was received."""
+    step = get_received_step(request, key)
+    because = request.POST.get("because", "")
+    if step.confirmed and step.entry.register.definition.steps[step.step].membership:
+        undo_step(step=step, because=because, by=request.by)
+    else:
+        refuse_member(entry=step.entry, because=because, by=request.by)
+    show_message(request, gettext("The member stays with the former branch, which has been told."))
+    return see_other(reverse("registers:entry", args=[step.entry_id]))

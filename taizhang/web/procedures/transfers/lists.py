@@ -1,0 +1,157 @@
+"""Show transfers by name, as arrivals and departures of the organisations that the reader sees."""
+
+from dataclasses import make_dataclass, replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.db.models import F, Q, TextField, Value
+from django.db.models.functions import Cast, Coalesce
+from django.db.models.lookups import Exact, In
+from django.utils.functional import cached_property
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+
+from taizhang.domain.access import policy
+from taizhang.domain.orgs.models import Person, Placement
+from taizhang.domain.procedures.transfers.letters import find_reception_day, is_arrival
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
+from taizhang.domain.registers.calculation.endings import GROUNDS
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.entries.parties import locate_parties
+from taizhang.kernel.identity import mask_numbers
+from taizhang.web.registers.lists.filters import EntryFilter, select_text
+from taizhang.web.registers.lookups import VIEW
+from taizhang.web.ui.lists.chips import build_chips
+from taizhang.web.ui.lists.filters import condition, match_number
+from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
+from taizhang.web.ui.lists.views import Listing
+from taizhang.web.ui.pages import PageRequest
+
+SIDE = "side"
+SIDES = {
+    Direction.IN.value: pgettext_lazy("transfer", "In"),
+    Direction.OUT.value: pgettext_lazy("transfer", "Out"),
+    Direction.INSIDE.value: pgettext_lazy("transfer", "Internal"),
+}
+
+
+class Viewpoint:
+    """Transfers as one reader sees them: one between two of the reader's branches is internal."""
+
+    def __init__(self, request: PageRequest, shape: TransferShape) -> None:
+        self._request = request
+        self._shape = shape
+
+    @cached_property
+    def _own_codes(self) -> set[str]:
+        today = self._request.today
+        scope = policy.scope(self._request.account, VIEW, on=today)
+        return {code for code, place in locate_parties(today).items() if scope.covers(place.path)}
+
+    def find_side(self, row: Any) -> Direction:
+        """Return the side of a loaded row."""
+        values = row.state.entry.values
+        if is_arrival(self._shape, row.state.entry) or row.organization.code not in self._own_codes:
+            return Direction.IN
+        return Direction.INSIDE if values.get(self._shape.branch) in self._own_codes else Direction.OUT
+
+    def keep_side(self, rows: Any, side: str) -> Any:
+        """Keep the rows of one side."""
+        comes = Q(values_then__has_key=self._shape.origin) | ~Q(organization__code__in=self._own_codes)
+        receiver = Coalesce(select_text(self._shape.branch), Value(""), output_field=TextField())
+        comes |= Q(Exact(receiver, F("organization__code")), from_roster=True, has_moved=False)
+        stays = Q(In(receiver, self._own_codes))
+        return rows.filter(comes if side == Direction.IN else ~comes & (stays if side == Direction.INSIDE else ~stays))
+
+    def search(self, rows: Any, words: str) -> Any:
+        """Search by the member's name too. The number of a letter may look like that of an entry."""
+        people = Person.objects.filter(name__contains=words).values(key=Cast("pk", TextField()))
+        is_named = Q(member_key__in=people) | Q(name_then__icontains=words)
+        return rows.alias(member_key=select_text(self._shape.member)).filter(is_named | (match_number(words) or Q()))
+
+
+def add_sides(base: type[EntryFilter], request: PageRequest, definition: RegisterDefinition) -> type[EntryFilter]:
+    """Return the filter of a register; that of transfers also has the side, and finds members."""
+    shape = find_shape(definition)
+    if shape is None:
+        return base
+    viewpoint = Viewpoint(request, shape)
+    side = condition(pgettext("transfer", "Direction"), viewpoint.keep_side, default="", options=list(SIDES.items()))
+    search = condition(gettext("Member or number of the letter"), viewpoint.search, default="", type="search")
+    return make_dataclass("TransferFilter", [("q", str, search), (SIDE, str, side)], bases=(base,), frozen=True)
+
+
+def arrange_transfers(listing: Listing, request: PageRequest, definition: RegisterDefinition) -> Listing:
+    """Return the list of a register; that of transfers begins with the member."""
+    shape = find_shape(definition)
+    if shape is None:
+        return listing
+    columns = _list_leading_columns(listing.table, Viewpoint(request, shape), shape)
+    if request.GET.get("format") == "xlsx":
+        return replace(listing, table=_extend_workbook(listing.table, columns, (shape.member, shape.origin)))
+    keys = {column.key for column in columns}
+    others = (column for column in listing.table.columns if column.key not in keys)
+    columns += [replace(column, shown=FILE) if column.key in ("due", "light") else column for column in others]
+    table = replace(listing.table, columns=tuple(columns), state=SIDE, phone=("step", "moved-on"))
+    return replace(listing, table=table, chips=(*build_chips(SIDE, SIDES.items()), *listing.chips))
+
+
+def _list_leading_columns(table: Table, viewpoint: Viewpoint, shape: TransferShape) -> list[Column]:
+    columns = {column.key: column for column in table.columns}
+    head = columns[table.head]
+    return [
+        replace(head, label=gettext("Name of the member"), value=partial(_name_member, shape), by=()),
+        Column(SIDE, pgettext("transfer", "Direction"), lambda row: str(SIDES[viewpoint.find_side(row)])),
+        Column("org_short", pgettext("transfer", "From"), partial(_name_origin, shape)),
+        Column(shape.destination or "receiver", pgettext("transfer", "To"), partial(_name_destination, shape)),
+        replace(columns["step"], value=partial(_describe_state, viewpoint, shape, columns["step"])),
+        Column("moved-on", gettext("Day"), partial(_find_day, shape)),
+        replace(head, key="letter-number", by=(), is_kept=False),
+    ]
+
+
+def _extend_workbook(table: Table, of_screen: list[Column], appended: tuple[str, ...]) -> Table:
+    """Keep the columns of a workbook in their places, repeat some optional ones last, and offer those of the screen."""
+    columns = {column.key: column for column in table.columns}
+    offered = [replace(column, shown=ASKED) for column in of_screen if column.key not in columns]
+    optional = (columns[key] for key in appended if key in columns and columns[key].shown == ASKED)
+    last = [replace(column, key=f"{column.key}-last", shown=FILE) for column in optional]
+    return replace(table, columns=(*columns.values(), *last, *offered))
+
+
+def _name_member(shape: TransferShape, row: Any) -> str:
+    return str(row.names.get(row.state.entry.values.get(shape.member), ""))
+
+
+def _name_origin(shape: TransferShape, row: Any) -> str:
+    entry = row.state.entry
+    if is_arrival(shape, entry):
+        return mask_numbers(entry.values.get(shape.origin, ""))
+    if not entry.has_moved:
+        return str(row.org_short)
+    sender_id = find_keeper(row.state, shape.receipt.code)  # It may have been merged since.
+    return str(Placement.objects.filter(organization=sender_id).latest("starts_on").name)
+
+
+def _name_destination(shape: TransferShape, row: Any) -> str:
+    values = row.state.entry.values
+    return mask_numbers(row.names.get(values.get(shape.branch)) or values.get(shape.destination, ""))
+
+
+def _describe_state(viewpoint: Viewpoint, shape: TransferShape, step: Column, row: Any) -> str:
+    if row.state.ending:
+        return gettext(GROUNDS[row.state.ending])
+    if any(taken.found_in_roster for taken in row.state.steps):
+        return pgettext("transfer", "Entered on the roster")
+    if shape.refused in row.state.taken and viewpoint.find_side(row) is Direction.IN:
+        return gettext("Reception refused")
+    is_received = not row.state.taken.keys().isdisjoint((shape.receipt.code, shape.arrived))
+    return pgettext("transfer", "Received") if is_received else str(step.of(row))
+
+
+def _find_day(shape: TransferShape, row: Any) -> date | None:
+    """Return the day of the reception, or else of the last step."""
+    if receipt := row.state.taken.get(shape.receipt.code):
+        return find_reception_day(row.state, shape.receipt, receipt.on)
+    return max((taken.on for taken in row.state.taken.values()), default=None)

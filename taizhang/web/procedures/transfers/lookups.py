@@ -1,0 +1,44 @@
+"""Find the register of transfers, and the letters that a user answers."""
+
+from uuid import UUID
+
+from taizhang.domain.access import policy
+from taizhang.domain.procedures.transfers import registers
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.procedures.transfers.turns import RECEIVE
+from taizhang.domain.registers.entries.parties import locate_parties
+from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.ui.pages import PageRequest
+
+
+def find_transfer_register(request: PageRequest) -> Register | None:
+    """Find the register of transfers that is in force."""
+    return registers.find_transfer_register(registers.find_transfer_versions(request.today), request.today)
+
+
+def is_receiver(request: PageRequest, entry: Entry) -> bool:
+    """Check whether a user keeps the members of the branch to which an entry sends one."""
+    shape = find_shape(entry.register.readable)
+    place = locate_parties(request.today).get(entry.values.get(shape.branch, "")) if shape else None
+    return place is not None and policy.scope(request.account, RECEIVE, on=request.today).covers(place.path)
+
+
+def is_only_receiver(request: PageRequest, entry: Entry) -> bool:
+    """Check whether a user is on the receiving side of a transfer, and not on the sending one too."""
+    if not is_receiver(request, entry):
+        return False
+    sender = locate_parties(request.today).get(entry.organization.code)
+    return sender is None or not policy.scope(request.account, RECEIVE, on=request.today).covers(sender.path)
+
+
+def get_received_step(request: PageRequest, key: UUID) -> StepTaken:
+    """Find a step of a transfer into one of the user's branches; else 404."""
+    taken: StepTaken | None = StepTaken.objects.standing().filter(pk=key).select_related("entry__register").first()
+    if taken is None or not is_receiver(request, taken.entry):
+        raise Refused(
+            N_("This entry does not exist or you do not have access to it."),
+            N_("Open the list again. It may be out of date."),
+            code="registers.entry.unknown",
+        )
+    return taken

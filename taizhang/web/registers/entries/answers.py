@@ -1,0 +1,134 @@
+"""The answers that a reader can give to what waits in an entry. Its own page and the to-do page offer the same."""
+
+from datetime import datetime
+
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words, join_sentences
+from taizhang.core.reasons import REGISTER_REASON
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_steps_ahead
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.entries import Proposal
+from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
+from taizhang.web.procedures.transfers.cards import ReceivingForm
+from taizhang.web.registers.entries.step_card import StepCard
+from taizhang.web.registers.entries.step_forms import StepForm
+from taizhang.web.registers.logs.cards import WaitingRow
+
+ANSWER_NAME = "chosen-answer"  # No code of a field has a hyphen.
+
+
+def offer_review(card: StepCard, taken: StepTaken) -> Decision:
+    """Offer to approve or return a step that waits, or a request to change one that counts."""
+    back = Answer.send_back("return", reverse("registers:return", args=[taken.pk]))
+    since = taken.since or taken.at
+    if card.is_author(taken):
+        effect = gettext(
+            "You entered some of these details yourself, so another reviewer in the office must approve them."
+        )
+        return _build_decision(card.state, effect, since, _build_form(back.url, [back]))
+    form = _build_form(reverse("registers:confirmation", args=[taken.pk]), [Answer.approve("approve"), back])
+    return _build_decision(card.state, _describe_approval(card.state, taken), since, form)
+
+
+def offer_row_review(state: EntryState, waiting: WaitingRow) -> Decision:
+    """Offer to approve or return a new row of a log, or the correction or removal of one."""
+    row = waiting.row
+    if row.removes:
+        effect = gettext("Once this is approved, the row is removed from “{log}”.")
+    elif row.replaces_id:
+        effect = gettext("Once this is approved, the row replaces the earlier one in “{log}”.")
+    else:
+        effect = gettext("Once this is approved, the row counts in “{log}”.")
+    answers = [Answer.approve("approve"), Answer.send_back("return", reverse("registers:row_return", args=[row.pk]))]
+    boxes = Part("registers/answers/step_boxes.html", {"waiting": waiting}) if waiting.offers else None
+    form = _build_form(reverse("registers:row_confirmation", args=[row.pk]), answers, boxes)
+    return _build_decision(state, effect.format(log=in_words(state.definition.logs[row.log].label)), row.at, form)
+
+
+def offer_reception(state: EntryState, form: ReceivingForm) -> Decision:
+    """Offer to receive a member, or to refuse that."""
+    key = form.taken.pk
+    answers = [
+        Answer(gettext("Receive the member"), "receive", needs_reason=False),
+        Answer(gettext("Do not receive"), "refuse", reverse("registers:refusal", args=[key])),
+    ]
+    inputs = Part("registers/answers/reception.html", {"form": form})
+    effect = gettext("From this day on the member belongs to the receiving branch.")
+    return _build_decision(
+        state, effect, None, _build_form(reverse("registers:receiving", args=[key]), answers, inputs)
+    )
+
+
+def offer_step(card: StepCard, form: StepForm) -> Decision:
+    """Offer to take a step that was handed over, or to send back the one before it."""
+    state = card.state
+    step = form.step
+    received = card.find_received()
+    answers = [Answer(name_step_button(card, form, received), "record", needs_reason=False)]
+    if received:
+        answers.append(Answer.send_back("return", reverse("registers:return", args=[received.pk])))
+    if step.review and not step.owner:
+        effect = gettext("“{step}” is submitted, and is complete once a reviewer approves it.")
+        effect = effect.format(step=in_words(step.label))
+    else:
+        effect = _describe_completion(state, step)
+    answer_form = AnswerForm(
+        reverse("registers:steps", args=[state.entry.pk]),
+        answers,
+        reason_name="because" if received else "",
+        max_length=REGISTER_REASON.max_length,
+        answer_name=ANSWER_NAME,
+        fields=Part("registers/answers/step.html", {"form": form}),
+        has_files=True,
+    )
+    return _build_decision(state, effect, None, answer_form)
+
+
+def name_step_button(card: StepCard, form: StepForm, received: StepTaken | None) -> str:
+    """Name the button that records a step; `received` is the step that the reader could send back instead."""
+    step = form.step
+    steps = card.state.definition.steps
+    if step.review and not step.owner:
+        return gettext("Submit “{step}” for confirmation").format(step=in_words(step.label))
+    if form.sections[1:] and any(other.owner for other in steps.values()):
+        return gettext("Record the dated steps")
+    if received and not card.find_owner(step).is_party and (step.filled_by or steps[received.step].party):
+        return pgettext("decision", "Approve")
+    return gettext("Record “{step}”").format(step=in_words(step.label))
+
+
+def _describe_approval(state: EntryState, taken: StepTaken) -> str:
+    step = state.definition.steps[taken.step]
+    if taken.proposes == Proposal.REMOVAL:
+        return gettext("Once this is approved, the entry is removed from its register.")
+    if taken.proposes == Proposal.REVOCATION:
+        return gettext("Once this is approved, “{step}” is revoked.").format(step=in_words(step.label))
+    if taken.proposes:
+        return gettext("Once this is approved, the new values count. Until then the earlier ones do.")
+    return _describe_completion(state, step)
+
+
+def _describe_completion(state: EntryState, step: StepDefinition) -> str:
+    is_in_order = not (step.closes or step.between or state.definition.any_order)
+    ahead = (other for other in find_steps_ahead(state) if other.expected and other.holds_up and not other.between)
+    following = next((other for other in ahead if other.code != step.code), None) if is_in_order else None
+    if following:
+        sentence = gettext("This completes “{step}”, and “{following}” comes next.")
+        sentence = sentence.format(step=in_words(step.label), following=in_words(following.label))
+    else:
+        sentence = gettext("This completes “{step}”.").format(step=in_words(step.label))
+    return join_sentences(sentence, gettext("The roster changes with it.")) if step.membership else sentence
+
+
+def _build_form(url: str, answers: list[Answer], inputs: Part | None = None) -> AnswerForm:
+    return AnswerForm(url, answers, max_length=REGISTER_REASON.max_length, answer_name=ANSWER_NAME, fields=inputs)
+
+
+def _build_decision(state: EntryState, effect: str, since: datetime | None, form: AnswerForm) -> Decision:
+    entry = state.entry
+    who = getattr(entry, "org_name", "")
+    return Decision(who, entry.name, reverse("registers:entry", args=[entry.pk]), effect, since, form)

@@ -1,0 +1,99 @@
+"""Keep a decision from the other side until its step counts."""
+
+from collections.abc import Sequence
+from copy import copy
+from dataclasses import replace
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fillers import OWN, Filler
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.beginnings import list_implied_steps
+from taizhang.domain.registers.steps.closures import Reviewers
+from taizhang.domain.registers.values.written_texts import drop_cells, is_given
+from taizhang.web.ui.pages import PageRequest
+
+
+class _Readers:
+    """Whether a user is on the deciding side of some entries; nothing is loaded before that is asked."""
+
+    def __init__(self, request: PageRequest, states: Sequence[EntryState]) -> None:
+        self._request = request
+        self._states = states
+
+    def may_read(self, state: EntryState, step: StepDefinition, field: FieldDefinition | None = None) -> bool:
+        """Check whether the user confirms a step, or enters it or one of its fields."""
+        if step.review and self._rights.acts_for(self._offices[state.entry.pk, step.code]):
+            return True
+        if field and field.filled_by:
+            return self._rights.may_enter(state.entry, field)
+        return self._rights.may_take(state.entry, step)
+
+    @cached_property
+    def _offices(self) -> dict[tuple[UUID, str], UUID]:
+        reviewers = Reviewers(self._states, self._request.today)
+        steps = ((state, step) for state in self._states for step in state.definition.steps.values() if step.review)
+        return {(state.entry.pk, step.code): reviewers.find(state, step) for state, step in steps}
+
+    @cached_property
+    def _rights(self) -> Rights:
+        keepers = (state.entry.organization_id for state in self._states)
+        return Rights.of(self._request.by, {*keepers, *self._offices.values()}, self._request.account)
+
+
+def conceal_decisions(request: PageRequest, states: Sequence[EntryState]) -> list[EntryState]:
+    """Return states, only for showing, without what others have entered for a step that does not count yet.
+
+    Users who enter such a value or confirm its step read it. Entries without one cost no query.
+    """
+    pending = [(state, step, field) for state in states for step, field in _list_pending(state)]
+    readers = _Readers(request, [state for state, _step, _field in pending])
+    shown = {state.entry.pk: state for state in states}
+    for state, step, field in pending:
+        if not readers.may_read(state, step, field):
+            entry = copy(shown[state.entry.pk].entry)
+            entry.values = drop_cells(entry.values, [field.code])
+            shown[entry.pk] = replace(state, entry=entry)
+    return [shown[state.entry.pk] for state in states]
+
+
+def find_concealed_steps(request: PageRequest, states: Sequence[EntryState]) -> set[StepTaken]:
+    """Find the unconfirmed decisions and proposals of an office above, whose notes and papers a user does not read."""
+    pending = [
+        (state, step, taken)
+        for state in states
+        for taken in (state.waiting, state.correction, *state.returned)
+        if taken and not taken.confirmed and taken.by_person_id != request.account.person_id
+        if (step := state.definition.steps.get(taken.step)) and _is_decided_above(step.filled_by)
+    ]
+    readers = _Readers(request, [state for state, _step, _taken in pending])
+    return {taken for state, step, taken in pending if not readers.may_read(state, step)}
+
+
+def _is_decided_above(filler: Filler | None) -> bool:
+    """Check whether something is reserved for other levels than the organisation of the entry."""
+    return bool(filler and filler.levels and OWN not in filler.levels)
+
+
+def _list_pending(state: EntryState) -> list[tuple[StepDefinition, FieldDefinition]]:
+    """List the stored values of decisions that do not count yet, with their steps."""
+    definition = state.definition
+    submitted = {taken.step for taken in (*state.steps, *state.returned)}
+    pending = [
+        (step, field)
+        for step in definition.steps.values()
+        if step.code not in state.taken
+        for field in (definition.fields[code] for code in step.fields)
+        if is_given(state.entry.values, field.code) and not field.required
+        if _is_decided_above(field.filled_by or (step.filled_by if step.code in submitted else None))
+    ]
+    if not pending:
+        return []
+    counted = [step for code, step in definition.steps.items() if code in state.taken]
+    known = {code for step in (*counted, *list_implied_steps(definition, state.taken)) for code in step.fields}
+    return [(step, field) for step, field in pending if field.code not in known]

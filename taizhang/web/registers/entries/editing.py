@@ -1,0 +1,46 @@
+"""Fill the forms of entries and log rows with what is stored, and let them save only what their user changed."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from taizhang.core.language import active_language
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import PROTECTED, REFERENCES, FieldDefinition
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.units import find_typed_unit
+from taizhang.domain.registers.values.written_texts import find_content, find_misfit
+from taizhang.web.ui.pages import PageRequest
+
+SPELLED_IN_CELLS = frozenset({FieldType.CHOICES, FieldType.MOMENT})
+
+
+def write_initial(
+    fields: Mapping[str, FieldDefinition], values: Mapping[str, Any], names: Mapping[str, str], *, cells: bool = False
+) -> dict[str, Any]:
+    """Return stored values as a form shows them: references by name, protected numbers masked, `cells` in a line."""
+    spelled = REFERENCES | PROTECTED | (SPELLED_IN_CELLS if cells else frozenset())
+    initial = {}
+    for code, field in fields.items():
+        if isinstance(value := values.get(code), bool):
+            initial[code] = "yes" if value else "no"
+        elif value is not None and find_typed_unit(field):
+            initial[code] = print_value(field, value)
+        elif value is not None:
+            initial[code] = field.words(value, active_language(), names) if field.type in spelled else value
+    return initial
+
+
+def find_sealed(fields: Mapping[str, FieldDefinition], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the stored values that a form shows masked, or only beside their input."""
+    hidden = (code for code, field in fields.items() if field.type in PROTECTED or find_misfit(values, code))
+    return {code: find_content(values, code) for code in hidden}
+
+
+def hold_entries(request: PageRequest, entries: Sequence[Entry]) -> None:
+    """Keep everybody else from changing entries while a form is saved, and read their values again."""
+    if request.method == "POST":
+        rows = Entry.objects.select_for_update().filter(pk__in=[entry.pk for entry in entries]).order_by("pk")
+        values = dict(rows.values_list("pk", "values"))
+        for entry in entries:
+            entry.values = values[entry.pk]

@@ -1,0 +1,271 @@
+"""The forms in which an entry is added, at its beginning or at a later step, and corrected."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from itertools import takewhile
+from typing import Any
+from uuid import UUID
+
+from django import forms
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.names import REVIEWING, reviewers_of
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.transfers.shapes import find_shape, is_about_transfers
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.submissions import Start, StepInput
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.beginnings import (
+    find_first_step,
+    find_needed_days,
+    list_ordered_steps,
+    list_steps_before,
+)
+from taizhang.domain.registers.steps.progress import find_unreached_fields
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.written_texts import list_misfits
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.procedures.admission.inputs import offer_code_lists
+from taizhang.web.procedures.transfers.corrections import LetterChangeForm
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.editing import find_sealed, write_initial
+from taizhang.web.registers.entries.locks import lock_fields, lock_new_fields, select_completable
+from taizhang.web.registers.entries.proposed_keeper import propose_keeper
+from taizhang.web.registers.entries.step_forms import Section, SectionsForm, add_first_meeting, build_sections, list_run
+from taizhang.web.registers.forms import ValuesForm
+from taizhang.web.registers.lowest_grades import read_initial
+from taizhang.web.ui.editing import merge_form
+from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.pages import PageRequest
+
+ROW = "row-"  # in the name of an input for the log of a step
+NOT_YET = "not-yet"
+FEW_OPTIONAL = 4  # More optional fields than these are folded away.
+
+
+class Beginning:
+    """The steps with which a user can begin an entry for one of their organisations."""
+
+    def __init__(self, request: PageRequest, definition: RegisterDefinition, codes: Sequence[str]) -> None:
+        self._request = request
+        self._definition = definition
+        self._order = list_ordered_steps(definition)
+        self._offices: dict[str, set[UUID]] = {}
+        self.keepers = dict(Organization.objects.filter(code__in=codes).values_list("code", "pk"))
+        for kind in {step.review for step in self._order if step.review}:
+            above = reviewers_of(self.keepers.values(), request.today, REVIEWING if kind == NEAREST else (kind,))
+            self._offices[kind] = {above.get(key, key) for key in self.keepers.values()}
+
+    @cached_property
+    def _rights(self) -> Rights:
+        organizations = set(self.keepers.values()).union(*self._offices.values())
+        return Rights.of(self._request.by, organizations, self._request.account)
+
+    def list_first_steps(self) -> list[StepDefinition]:
+        """List the steps that the form dates; none if the first is not the beginning of the matter."""
+        first = find_first_step(self._definition)
+        if first is None or first.due or not first.expected or not self._is_ready(first):
+            return []
+        return list_run(
+            self._definition,
+            first,
+            lambda step: (
+                not (step.meeting or step.owner) and step.filled_by == first.filled_by and self._is_ready(step)
+            ),
+        )
+
+    def list_starts(self) -> list[StepDefinition]:
+        """List the later steps before which the user may declare everything as done."""
+        passed = list(takewhile(self._may_pass, self._order))
+        return self._order[1 : len(passed) + 1]
+
+    def _is_ready(self, step: StepDefinition) -> bool:
+        is_blocked = step.requires and not _list_row_fields(self._definition, step)
+        return not (step.party or is_blocked) and self._may_take(step)
+
+    def _may_take(self, step: StepDefinition) -> bool:
+        return not step.filled_by or any(self._rights.may_fill(step.filled_by, key) for key in self.keepers.values())
+
+    def _may_pass(self, step: StepDefinition) -> bool:
+        if step.requires and not self._definition.sources_of(step.requires).isdisjoint(self._definition.logs):
+            return False
+        if step.review:
+            return any(self._rights.find_office(key, Permission.RECORDS_REVIEW) for key in self._offices[step.review])
+        return self._may_take(step)
+
+
+class NewEntryForm(SectionsForm):
+    """A new entry with its first steps or, with `?start=`, with what must be known of the steps before that one."""
+
+    wanted: Collection[str] = ()  # general fields that a step needs, so that they are not marked as optional
+    id = forms.UUIDField(widget=forms.HiddenInput)
+    organization = forms.ChoiceField(label=_("Organisation"))
+    opened_on = DayField(
+        label=_("Date added"), required=False, help_text=_("For past entries, the day on which it really began.")
+    )
+
+    def __init__(
+        self, request: PageRequest, definition: RegisterDefinition, keepers: Sequence[tuple[str, str]]
+    ) -> None:
+        self.definition = definition
+        self.beginning = Beginning(request, definition, [code for code, _name in keepers])
+        self.start = request.GET.get("start", "")
+        earlier = list_steps_before(definition, self.start) if self.start else []
+        steps = earlier or self.beginning.list_first_steps()
+        locked = lock_new_fields(request, definition, keepers)
+        self.general = _list_general_fields(definition, steps, locked, request.POST)
+        sections = build_sections(definition, steps, [field.code for field in self.general])
+        self.earlier = sections if earlier else []
+        initial = {"id": uuid7(), "organization": propose_keeper(request, keepers), **read_initial(request, definition)}
+        keeper_id = self.beginning.keepers.get(request.POST.get("organization", initial["organization"]))
+        sections = add_first_meeting(request, definition, sections, keeper_id)
+        super().__init__(
+            [] if earlier else [_add_row_fields(definition, section) for section in sections],
+            [*self.general, *(field for section in self.earlier for field in section.fields)],
+            request.POST or None,
+            files=request.FILES or None,
+            initial=initial,
+            locked=locked,
+            organization=keeper_id,
+            on=request.today,
+        )
+        self._offer_keepers(keepers, select_completable(request, definition, list(keepers)))
+        for code in find_needed_days(definition, [step.code for step in earlier]):
+            label = gettext("Day of “%(step)s”") % {"step": in_words(definition.steps[code].label)}
+            self.fields[f"{code}-on"] = DayField(label=label)
+        if self.sections:
+            self.initial[self.sections[0].name("on")] = request.today
+            self.fields[NOT_YET] = forms.BooleanField(label=gettext("This has not happened yet"), required=False)
+
+    def _offer_keepers(self, keepers: Sequence[tuple[str, str]], completable: Sequence[tuple[str, str]]) -> None:
+        """Offer the organisations; the user must choose unless one of them is proposed."""
+        choice: Any = self.fields["organization"]
+        choice.choices = completable or keepers
+        if self.initial["organization"] not in dict(choice.choices):
+            choice.choices = [("", "—"), *choice.choices]
+        if completable and keepers[0] not in completable:
+            choice.help_text = gettext("An organisation that is missing here is entered by another office.")
+
+    def list_folded(self) -> list[str]:
+        """List the optional inputs that stay out of sight; a register without steps is only its fields."""
+        optional = [
+            field.code for field in self.general if not (self[field.code].field.required or self[field.code].is_hidden)
+        ]
+        is_cluttered = self.definition.steps and len(optional) > FEW_OPTIONAL
+        return [*(optional if is_cluttered else ()), "opened_on"]
+
+    def is_dated(self, section: Section) -> bool:
+        """Check whether a step is to be recorded."""
+        return super().is_dated(section) and not (section is self.sections[0] and self[NOT_YET].data)
+
+    def clean(self) -> None:
+        """Ask for the values of earlier steps too, and drop no papers of a step that is not recorded."""
+        super().clean()
+        for section in self.earlier:
+            self.require_fields(section)
+        for section in self.sections[:1]:
+            has_papers = self[section.name("words")].data or self[section.name("papers")].data
+            if has_papers and not self.is_dated(section):
+                self.add_error(section.name("words"), gettext("A note or a file is saved only with its step."))
+
+    def read_entry(self) -> EntryInput:
+        """Return the entry without its steps."""
+        organization = Organization.objects.get(code=self.cleaned_data["organization"])
+        values = {code: value for code, value in self.values.items() if code in self.definition.fields}
+        return EntryInput(organization, values, self.cleaned_data["opened_on"], id=self.cleaned_data["id"])
+
+    def _read_step(self, section: Section) -> StepInput:
+        fields = _list_row_fields(self.definition, section.step)
+        row = {field.code: self.values[section.name(ROW + field.code)] for field in fields}
+        return replace(super()._read_step(section), row=row if any(row.values()) else None)
+
+    def read_start(self) -> Start | None:
+        """Return the later step at which the entry begins."""
+        days = {section.step.code: self.cleaned_data.get(section.name("on")) for section in self.earlier}
+        return Start(self.start, {code: day for code, day in days.items() if day}) if days else None
+
+    def _list_causes(self, refused: Refused) -> list[str]:
+        if refused.code == "registers.double":
+            return [self.definition.key]
+        named = [section.name("on") for section in self.earlier if section.step.label == refused.values.get("step")]
+        return [*(named if refused.code == "registers.day" else ()), *super()._list_causes(refused)]
+
+
+def _list_row_fields(definition: RegisterDefinition, step: StepDefinition) -> list[FieldDefinition]:
+    """List the fields of a step's log, if any keeper can enter a row for the step's day that counts at once."""
+    log = definition.logs.get(step.log)
+    if log is None or log.every or log.review or log.filled_by:
+        return []
+    return [field for field in log.typed_fields.values() if not field.filled_by]
+
+
+def _add_row_fields(definition: RegisterDefinition, section: Section) -> Section:
+    step = section.step
+    fields = list(section.fields)
+    for field in _list_row_fields(definition, step):
+        needed_for = step.code if field.required and step.requires else ""
+        fields.append(replace(field, code=section.name(ROW + field.code), required=False, required_from=needed_for))
+    return replace(section, fields=fields)
+
+
+def _list_general_fields(
+    definition: RegisterDefinition, steps: Sequence[StepDefinition], locked: Collection[str], sent: Collection[str]
+) -> list[FieldDefinition]:
+    """List the fields that an entry has from its beginning, and any other that was sent without being asked for."""
+    left_out = {code for step in definition.steps.values() for code in step.fields if code != step.due}
+    left_out = left_out.union(locked).difference(sent).union(*(step.fields for step in steps))
+    fields = definition.typed_fields.items()
+    return [field for code, field in fields if field.required or code in definition.named_by or code not in left_out]
+
+
+def build_change_form(request: PageRequest, entry: Entry) -> ValuesForm:
+    """Build the form that corrects an entry, without the fields that the form of a later step asks for."""
+    state = conceal_decisions(request, load_states([entry], request.today))[0]
+    values = state.entry.values
+    ahead = _find_fields_ahead(request, state).difference(request.POST)
+    fields = {code: field for code, field in entry.register.definition.typed_fields.items() if code not in ahead}
+    form_class = LetterChangeForm if is_about_transfers(state.definition) else ValuesForm
+    form = form_class(
+        fields.values(),
+        request.POST or None,
+        initial=write_initial(fields, values, find_names(fields.values(), [values], request.on)),
+        locked=lock_fields(request, [state])[entry.pk],
+        misfits=list_misfits(values),
+        organization=entry.organization,
+        on=request.today,
+    )
+    if (shape := find_shape(state.definition)) and shape.member in form.fields:
+        form[shape.member].label = gettext("Name of the member")
+    if is_about_applicants(state.definition):
+        offer_code_lists(form, state.definition)
+    merge_form(request, form, entry, sealed=find_sealed(fields, values))
+    return form
+
+
+def _find_fields_ahead(request: PageRequest, state: EntryState) -> set[str]:
+    """Return the empty fields of steps that are ahead, except those that must be entered before their step."""
+    entry = state.entry
+    definition = state.definition
+    codes = find_unreached_fields(state)
+    if not codes:
+        return codes
+    rights = Rights.of(request.by, [entry.organization_id], request.account)
+    for step in definition.steps.values():
+        codes.discard(step.due)
+        if step.requires and definition.any_order:
+            codes -= definition.sources_of(step.requires)
+        if not rights.may_take(entry, step):
+            fields = (definition.fields[code] for code in step.fields)
+            codes -= {field.code for field in fields if field.filled_by and rights.may_enter(entry, field)}
+    return codes

@@ -1,0 +1,249 @@
+"""Choose the meeting of a step, and show those that the steps of an entry point to."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+
+from django import forms
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.meetings.changes import LABELS, LinkedMeeting, load_meetings
+from taizhang.domain.registers.steps.meetings.choices import (
+    Candidate,
+    MeetingChoice,
+    RecordChoice,
+    explain_unfit,
+    find_records,
+    list_candidates,
+    propose_candidate,
+    require_rule,
+)
+from taizhang.domain.registers.steps.meetings.facts import (
+    VOTES,
+    MeetingCount,
+    describe_numbers,
+    list_required_numbers,
+)
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.forms import DayField, EntryForm
+from taizhang.web.ui.http import refusal_sentence
+from taizhang.web.ui.pages import PageRequest, within_or_past
+
+ON_PAPER = "paper"
+
+
+class MeetingText(NamedTuple):
+    """A meeting in words."""
+
+    name: str
+    question: str
+    numbers: str
+
+
+@dataclass(frozen=True, slots=True)
+class MeetingLine:
+    """The meeting of a recorded step, if it has one. `proposed` is a correction that waits for confirmation."""
+
+    step: StepDefinition
+    taken: StepTaken
+    meeting: LinkedMeeting | None
+    proposed: StepMeeting | None
+    record_url: str
+    may_correct: bool
+
+    @property
+    def text(self) -> MeetingText | None:
+        """The meeting in words."""
+        return describe_meeting(self.meeting.facts) if self.meeting else None
+
+    @property
+    def proposed_text(self) -> MeetingText | None:
+        """The correction in words."""
+        return describe_meeting(self.proposed) if self.proposed else None
+
+    @property
+    def differences(self) -> list[tuple[str, str, str]]:
+        """The label of each corrected fact, with the step's value and the record's."""
+        differences = self.meeting.differences if self.meeting else []
+        return [(gettext(LABELS[name]), _write(taken), _write(recorded)) for name, taken, recorded in differences]
+
+    @property
+    def takeover(self) -> dict[str, str]:
+        """The inputs that take over a corrected record; empty if its new facts do not support the step."""
+        meeting = self.meeting
+        if (
+            meeting
+            and meeting.choice
+            and meeting.current
+            and (meeting.current.passed or require_rule(self.step).may_fail)
+        ):
+            return {f"{_name_prefix(self.step)}-source": _name_choice(meeting.choice)}
+        return {}
+
+
+class MeetingForm(EntryForm):
+    """A record and its vote, or the numbers of a meeting on paper. A post without either names no meeting."""
+
+    entry_class = MeetingCount
+
+    def __init__(self, request: PageRequest, step: StepDefinition, state: EntryState, data: Any = None) -> None:
+        super().__init__(data, prefix=_name_prefix(step))
+        self.rule = require_rule(step)
+        self.required_numbers = list_required_numbers(self.rule)
+        candidates = list_readable_candidates(request, state, step)
+        self._candidates = {_name_choice(candidate.choice): candidate for candidate in candidates}
+        self.options = {key: describe_meeting(candidate.facts) for key, candidate in self._candidates.items()}
+        self.fields["source"] = forms.ChoiceField(
+            label=_("Meeting of the step"),
+            choices=[(key, key) for key in (*self.options, ON_PAPER)],
+            required=False,
+            error_messages={"invalid_choice": refusal_sentence(explain_unfit())},
+        )
+        for name in () if self.rule.has_vote else VOTES:
+            del self.fields[name]
+        self.initial = self._find_initial(state, step)
+        self._request = request
+
+    @property
+    def recording_url(self) -> str:
+        """Where the user records a fitting meeting; empty without that right."""
+        grants = policy.held(self._request.account, self._request.today)
+        may_record = any(Permission.RECORDS_WRITE in ROLES[grant.role].permissions for grant in grants)
+        return reverse("records:new", query={"institution": self.rule.kinds[0]}) if may_record else ""
+
+    @property
+    def selected(self) -> str:
+        """The key of the option that is checked."""
+        key = self["source"].value()
+        return str(key) if key in self.options else ON_PAPER
+
+    @property
+    def names_record(self) -> bool:
+        """Whether a record is chosen, even one that no longer fits."""
+        return self["source"].value() not in (None, "", ON_PAPER)
+
+    @property
+    def has_numbers(self) -> bool:
+        """Whether a number is filled in."""
+        return any(bound.value() for bound in self if bound.name != "source")
+
+    @property
+    def choice(self) -> MeetingChoice | None:
+        """The meeting of a valid form."""
+        key = self.cleaned_data["source"]
+        if key == ON_PAPER:
+            return MeetingCount(**self.entry_values)
+        return self._candidates[key].choice if key else None
+
+    @property
+    def day(self) -> date | None:
+        """The day of the record that a valid form names."""
+        candidate = self._candidates.get(self.cleaned_data["source"])
+        return candidate.facts.held_on if candidate else None
+
+    def clean(self) -> None:
+        """Require the numbers of a meeting on paper."""
+        for name in self.required_numbers if self.cleaned_data.get("source") == ON_PAPER else ():
+            if self.cleaned_data.get(name, 0) is None:
+                self.add_error(name, forms.ValidationError(self.fields[name].error_messages["required"], "required"))
+
+    def _find_initial(self, state: EntryState, step: StepDefinition) -> dict[str, Any]:
+        """Begin with the meeting of a step that is corrected or was returned, and else with the proposal."""
+        earlier = next((taken for taken in state.steps if taken.step == step.code), find_returned(state, step.code))
+        before = earlier.meeting if earlier else None
+        if before and before.record_id is None:
+            return {name: getattr(before, name) for name in LABELS}
+        candidates = list(self._candidates.values())
+        same = (
+            candidate
+            for candidate in candidates
+            if before and (candidate.facts.record_id, candidate.facts.question) == (before.record_id, before.question)
+        )
+        proposal = next(same, None) or propose_candidate(state, step, candidates)
+        return {"source": _name_choice(proposal.choice)} if proposal else {}
+
+
+class MeetingCorrectionForm(MeetingForm):
+    """Another meeting, or other numbers, for a step that is recorded."""
+
+    held_on = DayField(label=_("Day of the meeting"), required=False)
+
+    def __init__(self, request: PageRequest, taken: StepTaken, data: Any = None) -> None:
+        self.taken = taken
+        steps = taken.entry.register.definition.steps
+        if taken.step not in steps:
+            raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
+        self.step = steps[taken.step]
+        super().__init__(request, self.step, load_states([taken.entry], request.today)[0], data)
+        self.initial["held_on"] = taken.day
+        self.fields["source"].required = True
+        self.required_numbers += ("held_on",)
+
+
+def list_readable_candidates(request: PageRequest, state: EntryState, step: StepDefinition) -> list[Candidate]:
+    """List the meetings that fit a step, and whose records the user may read."""
+    if not require_rule(step).kinds:
+        return []
+    return list_candidates(state, step, within_or_past(request, find_records(state, step), Permission.RECORDS_VIEW))
+
+
+def list_meeting_lines(request: PageRequest, state: EntryState) -> dict[str, MeetingLine]:
+    """Return the lines of the recorded steps that have a meeting by their definition; others cost no query."""
+    steps = state.definition.steps
+    recorded = [taken for taken in state.steps if taken.step in steps and steps[taken.step].meeting]
+    if not recorded:
+        return {}
+    meetings = load_meetings([state], request.today)
+    records = Activity.objects.filter(pk__in=[meeting.facts.record_id for meeting in meetings.values()])
+    readable = set(within_or_past(request, records, Permission.RECORDS_VIEW).values_list("pk", flat=True))
+    rights = Rights.of(request.by, [state.entry.organization_id], request.account)
+    is_open = state.on == request.today and state.entry.removed_at is None and state.correction is None
+    lines = {}
+    for taken in recorded:
+        meeting = meetings.get(taken.pk)
+        record_id = meeting.facts.record_id if meeting else None
+        correction = state.correction
+        is_proposed = correction and correction.step == taken.step and correction.meeting_id != taken.meeting_id
+        proposed = meetings.get(correction.pk) if correction and is_proposed else None
+        lines[taken.step] = MeetingLine(
+            step=steps[taken.step],
+            taken=taken,
+            meeting=meeting,
+            proposed=proposed.facts if proposed else None,
+            record_url=reverse("records:record", args=[record_id]) if record_id in readable else "",
+            may_correct=is_open and rights.may_take(state.entry, steps[taken.step]),
+        )
+    return lines
+
+
+def describe_meeting(meeting: StepMeeting) -> MeetingText:
+    """Put a meeting into words."""
+    name = f"{format_day(meeting.held_on)} {meeting.title or gettext('Minutes on paper')}"
+    return MeetingText(name, meeting.question, describe_numbers(meeting))
+
+
+def _name_prefix(step: StepDefinition) -> str:
+    return f"{step.code}-meeting"
+
+
+def _name_choice(choice: RecordChoice) -> str:
+    return str(choice.ballot_id or choice.record_id)
+
+
+def _write(value: date | int | None) -> str:
+    if value is None:
+        return "–"
+    return format_day(value) if isinstance(value, date) else str(value)

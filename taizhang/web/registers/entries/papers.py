@@ -1,0 +1,134 @@
+"""Offer the documents of entries, and add the papers and meetings of one to its page."""
+
+from typing import Any, NamedTuple
+
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.days import end_of_day
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_last_day
+from taizhang.domain.registers.definitions.fields import PROTECTED
+from taizhang.domain.registers.definitions.papers import PaperDefinition, Signer
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
+from taizhang.domain.registers.papers.catalogue import (
+    PAPER_PREFIX,
+    PRINTOUT,
+    BuiltForm,
+    OfferedForm,
+    WordForm,
+    is_for_entry,
+    list_built_forms,
+    list_forms,
+)
+from taizhang.domain.registers.papers.papers import is_coming, is_draft, list_papers
+from taizhang.domain.registers.papers.places import find_recorded
+from taizhang.domain.registers.papers.plan import FormPlan, load_form_states, plan_documents
+from taizhang.web.procedures.transfers.lookups import is_only_receiver
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.entries.meetings import MeetingCorrectionForm, list_meeting_lines
+from taizhang.web.ui.pages import PageRequest
+
+ALL = "all"  # in place of a form's key
+
+
+class PaperLink(NamedTuple):
+    """A line of the card of papers."""
+
+    name: str
+    url: str
+    note: str
+    is_needed: bool = False  # for the user to sign at the present step
+
+
+def build_paper_context(request: PageRequest, state: EntryState) -> dict[str, Any]:
+    """Build the context of registers/papers.html and registers/meeting.html, and the address of the printout."""
+    removed_at = state.entry.removed_at
+    is_printed = state.entry.opened_on <= state.on and (removed_at is None or removed_at >= end_of_day(state.on))
+    meetings = list_meeting_lines(request, state)
+    line = meetings.get(request.GET.get("meeting", ""))
+    return {
+        "print_url": _build_address(request, state, download=PRINTOUT) if is_printed else None,
+        "all_papers_url": _build_address(request, state, download=ALL),
+        "paper_links": _list_links(request, state) if is_printed else [],
+        "meetings": meetings,
+        "meeting_correction": MeetingCorrectionForm(request, line.taken) if line and line.may_correct else None,
+    }
+
+
+def list_entry_forms(request: PageRequest, state: EntryState) -> list[OfferedForm]:
+    """List the Word forms for an entry that are in use at its organisation; a receiver needs no void letter."""
+    shape = find_shape(state.definition)
+    if shape and state.closed and shape.receipt.code not in state.taken and is_only_receiver(request, state.entry):
+        return []
+    places = find_last_places([state.entry.organization_id], request.today).values()
+    forms = list_forms(state.entry.register_code, [place.path for place in places], request.today)
+    return [form for form in forms if is_for_entry(form, state)]
+
+
+def list_register_papers(definition: RegisterDefinition) -> list[OfferedForm]:
+    """List the printout and the papers of a register, with those of earlier versions that still have entries."""
+    used = Entry.objects.of(definition.code).values("register")
+    versions = [register.readable for register in Register.objects.filter(pk__in=used).order_by("version")]
+    papers = {code: paper for version in (*versions, definition) if version for code, paper in version.papers.items()}
+    return list_built_forms(definition, papers.values())
+
+
+def plan_for_user(request: PageRequest, form: WordForm | BuiltForm, rows: EntryQuerySet) -> FormPlan:
+    """Plan the documents of some entries with what the user may read of them."""
+    states = conceal_decisions(request, load_form_states(form, rows, request.on))
+    return plan_documents(form, states, request.account, request.today)
+
+
+def _list_links(request: PageRequest, state: EntryState) -> list[PaperLink]:
+    """List the papers, the latest first, and then the Word forms. A branch is not offered the drafts of its office."""
+    reached = list_papers(state)
+    side = _find_side(request, state) if any(paper.signer for paper in reached) else Signer.OWN
+    papers = [
+        _link_paper(request, state, paper)._replace(is_needed=paper.signer is side and _is_current(paper, state))
+        for paper in reversed(reached)
+        if side is Signer.ABOVE or paper.signer is not Signer.ABOVE or not is_draft(paper, state)
+    ]
+    forms = list_entry_forms(request, state)
+    return [
+        *papers,
+        *(PaperLink(form.name, _build_address(request, state, form=form.key), form.office) for form in forms),
+    ]
+
+
+def _find_side(request: PageRequest, state: EntryState) -> Signer:
+    keeper = state.entry.organization_id
+    held = policy.held(request.account, request.today)
+    path = find_last_places([keeper], request.today)[keeper].path
+    is_above = any(grant.organization_id != keeper and grant.part.covers(path) for grant in held)
+    return Signer.ABOVE if is_above else Signer.OWN
+
+
+def _is_current(paper: PaperDefinition, state: EntryState) -> bool:
+    """Check whether the step of a paper comes now, or was among those of the last day on which something was done."""
+    taken = find_recorded(state, paper.step)
+    if taken is None:
+        return is_coming(paper, state)
+    return taken.on >= find_last_day(state)
+
+
+def _link_paper(request: PageRequest, state: EntryState, paper: PaperDefinition) -> PaperLink:
+    """Link to the file of a paper, or to the page that asks for a reason if it has a protected number."""
+    protected = {code for code, field in state.definition.fields.items() if field.type in PROTECTED}
+    asks = any(source.part in PROTECTED_FIELDS or source.code in protected for source in paper.sources.values())
+    address = _build_address(request, state, **{"form" if asks else "download": PAPER_PREFIX + paper.code})
+    note = in_words(paper.note) if paper.note else ""
+    if is_draft(paper, state):
+        note = gettext("A draft until “{step}” counts").format(step=in_words(state.definition.steps[paper.step].label))
+    return PaperLink(in_words(paper.title), address, note)
+
+
+def _build_address(request: PageRequest, state: EntryState, **query: str) -> str:
+    day = {} if state.on == request.today else {"on": state.on.isoformat()}
+    return reverse("registers:document", args=[state.entry.pk], query=query | day)

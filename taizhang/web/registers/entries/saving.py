@@ -1,0 +1,47 @@
+"""Say what was saved in an entry. The reader may already see the next matter, so the message names the entry."""
+
+from django.contrib import messages
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words, join_sentences
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.turns.lights import list_alerts
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.ui.http import show_message
+from taizhang.web.ui.pages import PageRequest
+
+
+class Saving:
+    """A change of an entry. Create it before the change, because it notes why the light is red until then."""
+
+    def __init__(self, request: PageRequest, entry: Entry) -> None:
+        self._request = request
+        self._earlier_reasons = _list_red_reasons(request, entry)
+        self._entry_id = entry.pk
+
+    def announce(self, sentence: str) -> None:
+        """Show a sentence after the name of the entry, as a warning if the light has a new reason to be red."""
+        entry = Entry.objects.select_related("register").get(pk=self._entry_id)
+        message = name_openly(entry) + gettext(": ") + sentence
+        reasons = [reason for reason in _list_red_reasons(self._request, entry) if reason not in self._earlier_reasons]
+        if reasons:
+            messages.warning(self._request, join_sentences(message, _describe_light(entry, reasons)))
+        else:
+            show_message(self._request, message)
+
+
+def _list_red_reasons(request: PageRequest, entry: Entry) -> list[str]:
+    if "red" not in entry.register.definition.lights:
+        return []
+    [state] = conceal_decisions(request, load_states([entry], request.today))
+    return [in_words(alert.sentence) for alert in list_alerts(state) if alert.colour == "red"]
+
+
+def _describe_light(entry: Entry, reasons: list[str]) -> str:
+    """Say why the light is red. A reason can quote values, so those of a sealed entry stay on its own page."""
+    if is_sealed(entry.register_id):
+        return gettext("Its light is now red. Open the entry to see why.")
+    listed = gettext("; ").join(reason.rstrip(".。") for reason in reasons)
+    return gettext("Its light is now red: {reasons}.").format(reasons=listed)

@@ -1,0 +1,239 @@
+"""The form of a step: its day, its own fields and its papers, and the same for the steps that follow it."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+from uuid import UUID
+
+from django import forms
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+
+from taizhang.domain.registers.actions.steps.steps import NOTE
+from taizhang.domain.registers.actions.steps.submissions import StepInput, StepsRefused
+from taizhang.domain.registers.calculation.formula_words import FormulaWords
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.steps.beginnings import list_ordered_steps
+from taizhang.domain.registers.values.validation import ValuesRefused, missing
+from taizhang.kernel.errors import Refused
+from taizhang.web.registers.entries.meetings import MeetingForm
+from taizhang.web.registers.forms import ValuesForm
+from taizhang.web.ui.forms import DayField, FilesField, add_refusal
+from taizhang.web.ui.pages import PageRequest
+
+MOST_FOLLOWING = 5
+PARTS = ("on", "words", "papers")
+WHOLE = "with-values"  # a hidden input; a post without it changes only the values that it has
+PART_OF_REFUSAL = {
+    "registers.day": "on",
+    "registers.early": "on",
+    "registers.late": "on",
+    "registers.note": "words",
+    "registers.papers": "words",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Section:
+    """A step with the fields that its part of a form asks for."""
+
+    step: StepDefinition
+    fields: Sequence[FieldDefinition]
+    meeting: MeetingForm | None = None
+
+    def name(self, part: str) -> str:
+        """Return the name of one of the step's inputs; no code of a field has a hyphen."""
+        return f"{self.step.code}-{part}"
+
+
+def build_sections(
+    definition: RegisterDefinition, steps: Iterable[StepDefinition], left_out: Collection[str]
+) -> list[Section]:
+    """Give each step those of its fields that no step before it asks for."""
+    asked = set(left_out)
+    sections = []
+    for step in steps:
+        sections.append(Section(step, [definition.fields[code] for code in step.fields if code not in asked]))
+        asked.update(step.fields)
+    return sections
+
+
+def add_first_meeting(
+    request: PageRequest, definition: RegisterDefinition, sections: Sequence[Section], keeper_id: UUID | None
+) -> list[Section]:
+    """Offer the meetings of an organisation for the first step of an entry that is still to be added."""
+    if not (sections and sections[0].step.meeting and keeper_id):
+        return list(sections)
+    state = EntryState(Entry(organization_id=keeper_id), definition, request.today)
+    meeting = MeetingForm(request, sections[0].step, state, request.POST or None)
+    meeting.initial = {}
+    return [replace(sections[0], meeting=meeting), *sections[1:]]
+
+
+def list_run(
+    definition: RegisterDefinition, first: StepDefinition, may_join: Callable[[StepDefinition], bool]
+) -> list[StepDefinition]:
+    """List a step and those after it that can be dated with it, up to one that must be confirmed."""
+    order = list_ordered_steps(definition)
+    run = [first]
+    for step in order[order.index(first) + 1 :][:MOST_FOLLOWING] if first in order else ():
+        is_end = run[-1].review and not run[-1].owner
+        if is_end or not step.expected or not may_join(step):
+            break
+        run.append(step)
+    return run
+
+
+class SectionsForm(ValuesForm):
+    """Values and consecutive steps. A step is recorded only if its day is filled in, or its meeting is chosen."""
+
+    def __init__(
+        self, sections: Sequence[Section], others: Iterable[FieldDefinition], data: Any, **options: Any
+    ) -> None:
+        self.sections = sections
+        super().__init__([*others, *(field for section in sections for field in section.fields)], data, **options)
+        for section in sections:
+            self.fields[section.name("on")] = DayField(label=pgettext("step", "Done on"), required=False)
+            self.fields[section.name("words")] = forms.CharField(
+                label=gettext("Where the papers are kept") if section.step.place_only else pgettext("register", "Note"),
+                max_length=NOTE.max_length,
+                required=False,
+                widget=forms.TextInput() if section.step.place_only else forms.Textarea({"rows": 2}),
+            )
+            papers = FilesField(label=gettext("Files"), max_length=200, required=False)
+            if self.add_prefix(section.name("papers")) in self.files:
+                papers.help_text = gettext("Nothing has been saved yet. Choose the files again.")
+            self.fields[section.name("papers")] = papers
+
+    def is_touched(self, sections: Sequence[Section]) -> bool:
+        """Check whether something was entered for one of some steps."""
+        meetings = [section.meeting for section in sections if section.meeting]
+        if any(meeting.names_record or meeting.has_numbers for meeting in meetings):
+            return True
+        names = {name for section in sections for name in map(section.name, PARTS)}
+        codes = {field.code for section in sections for field in section.fields}
+        return self.is_bound and any(self[name].data for name in (names | codes).intersection(self.changed_data))
+
+    def is_dated(self, section: Section) -> bool:
+        """Check whether a step is to be recorded."""
+        return bool(self[section.name("on")].data or (section.meeting and section.meeting.names_record))
+
+    def is_valid(self) -> bool:
+        """Check the inputs, and those of the meetings."""
+        meetings = [section.meeting for section in self.sections if section.meeting and self.is_dated(section)]
+        return super().is_valid() and all(meeting.is_valid() for meeting in meetings)
+
+    def clean(self) -> None:
+        """Ask for what a dated step needs, and for the day of a step that was filled in or passed over."""
+        super().clean()
+        for place, section in enumerate(self.sections):
+            is_shown = self.add_prefix(section.name("on")) in self.data
+            if self.is_dated(section):
+                self.require_fields(section)
+                continue
+            if section.meeting:
+                section.meeting.errors.clear()
+            if is_shown and self.is_touched(self.sections[max(place, 1) :]):
+                self.add_error(
+                    section.name("on"), gettext("Enter this day too, or clear what you entered from here on.")
+                )
+
+    def require_fields(self, section: Section) -> None:
+        """Refuse each empty field without which a step cannot be taken."""
+        values = {**self.initial, **self.changes}
+        for field in self._definitions.values():
+            is_empty = values.get(field.code) in (None, "", [])
+            if field.required_from == section.step.code and is_empty and field.code not in self.errors:
+                self.add_error(field.code, self.locked.get(field.code) or missing(field).sentence(gettext))
+
+    def read_steps(self) -> list[StepInput]:
+        """Return the steps that were dated."""
+        return [self._read_step(section) for section in self.sections if self.is_dated(section)]
+
+    def _read_step(self, section: Section) -> StepInput:
+        on, words, files = (self.cleaned_data[section.name(part)] for part in PARTS)
+        step = StepInput(section.step.code, on, words, [file for file in files if file])
+        return replace(step, on=section.meeting.day or on, meeting=section.meeting.choice) if section.meeting else step
+
+    def show_refusal(self, refused: Refused) -> None:
+        """Show a refusal at the input that caused it, or else at the top."""
+        if isinstance(refused, ValuesRefused):
+            self.refuse(refused)
+        else:
+            add_refusal(self, refused, next((name for name in self._list_causes(refused) if name in self.fields), None))
+
+    def _list_causes(self, refused: Refused) -> list[str]:
+        """List the names of the inputs that a refusal may be about, the most likely first."""
+        labels = (refused.values.get("field"), refused.values.get("what"))
+        names = [code for code, field in self._definitions.items() if field.label in labels]
+        if isinstance(refused, StepsRefused):
+            part = "papers" if refused.code.startswith("evidence.") else PART_OF_REFUSAL.get(refused.code)
+            hidden = [
+                section.name("on") for section in self.sections if section.meeting and section.meeting.names_record
+            ]
+            names += [f"{code}-{part}" for code in refused.faults if f"{code}-{part}" not in hidden]
+        formula = refused.values.get("condition") or refused.values.get("formula")
+        if isinstance(formula, FormulaWords):
+            read = formula.formula.mentions
+            names += [code for code in self.codes if code in read]
+        return names
+
+
+class StepForm(SectionsForm):
+    """The next step of an entry. Its own inputs have the short names `on`, `words` and `papers`."""
+
+    def __init__(
+        self, sections: Sequence[Section], data: Any = None, proposed: Mapping[str, Any] | None = None, **options: Any
+    ) -> None:
+        self.step = sections[0].step
+        self._proposed = proposed or {}  # Such a value is saved with its step, even if it is left unchanged.
+        meeting = sections[0].meeting
+        super().__init__(sections, (), data, auto_id=f"id_step_{self.step.code}_%s", **options)
+        self.fields[WHOLE] = forms.BooleanField(initial=True, required=False, widget=forms.HiddenInput)
+        self.fields[sections[0].name("on")].required = not (meeting and meeting.is_valid() and meeting.day)
+        for code in self.codes:
+            self.fields[code].required = False
+        self.initial = {**self.initial, **self._proposed}
+
+    def offer_groups(self, code: str, names: Iterable[str]) -> None:
+        """Let the Party group be chosen from a list."""
+        choices = [("", "—"), *((name, name) for name in names)]
+        self.fields[code] = forms.ChoiceField(label=self.fields[code].label, choices=choices, required=False)
+
+    def require_fields(self, section: Section) -> None:
+        """Also require the Party group, where the page has offered some."""
+        super().require_fields(section)
+        code = section.step.group
+        if code in self.data and self.cleaned_data.get(code) == "":
+            self.add_error(code, missing(self._definitions[code]).sentence(gettext))
+
+    def add_prefix(self, field_name: str) -> str:
+        """Return the name of an input in the page; a field with the name of a step's input gives way."""
+        if field_name in ("step", *PARTS):
+            return f"{field_name}-value"
+        return field_name.removeprefix(f"{self.step.code}-")
+
+    def is_dated(self, section: Section) -> bool:
+        """Check whether a step is to be recorded, as the first always is."""
+        return section.step is self.step or super().is_dated(section)
+
+    @property
+    def changes(self) -> dict[str, Any]:
+        """What was changed."""
+        dated = {field.code for section in self.sections if self.is_dated(section) for field in section.fields}
+        accepted = {code: self.values[code] for code in dated.intersection(self._proposed)}
+        changes = (super().changes | accepted).items()
+        return {code: value for code, value in changes if self[WHOLE].data or self.add_prefix(code) in self.data}
+
+
+class DayForm(forms.Form):
+    """The right day of a step that was taken."""
+
+    on = DayField(label=pgettext_lazy("step", "Done on"))
+
+    def __init__(self, taken: StepTaken, data: Any = None) -> None:
+        super().__init__(data, initial={"on": taken.day}, auto_id=f"id_day_{taken.step}_%s")
+        self.taken = taken

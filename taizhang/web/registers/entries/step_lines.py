@@ -1,0 +1,123 @@
+"""The stages and steps of an entry as its page lists them, and what stands above them."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import prefetch_related_objects
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned, find_steps_ahead
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.owners import Owners
+from taizhang.domain.registers.steps.remarks import list_remarks
+
+FEW_LINES = 9  # A longer list folds the steps that are far from the present one.
+NEAR = 3
+
+
+@dataclass(frozen=True, slots=True)
+class StepLine:
+    """A step that is done, waiting, next or ahead."""
+
+    step: StepDefinition
+    taken: StepTaken | None
+    state: str
+    due_on: date | None
+    remarks: Sequence[str] = ()
+
+    @property
+    def is_present(self) -> bool:
+        """Whether somebody must act on it now."""
+        return self.state in ("waiting", "next")
+
+
+@dataclass(frozen=True, slots=True)
+class Stage:
+    """Steps under one heading; a register without stages has one for all."""
+
+    code: str
+    label: str
+    lines: Sequence[StepLine]
+
+    @property
+    def present(self) -> StepLine | None:
+        """The first line on which somebody must act."""
+        return next((line for line in self.lines if line.is_present), None)
+
+    @property
+    def done(self) -> list[StepTaken]:
+        """The steps that count."""
+        return [line.taken for line in self.lines if line.taken and line.taken.confirmed]
+
+    @property
+    def state(self) -> str:
+        """Whether it is present, done or ahead."""
+        return "present" if self.present else "done" if self.done else "ahead"
+
+    @property
+    def in_sight(self) -> tuple[int, int]:
+        """From where to where its lines are not folded."""
+        count = len(self.lines)
+        places = [place for place, line in enumerate(self.lines) if line.is_present]
+        if count <= FEW_LINES or not places:
+            return 0, count
+        return max(places[0] - NEAR, 0), min(places[-1] + NEAR + 1, count)
+
+
+def list_stages(state: EntryState) -> list[Stage]:
+    """List the stages with their lines; a step outside the order stands where the entry was at its time."""
+    prefetch_related_objects(state.steps, "files")
+    lines = _list_lines(state)
+    stages = state.definition.stages
+    if not stages:
+        return [Stage("", gettext("Progress of the matter"), lines)] if state.definition.steps else []
+    stage_of = {step: code for code, stage in stages.items() for step in stage.steps}
+    grouped: dict[str, list[StepLine]] = {code: [] for code in stages}
+    code = next(iter(stages))
+    for line in lines:
+        code = stage_of.get(line.step.code, code)
+        grouped[code].append(line)
+    return [Stage(code, in_words(stage.label), grouped[code]) for code, stage in stages.items()]
+
+
+def choose_open_stages(stages: Sequence[Stage], asked: str) -> list[Stage]:
+    """Choose the stage that the reader asked for, else the present ones, else the last that was reached."""
+    reached = [stage for stage in stages if stage.done][-1:] or list(stages[:1])
+    return [stage for stage in stages if stage.code == asked] or [stage for stage in stages if stage.present] or reached
+
+
+def _list_lines(state: EntryState) -> list[StepLine]:
+    """List the steps that were taken, and those that are expected."""
+    standing = {taken.step: taken for taken in state.steps}
+    expected = [step.code for step in Owners([state], state.on).list_expected_steps(state)]
+    ahead = [step.code for step in find_steps_ahead(state) if step.expected and not step.between]
+    steps = (step for code, step in state.definition.steps.items() if code in {*standing, *expected, *ahead})
+    built = [_build_line(state, step, standing.get(step.code), expected) for step in steps]
+    lines = [line for line in built if not line.step.between]
+    for aside in (line for line in built if line.step.between):
+        day = aside.taken.on if aside.taken else date.max
+        before = (place for place, line in enumerate(lines, 1) if line.taken and (line.taken.day or day) <= day)
+        lines.insert(max(before, default=0), aside)
+    return lines
+
+
+def _build_line(
+    state: EntryState, step: StepDefinition, taken: StepTaken | None, expected: Collection[str]
+) -> StepLine:
+    due_on = state.due_on(step)
+    if taken is None:
+        return StepLine(step, None, "next" if step.code in expected else "ahead", due_on)
+    remarks = [refusal.sentence(gettext) for refusal in list_remarks(state, taken)]
+    return StepLine(step, taken, "done" if taken.confirmed else "waiting", due_on, remarks)
+
+
+def find_undone(state: EntryState) -> StepTaken | None:
+    """Return the next step, if it was withdrawn or has lapsed: its reason is what there is to do."""
+    steps = (step for step in state.next_steps if step.review and step.code not in state.taken)
+    codes = [step.code for step in steps if not find_returned(state, step.code)]
+    earlier = state.entry.steps_taken.filter(step__in=codes, confirmed=False, proposes="", removed_at__isnull=False)
+    return earlier.order_by("removed_at", "id").last() if codes else None

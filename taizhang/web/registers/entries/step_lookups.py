@@ -1,0 +1,30 @@
+"""Find the steps about which a user decides."""
+
+from uuid import UUID
+
+from taizhang.domain.access import policy
+from taizhang.domain.registers.actions.effects.submissions import get_submission
+from taizhang.domain.registers.models import StepTaken
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.registers.lookups import REVIEW, WRITE, get_step, get_waiting_step
+from taizhang.web.ui.pages import PageRequest
+
+
+def may_decide(request: PageRequest, taken: StepTaken) -> bool:
+    """Check whether a step or a proposal waits for the user's office, and somebody else submitted it."""
+    if not policy.may(request.account, REVIEW, on=request.today):
+        return False
+    submission = get_submission(taken)
+    organizations = (submission.organization_id, submission.reviewer_id)
+    is_reached = all(policy.may(request.account, REVIEW, key, on=request.today) for key in organizations)
+    return is_reached and submission.submitted_by_id != request.account.person_id
+
+
+def get_step_to_return(request: PageRequest, key: UUID) -> StepTaken:
+    """Find a step that waits for the user's office, or one that counts; the action knows who has received that."""
+    step = get_step(request, key, WRITE)
+    if step.confirmed:
+        return step
+    if not policy.may(request.account, REVIEW, step.entry.organization_id, on=request.today):
+        raise Refused(N_("Another office reviews this step."), N_("Open the entry again."), code="registers.reviewer")
+    return get_waiting_step(request, key)

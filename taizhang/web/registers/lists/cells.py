@@ -1,0 +1,94 @@
+"""The columns for fields in the lists of entries and of log rows: on the screen, on paper and in a workbook."""
+
+from collections.abc import Callable, Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import active_language
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.reader.values import MEASURED
+from taizhang.domain.registers.values.quantities import groups_thousands, label_with_unit
+from taizhang.domain.registers.values.units import find_own_size
+from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.moments import write_hours
+from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES
+from taizhang.web.registers.numbers import write_digits, write_value
+from taizhang.web.registers.showing import show_value, show_written
+from taizhang.web.registers.workbooks.cells import write_cell, write_marked
+from taizhang.web.registers.workbooks.columns import KINDS
+from taizhang.web.ui.lists.tables import Column
+
+
+class Cell(NamedTuple):
+    """A value as formulas read it, all stored values beside it, and the names to which these refer."""
+
+    value: Any
+    values: Mapping[str, Any]
+    names: Mapping[str, str]
+    is_sensitive: bool = False
+    is_too_large: bool = False
+
+
+def build_field_column(key: str, field: FieldDefinition, find: Callable[[Any], Cell], output_format: str) -> Column:
+    """Build the column of a field, in the unit of that field."""
+
+    def read(row: Any) -> Any:
+        cell = find(row)
+        if cell.is_too_large:
+            return gettext("Too large to calculate")
+        return _read_for_workbook(field, cell) if output_format == "xlsx" else _read_for_page(field, cell)
+
+    by = (SORT_VALUE,) if field.type in SORTED_TYPES else ()
+    align = "end" if field.type in MEASURED else "start"
+    return Column(key, label_with_unit(field), read, by, align, KINDS.get(field.type, ""))
+
+
+def _read_for_page(field: FieldDefinition, cell: Cell) -> Any:
+    """Return a cell of the screen or of paper: as its office wrote it, if that says more than its value."""
+    if written := show_written(field, cell.values, bare=True):
+        return written
+    value = _read_value(field, cell)
+    if field.type in (FieldType.MONTH, FieldType.MOMENT):
+        return show_value(field, cell.values.get(field.code) if field.typed else value, cell.names)
+    if isinstance(value, Decimal):
+        return _write_number(field, value)
+    return mask_numbers(value) if cell.is_sensitive and isinstance(value, str) else value
+
+
+def _write_number(field: FieldDefinition, number: Decimal) -> Decimal | str:
+    """Return a number in words where its column would write it otherwise than its office does."""
+    if field.type is FieldType.DURATION:
+        return write_hours(number)
+    if not field.typed:
+        number = round(number, 2).normalize()
+    if field.type is FieldType.PERCENT:
+        return write_value(field, number) if field.typed else number / 100  # a share, as such a column has it
+    is_plain = find_own_size(field) == 1 if field.type is FieldType.MONEY else groups_thousands(field)
+    return number if is_plain else write_digits(field, number)
+
+
+def _read_for_workbook(field: FieldDefinition, cell: Cell) -> Any:
+    value = _read_value(field, cell)
+    if value == "":
+        return write_marked(field, cell.values, {})
+    factor = find_own_size(field) if field.type is FieldType.MONEY else Decimal(1)
+    written = write_cell(field, value, cell.values, factor)
+    return value if written is None else written
+
+
+def _read_value(field: FieldDefinition, cell: Cell) -> Any:
+    """Return a number or a day as such, the rest in words; what has not the form of its field as it was written."""
+    value = cell.value
+    if isinstance(value, Decimal):
+        return value.normalize()
+    if isinstance(value, bool):
+        return gettext("Yes") if value else gettext("No")
+    if value is None and field.typed:
+        value = cell.values.get(field.code)
+    if value is None or isinstance(value, date):
+        return value or ""
+    return str(value) if field.type in MEASURED else field.words(value, active_language(), cell.names)

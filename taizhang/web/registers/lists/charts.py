@@ -1,0 +1,242 @@
+"""The numbers of a register's logs over a year: by month, against the plan, and by organisation."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from posixpath import commonpath
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db.models import Count, QuerySet
+from django.db.models.functions import TruncMonth
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words, join_unit
+from taizhang.domain.access import policy
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.calculation.scales import find_field_scale
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import LogDefinition
+from taizhang.domain.registers.indicators.subjects import build_flow, find_log_term
+from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.values.quantities import (
+    Quantity,
+    find_quantity,
+    is_added,
+    label_without_unit,
+    list_numbers,
+    pair_with_plans,
+)
+from taizhang.domain.registers.values.written_texts import is_misfit
+from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.tables.moments import write_hours
+from taizhang.web.registers.lists.selection import EntrySelection
+from taizhang.web.registers.lookups import VIEW, note_look_at_all
+from taizhang.web.registers.numbers import write_number
+from taizhang.web.ui.formats import Scale, choose_scale
+from taizhang.web.ui.pages import PageRequest
+
+OUTLINE = {"color": "transparent", "borderColor": "@edge", "borderWidth": 1.5}
+
+
+@dataclass(frozen=True, slots=True)
+class Office:
+    """An organisation that has a bar; without a code if the reader may not open it."""
+
+    name: str
+    code: str
+    area: Area
+
+
+@dataclass(frozen=True, slots=True)
+class Amount:
+    """What was done, and what was planned if the log has a plan."""
+
+    actual: Decimal
+    planned: Decimal = Decimal(0)
+
+
+@dataclass(frozen=True, slots=True)
+class Chart:
+    """One number of a log in one year; percentages are averaged, all else is added up."""
+
+    log: LogDefinition
+    field: FieldDefinition
+    plan: FieldDefinition | None
+    periods: Mapping[Period, Amount | None]
+    total: Amount
+    offices: Sequence[tuple[Office, Amount]]
+    skipped: int = 0  # marked texts in the place of its number
+
+    @property
+    def is_average(self) -> bool:
+        """Whether its numbers are means of percentages."""
+        return not is_added(self.field)
+
+    def name(self, field: FieldDefinition) -> str:
+        """Return the label of a field without its unit."""
+        return label_without_unit(field.label, find_quantity(field))
+
+    @property
+    def scale(self) -> Scale:
+        """The one size in which the bars of amounts are written; a larger one begins at a hundred of it."""
+        numbers = [number for amount in self.periods.values() if amount for number in (amount.actual, amount.planned)]
+        scale = choose_scale(number / 100 for number in numbers)
+        return scale if scale.size > 1 else choose_scale(numbers)
+
+    def write(self, number: Decimal, *, alone: bool = False) -> str:
+        """Write a number with its unit; an amount that stands `alone` in the size that suits it."""
+        if find_quantity(self.field) is Quantity.YUAN:
+            scale = choose_scale([number]) if alone else self.scale
+            return join_unit(scale.format(number), scale.name(gettext("yuan")))
+        if self.field.type is FieldType.DURATION:
+            return write_hours(number)
+        if self.is_average:
+            return f"{write_number(round(number, 1), amount=False)}%"
+        return join_unit(write_number(number, amount=False), self.field.unit)
+
+    @property
+    def option(self) -> dict[str, Any]:
+        """The bars for ECharts, in one unit; the plan is an outline around them."""
+        amounts = list(self.periods.values())
+        size = Decimal(1)
+        unit = "%" if self.is_average else ""
+        if find_quantity(self.field) is Quantity.YUAN:
+            size = Decimal(self.scale.size)
+            unit = self.scale.name(gettext("yuan"))
+
+        def draw(field: FieldDefinition, part: str) -> dict[str, Any]:
+            data = [round(float(getattr(amount, part) / size), 2) if amount else None for amount in amounts]
+            return {"name": self.name(field), "type": "bar", "data": data, "barMaxWidth": 44, "barGap": "-100%"}
+
+        plan = [{**draw(self.plan, "planned"), "itemStyle": OUTLINE}] if self.plan else []
+        return {
+            "grid": {"left": 8, "right": 8, "top": 40, "bottom": 8, "containLabel": True},
+            "tooltip": {"trigger": "axis"},
+            "legend": {"show": bool(plan), "right": 0, "top": 0},
+            "xAxis": {"type": "category", "data": [in_words(period) for period in self.periods]},
+            "yAxis": {"type": "value", "name": unit},
+            "series": [draw(self.field, "actual"), *plan],
+        }
+
+    @property
+    def rows(self) -> list[dict[str, str]]:
+        """The same numbers as a table."""
+        return [
+            {"period": in_words(period), "actual": self.write(amount.actual), "planned": self.write(amount.planned)}
+            for period, amount in self.periods.items()
+            if amount
+        ]
+
+
+class FilledMonth(NamedTuple):
+    """A month in which an organisation has rows in a log."""
+
+    log: str
+    organization_id: UUID
+    month: date
+
+
+class ChartBuilder:
+    """Builds the charts of one log and year from its indicators, for the periods and offices that have rows."""
+
+    def __init__(
+        self, selection: EntrySelection, flow: Subject, filled: Sequence[FilledMonth], offices: Mapping[UUID, Office]
+    ) -> None:
+        self._selection = selection
+        self._log = selection.definition.logs[filled[0].log]
+        self._filled = filled
+        self._offices = offices
+        self._year = Period.of_year(filled[0].month.year)
+        kind = Kind.MONTH if self._log.every in (None, Kind.WEEK) else self._log.every or Kind.MONTH
+        self._periods = [period for period in self._year.split(kind) if period.first <= selection.request.on]
+        self._filled_periods = sorted({Period.containing(row.month, kind) for row in filled})
+        self._terms = {field.code: _find_term(flow, self._log, field) for field in list_numbers(self._log)}
+
+    def build(self) -> list[Chart]:
+        """Build a chart for each number that is no plan."""
+        periods = (self._year, *self._filled_periods)
+        self._selection.calculation.load((term, period) for term in self._terms.values() for period in periods)
+        rows = _select_rows(self._selection, [self._log.code]).filter(on__year=self._year.year)
+        skipped = rows.aggregate(**{f"of_{code}": Count("pk", filter=is_misfit(code)) for code in self._terms})
+        return [
+            self._build_chart(field, plan, skipped[f"of_{field.code}"]) for field, plan in pair_with_plans(self._log)
+        ]
+
+    def _build_chart(self, field: FieldDefinition, plan: FieldDefinition | None, skipped: int) -> Chart:
+        fields = [field, plan] if plan else [field]
+        periods = {
+            period: self._read(fields, period) if period in self._filled_periods else None for period in self._periods
+        }
+        counted = self._year if is_added(field) else self._filled_periods[-1]  # A percentage says where things stand.
+        keepers = {row.organization_id for row in self._filled if counted.first <= row.month <= counted.last}
+        offices = {self._offices[key] for key in keepers & self._offices.keys()}
+        ordered = sorted(offices, key=lambda office: (office.code, office.name))
+        bars = [(office, self._read(fields, counted, office.area)) for office in ordered if len(offices) > 1]
+        return Chart(self._log, field, plan, periods, self._read(fields, counted), bars, skipped)
+
+    def _read(self, fields: Sequence[FieldDefinition], period: Period, area: Area | None = None) -> Amount:
+        amounts = []
+        for field in fields:
+            number = self._selection.calculation.read(self._terms[field.code], period, area)
+            amounts.append(find_field_scale(field, self._selection.definition).restore(number.value or 0))
+        return Amount(*amounts)
+
+
+def build_charts(selection: EntrySelection) -> dict[str, Any]:
+    """Return the charts of the year that ?year= names, else of the last one with rows, and the years that have some."""
+    request = selection.request
+    logs = [log.code for log in selection.definition.logs.values() if list_numbers(log)]
+    filled = _list_filled_months(selection, logs)
+    years = sorted({row.month.year for row in filled})
+    if not years:
+        return {"charts": [], "years": []}
+    year = next((year for year in years if str(year) == request.GET.get("year")), years[-1])
+    note_look_at_all(request, selection.definition.code, selection.rows)
+    offices = _find_offices(request, {row.organization_id for row in filled})
+    flow = build_flow(selection.definition)
+    charts = []
+    for log in logs:
+        if of_year := [row for row in filled if row.log == log and row.month.year == year]:
+            charts += ChartBuilder(selection, flow, of_year, offices).build()
+    return {"charts": charts, "years": years, "year": year}
+
+
+def _find_term(flow: Subject, log: LogDefinition, field: FieldDefinition) -> Term:
+    """Return the term of a field without its notes, which cost subqueries and which a chart does not show."""
+    term = find_log_term(flow, log, field)
+    return replace(term, indicator=replace(term.indicator, basis=None, needs=""))
+
+
+def _select_rows(selection: EntrySelection, logs: Sequence[str]) -> QuerySet[LogRow]:
+    rows = LogRow.objects.standing(selection.request.on).order_by()
+    return rows.filter(log__in=logs, entry__in=selection.rows.values("pk"))
+
+
+def _list_filled_months(selection: EntrySelection, logs: Sequence[str]) -> list[FilledMonth]:
+    months = _select_rows(selection, logs).values_list("log", "entry__organization", TruncMonth("on")).distinct()
+    return [FilledMonth(*month) for month in months]
+
+
+def _find_offices(request: PageRequest, organizations: set[UUID]) -> Mapping[UUID, Office]:
+    """Return for each organisation the one whose bar counts it: the highest at which they differ."""
+    places = Placement.objects.on(request.on)
+    paths = dict(places.filter(organization__in=organizations).values_list("organization_id", "path"))
+    top = commonpath(paths.values() or [trees.ROOT]).rstrip("/") + "/"
+    below = {key: path if path == top else trees.step_below(path, top) for key, path in paths.items()}
+    scope = policy.scope(request.account, VIEW, on=request.today)
+    named = places.filter(path__in=set(below.values())).values_list("path", "short_name", "organization__code")
+    offices = {
+        path: Office(
+            name, code if scope.covers(path) and path != top else "", replace(Area.of(path), is_own=path == top)
+        )
+        for path, name, code in named
+    }
+    return {key: offices[path] for key, path in below.items() if path in offices}

@@ -1,0 +1,177 @@
+"""The measures and totals of a register as its list shows them."""
+
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Reach
+from taizhang.domain.registers.calculation.list_calculation import ListCalculation
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.indicators.entries import Entries
+from taizhang.domain.registers.indicators.measures import Measured, MeasureReader, add_up_fields, measure_register
+from taizhang.domain.registers.models import EntryQuerySet, Register
+from taizhang.domain.registers.values.quantities import (
+    Quantity,
+    as_share,
+    find_measured_quantity,
+    find_quantity,
+    label_without_unit,
+)
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.moments import write_hours
+from taizhang.kernel.trees import ROOT
+from taizhang.web.registers.lists.filters import PREFIX, EntryFilter
+from taizhang.web.registers.lists.selection import EntrySelection
+from taizhang.web.registers.lookups import REVEAL, VIEW, find_visible_entries, sees_as_party
+from taizhang.web.registers.numbers import write_number
+from taizhang.web.ui.formats import choose_scale, format_percent
+from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """A number as it is read, with its unit; `exact` is an amount to the cent, `fault` says why there is none.
+
+    `skipped` counts the entries whose marked text it leaves out.
+    """
+
+    code: str
+    label: str
+    value: str
+    unit: str = ""
+    exact: str = ""
+    fault: str = ""
+    skipped: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Totals:
+    """The sums below a list: of its rows, of one `period` of several, or `across` so many periods."""
+
+    figures: list[Figure]
+    period: tuple[str, str] | None = None
+    across: int = 0
+
+
+def list_figures(request: PageRequest, register: Register, chosen: str = "") -> list[Figure]:
+    """Return the measures of the part of the tree that a person reads; none while all of them are zero.
+
+    `chosen` is the path of the organisation to which a filter narrows the list.
+    """
+    path = _find_measured_path(request, register)
+    definition = register.definition
+    if path is None or not definition.measures or (chosen and not chosen.startswith(path)):
+        return []
+    measured = _measure(request, definition, path, chosen)
+    is_empty = not (measured.faults or measured.skipped) and all(
+        value in (None, 0, (None, None)) for value in measured.values.values()
+    )
+    return (
+        [] if is_empty else [write_measure(definition, measure, measured) for measure in definition.measures.values()]
+    )
+
+
+def _measure(request: PageRequest, definition: RegisterDefinition, path: str, chosen: str) -> Measured:
+    """Read the measures of a part of the tree, together with the entries that its reader sees as a party."""
+    on = request.on
+    if not sees_as_party(request, definition.code):
+        return measure_register(definition.code, on, chosen or path)
+    visible = find_visible_entries(request, definition.code)
+    rows = Entries(definition).annotate_distinct(visible.under(chosen) if chosen else visible, on)
+    reader = MeasureReader(definition, ListCalculation(rows, on), rows, on)
+    return cached_for_user(
+        request, ("measures", definition.sha256, chosen), lambda: reader.read(list(definition.measures.values()))
+    )
+
+
+def write_measure(definition: RegisterDefinition, measure: MeasureDefinition, measured: Measured) -> Figure:
+    """Write the value of a measure with its unit."""
+    code = measure.code
+    quantity = find_measured_quantity(measure, definition)
+    value = measured.values.get(code)
+    numbers = [number for number in (value if isinstance(value, tuple) else [value]) if number is not None]
+    fault = measured.faults[code].sentence(gettext) if code in measured.faults else ""
+    label = label_without_unit(measure.label, quantity)
+    return Figure(code, label, *_write(numbers, quantity), fault, measured.skipped.get(code, 0))
+
+
+def _find_measured_path(request: PageRequest, register: Register) -> str | None:
+    """Return the top of what a person reads, if that is one whole part of the tree; on past days, the whole tree."""
+    scope = policy.scope(request.account, REVEAL if is_sealed(register.pk) else VIEW, on=request.today)
+    if scope.everything:
+        return ROOT
+    is_one_part = len(scope.paths) == 1 and scope.paths[0].reach is Reach.SUBTREE
+    return scope.paths[0].path if is_one_part and request.on == request.today else None
+
+
+def add_up_list(selection: EntrySelection) -> tuple[list[Totals], list[Refused]]:
+    """Return the sums of the listed rows, and why some have none; of several periods first those of the latest."""
+    definition = selection.definition
+    name = f"{PREFIX}{selection.definition.period}"
+    numbers = _calculate(selection, selection.filter)
+    totals = Totals(_list_sums(definition, numbers))
+    faults = list({str(fault): fault for fault in numbers.faults.values()}.values())  # Sums can share a fault.
+    if len(selection.periods) < 2 or getattr(selection.filter, name):
+        return [totals], faults
+    latest = selection.periods[0]
+    of_latest: dict[str, Any] = {name: latest[0]}
+    own = _calculate(selection, replace(selection.filter, **of_latest))
+    lines = [Totals(_list_sums(definition, own), latest), replace(totals, across=len(selection.periods))]
+    return lines, faults
+
+
+def _calculate(selection: EntrySelection, asked: EntryFilter) -> Measured:
+    request = selection.request
+    definition = selection.definition
+    key = "sums", definition.sha256, asked.query_string(sort=None, columns=None)
+    return cached_for_user(request, key, lambda: _add_up_readable(selection, asked.apply(selection.candidates)))
+
+
+def _add_up_readable(selection: EntrySelection, rows: EntryQuerySet) -> Measured:
+    """Add up rows; one with a decision that the reader may not see yet counts as it is shown."""
+    concealed = list(selection.concealed)
+    sums = add_up_fields(selection.definition, rows.exclude(pk__in=concealed), selection.request.on)
+    for state in selection.load_states(list(rows.filter(pk__in=concealed))) if concealed else ():
+        for code in sums.values.keys() - sums.faults.keys():
+            if isinstance(value := state.value(code), Decimal):
+                sums.values[code] = (sums.values[code] or 0) + value
+    return sums
+
+
+def _list_sums(definition: RegisterDefinition, numbers: Measured) -> list[Figure]:
+    """Return the sums that are not zero, or that skip something."""
+    sums = ((code, total) for code, total in numbers.values.items() if total or code in numbers.skipped)
+    return [_write_sum(definition.fields[code], total, numbers.skipped.get(code, 0)) for code, total in sums]
+
+
+def _write_sum(field: FieldDefinition, total: Decimal | None, skipped: int) -> Figure:
+    quantity = find_quantity(field)
+    label = label_without_unit(field.label, quantity)
+    if total is None:
+        return Figure(field.code, label, *_write([], quantity), skipped=skipped)
+    text, unit, exact = _write([total], quantity, is_amount=field.type is FieldType.MONEY)
+    if field.type is FieldType.DURATION:
+        text = write_hours(total)
+    elif quantity is Quantity.PLAIN:
+        unit = field.unit
+    return Figure(field.code, label, text, unit, exact, skipped=skipped)
+
+
+def _write(numbers: list[Any], quantity: Quantity, *, is_amount: bool = False) -> tuple[str, str, str]:
+    """Write a number, or the least and the greatest: the text, its unit, and an amount exactly."""
+    if not numbers:
+        return write_number(None, amount=False), "", ""
+    if quantity is Quantity.YUAN:
+        scale = choose_scale(numbers)
+        exact = "–".join(write_number(number, amount=True) for number in numbers)
+        has_cents = scale.size == 1 and any(number % 1 for number in numbers)
+        return exact if has_cents else "–".join(map(scale.format, numbers)), scale.name(gettext("yuan")), exact
+    if quantity is Quantity.PLAIN:
+        return "–".join(write_number(number, amount=is_amount) for number in numbers), "", ""
+    return "–".join(format_percent(as_share(Decimal(number), quantity)) for number in numbers), "", ""

@@ -1,0 +1,303 @@
+"""The filter of a register, built from its definition."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, make_dataclass
+from datetime import MINYEAR, date
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from django.db.models import Q, TextField
+from django.db.models.fields.json import KeyTextTransform
+from django.db.models.functions import Cast
+from django.db.models.lookups import Exact, GreaterThanOrEqual
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.filters import keep
+from taizhang.domain.registers.calculation.past_values import VALUES_THEN
+from taizhang.domain.registers.calculation.stages import FINISHED, keep_stage, map_stages
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
+from taizhang.domain.registers.definitions.people import follows_person
+from taizhang.domain.registers.definitions.reader.values import MEASURED
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.imports.exported import STAGE, TURN
+from taizhang.domain.registers.models import EntryQuerySet, StepTaken, has_ended
+from taizhang.domain.registers.turns.filters import is_in_review, is_returned, is_turn_of
+from taizhang.domain.registers.turns.outlook import has_deadlines, has_waits
+from taizhang.domain.registers.values.quantities import is_added, label_with_unit
+from taizhang.domain.registers.values.search import match_text
+from taizhang.domain.registers.values.stored_forms import any_of, cast_readable
+from taizhang.kernel.tables.moments import count_hours, read_duration
+from taizhang.kernel.tables.values import read_amount, read_number
+from taizhang.web.registers.numbers import NUMBER
+from taizhang.web.ui import clock
+from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition, match_number
+from taizhang.web.ui.pages import PageRequest
+
+PREFIX = "field_"  # of the parameters that name a field of the register
+YEAR_PREFIX = "year_of_"  # of those that name a step
+NOT_BEGUN = "-"  # the state of an entry without any step
+ANY = "*"  # field with a marked text
+COLOURS = (("red", _("Red")), ("yellow", _("Yellow")), ("green", _("Green")))
+LATE = "late"
+SOON = "soon"
+READY = "ready"
+DEADLINES = ((LATE, _("Past the deadline")), (SOON, _("Due within a month")))
+MINE = "mine"
+IN_REVIEW = "in-review"  # in place of a task: the entries that await anybody's review
+RETURNED = "returned"
+TURNS = ((MINE, _("My turn")), (RETURNED, _("Sent back")))
+Narrowing = Callable[[Any, str], Any]
+
+
+def search_entries(rows: Any, words: str, fields: Sequence[FieldDefinition] = ()) -> Any:
+    """Search by number, or else in the name and some fields."""
+    texts = (match_text(field, words, clock.today(), VALUES_THEN) for field in fields)
+    return rows.filter(match_number(words) or any_of([Q(name_then__icontains=words), *texts]))
+
+
+def _build_search(definition: RegisterDefinition) -> Any:
+    """Return the search of a list, which also reads its columns of short text."""
+    shown = (definition.fields[code] for code in definition.columns if code != definition.key)
+    fields = [field for field in shown if field.typed and field.type is FieldType.TEXT and not definition.sensitive]
+    return condition(_("Name or number"), partial(search_entries, fields=fields), default="", type="search")
+
+
+def _at_step(rows: Any, step: str) -> Any:
+    return rows.filter(step_then="" if step == NOT_BEGUN else step)
+
+
+@dataclass(frozen=True)
+class EntryFilter(Filter):
+    """What every register can be filtered by."""
+
+    q: str = condition(_("Name or number"), search_entries, default="", type="search")
+    organization: str = condition(_("Organisation"), applied_by_view, default="")
+    turn: str = condition("", applied_by_view, default="", type="carried")
+    task: str = condition(_("to do"), applied_by_view, default="", type="hidden")
+    stage: str = condition("", applied_by_view, default="", type="carried")
+    step: str = condition(_("Step"), _at_step, default="")
+    taken: str = condition(_("Step already taken"), applied_by_view, default="", type="hidden")
+    taken_since: date | None = condition(_("Step taken since"), applied_by_view, default=None, type="hidden")
+    admitted_in: int = condition(_("Year of admission as a probationer"), applied_by_view, default=0, type="hidden")
+    not_taken: str = condition(_("Step not yet taken"), applied_by_view, default="", type="hidden")
+    light: str = condition("", applied_by_view, default="", type="carried")
+    due: str = condition("", applied_by_view, default="", type="carried")
+    view: str = condition("", applied_by_view, default="", type="carried")
+    measure: str = condition(_("Counted for"), applied_by_view, default="")
+    marked: str = condition(_("Text that does not fit"), applied_by_view, default="")
+
+
+def build_filter(
+    definition: RegisterDefinition, by_light: Narrowing, by_deadline: Narrowing, by_turn: Narrowing
+) -> type[EntryFilter]:
+    """Build the filter of a register, with one condition for each field that people fill in."""
+    period = definition.period
+    fields = (field for code, field in definition.typed_fields.items() if code not in (definition.key, period))
+    conditions = [(f"{PREFIX}{field.code}", str, build_condition(field)) for field in fields]
+    conditions.append(("q", str, _build_search(definition)))
+    if period:
+        label = in_words(definition.fields[period].label)
+        conditions.insert(0, (f"{PREFIX}{period}", str, condition(label, _in_period(period), default="", front=True)))
+    if definition.lights:
+        label = gettext("Light")
+        conditions.append(("light", str, condition(label, by_light, default="", options=COLOURS)))
+    if has_deadlines(definition):
+        label = gettext("Next deadline")
+        conditions.append(("due", str, condition(label, by_deadline, default="", options=list_due_options(definition))))
+    turn = condition(gettext(TURN), by_turn, default="", type="hidden", options=list_turns(definition))
+    conditions.append(("turn", str, turn))
+    if definition.stages:
+        conditions.append(("stage", str, _at_stage(definition)))
+    years = [(f"{YEAR_PREFIX}{step.code}", int, _taken_in_year(step)) for step in definition.steps.values()]
+    return make_dataclass("RegisterFilter", [*conditions, *years], bases=(EntryFilter,), frozen=True)
+
+
+def list_due_options(definition: RegisterDefinition) -> Options:
+    """Return the choices of what is due."""
+    return (*DEADLINES, (READY, _("Waiting time over or ending"))) if has_waits(definition) else DEADLINES
+
+
+def list_turns(definition: RegisterDefinition) -> Options:
+    """Return the choices of whose turn it is; none for a register in which nothing is handed over."""
+    return TURNS if definition.steps or definition.logs else ()
+
+
+def keep_turn(request: PageRequest, rows: EntryQuerySet, turn: str, task: str = "") -> EntryQuerySet:
+    """Keep the entries that wait for the user, or were returned. Nothing waits on a past day."""
+    if request.on != request.today or turn not in (MINE, RETURNED):
+        return rows.none()
+    if task == IN_REVIEW:
+        return rows.filter(is_in_review())
+    return rows.filter(is_turn_of(request.account, request.today, task) if turn == MINE else is_returned())
+
+
+def name_task(definition: RegisterDefinition, task: str) -> Options:
+    """Return the task that the to-do list has linked to, such as "step.graded", as the only choice."""
+    if task == IN_REVIEW:
+        return [(task, gettext("Waiting for review"))]
+    code = task.partition(".")[2].partition(".")[0]
+    part = definition.steps.get(code) or definition.logs.get(code)
+    return [(task, in_words(part.label) if part else dict(COLOURS).get(code, gettext("My turn")))] if task else []
+
+
+def name_stages(definition: RegisterDefinition) -> dict[str, str]:
+    """Return the names of the stages, and last that for the closed entries."""
+    names = {code: in_words(stage.label) for code, stage in definition.stages.items()}
+    return names | ({FINISHED: gettext("Concluded")} if FINISHED in map_stages(definition).values() else {})
+
+
+def _at_stage(definition: RegisterDefinition) -> Any:
+    options = list(name_stages(definition).items())
+    return condition(
+        gettext(STAGE), lambda rows, stage: keep_stage(rows, definition, stage), default="", options=options
+    )
+
+
+def _taken_in_year(step: StepDefinition) -> Any:
+    """Return the condition with which a sum in another register opens its entries."""
+
+    def apply(rows: Any, year: int) -> Any:
+        taken = StepTaken.objects.standing().filter(step=step.code, confirmed=True, on__year=max(year, MINYEAR))
+        return rows.filter(pk__in=taken.filter(day_unknown=False).values("entry"))
+
+    return condition(gettext("%(step)s in the year") % {"step": in_words(step.label)}, apply, default=0, type="hidden")
+
+
+def build_condition(field: FieldDefinition) -> Any:
+    """Return the condition for a field, by its type."""
+    label = in_words(field.label)
+    if field.type in CHOICE_TYPES or field.type is FieldType.FLAG:
+        return condition(label, _equals(field), default="", options=_options(field))
+    if field.type in MEASURED:
+        at_least = gettext("%(field)s at least") % {"field": label_with_unit(field)}
+        return condition(at_least, _at_least(field), default="", type="text")
+    if field.type in (FieldType.DAY, FieldType.MOMENT):
+        since = gettext("%(field)s since") % {"field": label}
+        return condition(since, _since(field), default="", type="date")
+    return condition(
+        label,
+        lambda rows, text: rows.filter(match_text(field, text, clock.today(), VALUES_THEN)),
+        default="",
+        type="text",
+    )
+
+
+def _options(field: FieldDefinition) -> Options:
+    if field.type is FieldType.FLAG:
+        return [("true", gettext("Yes")), ("false", gettext("No"))]
+    return [(code, in_words(label)) for code, label in field.options.items()]
+
+
+def _equals(field: FieldDefinition) -> Callable[[Any, str], Any]:
+    """Return a condition that the index over the values can answer."""
+
+    def apply(rows: Any, text: str) -> Any:
+        value = {"true": True, "false": False}.get(text, text) if field.type is FieldType.FLAG else text
+        sought = {field.code: [value] if field.type is FieldType.CHOICES else value}
+        return rows.filter(values_then__contains=sought)
+
+    return apply
+
+
+def select_text(code: str) -> Cast:
+    """Return the expression for the stored value of a field in rows of `annotate_past`, as text."""
+    return Cast(KeyTextTransform(code, VALUES_THEN), TextField())
+
+
+def _in_period(code: str) -> Narrowing:
+    return lambda rows, period: rows.filter(Exact(select_text(code), period))
+
+
+def _since(field: FieldDefinition) -> Narrowing:
+    return lambda rows, day: rows.filter(GreaterThanOrEqual(select_text(field.code), day))
+
+
+def _read_least(field: FieldDefinition, text: str) -> Decimal | None:
+    if field.type is FieldType.DURATION and ":" in text:
+        return count_hours(read_duration(text))
+    return read_amount(text, field.unit) if field.type is FieldType.MONEY else read_number(text.removesuffix("%"))
+
+
+def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
+    def apply(rows: Any, text: str) -> Any:
+        try:
+            least = _read_least(field, text)
+        except (ValueError, ArithmeticError):
+            least = None
+        if least is None:
+            return rows.none()
+        return rows.alias(number_sought=cast_readable(field, NUMBER, VALUES_THEN)).filter(number_sought__gte=least)
+
+    return apply
+
+
+def list_options(
+    definition: RegisterDefinition, keepers: Options, periods: Options = (), task: str = ""
+) -> dict[str, Options]:
+    """Return the choices of the filter; one without any is not drawn."""
+    steps = [(code or NOT_BEGUN, label) for code, label in list_stages(definition).items()]
+    every_step = [(code, in_words(step.label)) for code, step in definition.steps.items()]
+    return {
+        "step": steps if definition.steps else [],
+        "task": name_task(definition, task),
+        "taken": every_step,
+        "not_taken": every_step,
+        "organization": keepers if len(keepers) > 1 else [],
+        "measure": [(code, in_words(measure.label)) for code, measure in definition.measures.items()],
+        "marked": [(ANY, gettext("In any column")), *list_markable(definition).items()],
+        **({f"{PREFIX}{definition.period}": periods} if definition.period else {}),
+    }
+
+
+def list_markable(definition: RegisterDefinition) -> dict[str, str]:
+    """Return the labels of the fields whose sums or values can lack a marked text; those of logs as “log.field”."""
+    fields = {code: field for code, field in definition.fields.items() if field.typed or is_added(field)}
+    labels = {code: in_words(field.label) for code, field in fields.items()}
+    for log in definition.logs.values():
+        names = ((code, in_words(field.label)) for code, field in log.typed_fields.items())
+        labels |= {f"{log.code}.{code}": f"{in_words(log.label)} · {name}" for code, name in names}
+    return labels
+
+
+def keep_marked(rows: EntryQuerySet, definition: RegisterDefinition, name: str, on: date) -> EntryQuerySet:
+    """Keep the entries with a marked text in a field, in one from which it is calculated, or anywhere."""
+    known = EntryExpressions(definition, on)
+    names = list_markable(definition)
+    if name in definition.fields:
+        return rows.filter(known.has_misfit(name))
+    return rows.filter(known.has_misfits(names if name == ANY else names.keys() & {name}))
+
+
+def list_stages(definition: RegisterDefinition) -> dict[str, str]:
+    """Return the names of the steps at which an entry can stand; before the first one its code is empty."""
+    steps = (step for step in definition.steps.values() if step.closes or not step.between)
+    ended = {ENDED: gettext(ENDED_LABEL)} if definition.steps and follows_person(definition) else {}
+    return {"": gettext("No step recorded"), **{step.code: in_words(step.label) for step in steps}, **ended}
+
+
+def keep_by_steps(rows: EntryQuerySet, chosen: EntryFilter, on: date) -> EntryQuerySet:
+    """Keep the entries that had taken a step by a day, or had not, whichever step they stand at."""
+    steps = StepTaken.objects.standing(on).filter(confirmed=True).values("entry")
+    if chosen.taken:
+        rows = rows.filter(pk__in=steps.filter(step=chosen.taken, on__gte=chosen.taken_since or date.min))
+    if chosen.not_taken:
+        rows = rows.exclude(pk__in=steps.filter(step=chosen.not_taken))
+    return rows
+
+
+def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str, on: date) -> EntryQuerySet:
+    """Keep the entries with a light: the worse one hides the other."""
+    rules = definition.lights
+    for worse in rules:
+        warned = keep(rows.exclude(has_ended(on)), definition, rules[worse], on)
+        if worse == colour:
+            return warned
+        rows = rows.exclude(pk__in=warned.values("pk"))
+    return rows if colour == "green" else rows.none()

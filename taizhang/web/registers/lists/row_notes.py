@@ -1,0 +1,86 @@
+"""What a list says in words about each entry: whose turn it is, whether it was returned, and why its light warns."""
+
+from collections import Counter
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.parties import list_party_fields
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.steps.owners import describe_turns
+from taizhang.domain.registers.turns.filters import is_returned
+from taizhang.domain.registers.turns.lights import describe_delay, list_alerts
+from taizhang.domain.registers.values.queries import label_organizations
+from taizhang.domain.registers.values.written_texts import give_out
+from taizhang.kernel.identity import mask_numbers
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class RowNotes:
+    """The sentences of one entry; each may be empty."""
+
+    turn: str
+    is_returned: bool
+    alerts: str
+    other_alerts: str  # without the one that only repeats the missed deadline
+    namesake: str = ""  # what tells an applicant from another of the same name
+
+    @property
+    def progress(self) -> str:
+        """The return and the turn in one cell."""
+        return " · ".join(filter(None, (gettext("Sent back") if self.is_returned else "", self.turn)))
+
+
+def describe_rows(request: PageRequest, states: Sequence[EntryState]) -> dict[UUID, RowNotes]:
+    """Return the notes by entry; the queries do not grow with the entries."""
+    turns = describe_turns(states, request.on, for_workbook=request.GET.get("format") == "xlsx")
+    returned = _find_returned(request, states)
+    marks = _mark_namesakes(states)
+    notes = {}
+    for state in states:
+        key = state.entry.pk
+        sentences = [alert.sentence for alert in list_alerts(state)]
+        alerts = gettext("; ").join(map(in_words, sentences))
+        others = gettext("; ").join(in_words(sentence) for sentence in sentences if sentence != describe_delay(state))
+        notes[key] = RowNotes(turns[key], key in returned, alerts, others, marks.get(key, ""))
+    return notes
+
+
+def _mark_namesakes(states: Sequence[EntryState]) -> dict[UUID, str]:
+    """Return the birthday and the masked identity number of the applicants whose name is listed more than once."""
+    counts = Counter(state.entry.name for state in states)
+    marks = {}
+    for state in states:
+        if counts[state.entry.name] > 1 and is_about_applicants(state.definition):
+            values = give_out(state.entry.values)
+            marks[state.entry.pk] = " · ".join(
+                mask_numbers(str(values[code])) for code in (BIRTH, NUMBER) if code in values
+            )
+    return marks
+
+
+def name_keepers(definition: RegisterDefinition, entries: Collection[Any], on: date) -> None:
+    """Give placed entries organisation names that also a party can tell apart, whose own scope does not have them."""
+    if list_party_fields(definition):
+        labels = label_organizations({entry.organization.code for entry in entries}, on)
+        for entry in entries:
+            entry.org_short = labels.get(entry.organization.code, entry.org_short)
+
+
+def _find_returned(request: PageRequest, states: Sequence[EntryState]) -> set[UUID]:
+    """Find the entries that the filter finds today; on a past day, those with a returned step."""
+    if request.on != request.today:
+        return {state.entry.pk for state in states for step in state.next_steps if find_returned(state, step.code)}
+    keys = [state.entry.pk for state in states if state.definition.steps or state.definition.logs]
+    return set(Entry.objects.filter(is_returned(), pk__in=keys).values_list("pk", flat=True))

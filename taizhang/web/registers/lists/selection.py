@@ -1,0 +1,191 @@
+"""The entries of a register that an address asks for, the most urgent first."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from django.contrib.postgres.fields import ArrayField
+from django.db.models import Exists, F, Func, IntegerField, JSONField, Max, Q, TextField, UUIDField, Value
+from django.db.models.functions import Coalesce
+from django.utils.functional import cached_property
+
+from taizhang.core.language import active_language
+from taizhang.domain.procedures.admission.outcomes import keep_admitted
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.calculation.filters import keep
+from taizhang.domain.registers.calculation.list_calculation import ListCalculation
+from taizhang.domain.registers.calculation.operators import Template
+from taizhang.domain.registers.calculation.past_values import VALUES_THEN, annotate_past, select_values
+from taizhang.domain.registers.calculation.states import EntryState, iterate_states, load_states
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.turns.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.values.stored_forms import any_of
+from taizhang.web.procedures.transfers.lists import add_sides
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.lists.filters import (
+    LATE,
+    MINE,
+    READY,
+    SOON,
+    EntryFilter,
+    build_filter,
+    keep_by_steps,
+    keep_light,
+    keep_marked,
+    keep_turn,
+    select_text,
+)
+from taizhang.web.registers.lookups import VIEW
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, identify_reader
+
+BY_NUMBER = ("-year", "-serial")
+ORDERED = (FieldType.MONTH, FieldType.DAY, FieldType.WHOLE)  # periods that sort by what is stored; others as they came
+
+
+@dataclass(frozen=True, slots=True)
+class Ranking:
+    """How many entries there are, and those that need attention in their order."""
+
+    count: int
+    outlooks: Mapping[UUID, Outlook]
+
+
+class EntrySelection:
+    """The filter of an address over the entries that a person may see."""
+
+    def __init__(self, request: PageRequest, definition: RegisterDefinition, visible: EntryQuerySet) -> None:
+        self.request = request
+        self.definition = definition
+        filter_class = build_filter(definition, self._keep_light, self._keep_due, partial(keep_turn, request))
+        self.filter: EntryFilter = add_sides(filter_class, request, definition).from_query(request.GET)
+        self.states: dict[UUID, EntryState] = {}  # those that this request has loaded to rank them
+        self.reached = annotate_past(visible, definition, request.on, request.today)
+        self.path = ""  # of the chosen organisation
+        if self.filter.organization:
+            self.path = find_organization(request, self.filter.organization, VIEW).path
+            self.reached = self.reached.under(self.path)
+
+    @cached_property
+    def candidates(self) -> EntryQuerySet:
+        """The entries to which the filter is still to be applied."""
+        rows = self._conceal(self.reached)
+        definition = self.definition
+        on = self.request.on
+        if self.filter.task:
+            rows = keep_turn(self.request, rows, MINE, self.filter.task)
+        if self.filter.marked:
+            rows = keep_marked(rows, definition, self.filter.marked, on)
+        if (measure := definition.measures.get(self.filter.measure)) and measure.where:
+            counted = keep(Entry.objects.of(definition.code).standing(on), definition, measure.where, on)
+            rows = rows.filter(pk__in=counted.values("pk"))
+        if self.filter.admitted_in:
+            rows = keep_admitted(rows, definition, self.path, self.filter.admitted_in, on)
+        return keep_by_steps(rows, self.filter, on)
+
+    @cached_property
+    def concealed(self) -> dict[str, Any]:
+        """By entry the values that the user may read, where these are not all."""
+        key = "concealed", self.definition.sha256, self.filter.organization, self.request.permission
+        return cached_for_user(self.request, key, lambda: _find_concealed(self.request, self.definition, self.reached))
+
+    def _conceal(self, rows: EntryQuerySet) -> EntryQuerySet:
+        """Hide from the conditions on fields those decisions that the user may not read yet."""
+        shown = self.concealed
+        if not shown:
+            return rows
+        own = Template("({} -> {}::text)", Value(shown, JSONField()), F("pk"), output_field=JSONField())
+        return rows.alias(**{VALUES_THEN: Coalesce(own, select_values(self.request.on))})
+
+    @cached_property
+    def periods(self) -> list[tuple[str, str]]:
+        """The periods of a list by period, as they are stored and in words; the latest first."""
+        field = self.definition.fields.get(self.definition.period)
+        if field is None:
+            return []
+        rows = self.reached.annotate(period=select_text(field.code)).exclude(period=None)
+        key = "periods", self.definition.sha256, self.filter.organization, self.request.permission
+        found = rows.values("period").annotate(added=Max("added_at"), last=Max("serial"))
+        ordered = found.order_by(*(["-period"] if field.type in ORDERED else ["-added", "-last"]))
+        periods = cached_for_user(self.request, key, lambda: [row["period"] for row in ordered])
+        return [(period, format_day(field.words(period, active_language()))) for period in periods]
+
+    @cached_property
+    def rows(self) -> EntryQuerySet:
+        """The entries that meet all conditions."""
+        return self.filter.apply(self.candidates)
+
+    @cached_property
+    def calculation(self) -> ListCalculation:
+        """The indicators of the register over these entries."""
+        asked = self.filter.query_string(sort=None, columns=None)
+        key = (identify_reader(self.request), self.request.permission, self.definition.sha256, asked)
+        return ListCalculation(self.rows, self.request.on, key)
+
+    @cached_property
+    def ranking(self) -> Ranking | None:
+        """The ranking of all entries of the chosen organisation; None if none can be urgent, or they are too many."""
+        if not is_watched(self.definition):
+            return None
+        key = "ranking", self.definition.sha256, self.filter.organization, self.request.permission
+        return cached_for_user(self.request, key, self._rank)
+
+    def _rank(self) -> Ranking | None:
+        if self.reached.order_by()[MOST_RANKED:].exists():
+            return None
+        entries = list(self.reached.order_by(*BY_NUMBER))
+        self.states = {state.entry.pk: state for state in load_states(entries, self.request.on)}
+        return Ranking(len(entries), rank_entries(self.states.values()))
+
+    def load_states(self, entries: Sequence[Entry]) -> list[EntryState]:
+        """Return the states of some of the entries, as the user may read them, without loading them twice."""
+        is_loaded = all(entry.pk in self.states for entry in entries)
+        states = [self.states[entry.pk] for entry in entries] if is_loaded else load_states(entries, self.request.on)
+        return conceal_decisions(self.request, states)
+
+    def rank(self, rows: EntryQuerySet) -> tuple[EntryQuerySet, tuple[str, ...]]:
+        """Return rows with the order in which they are shown: by light and deadline, then the newest first."""
+        order: tuple[str, ...] = BY_NUMBER
+        if (period := self.definition.fields.get(self.definition.period)) and period.type in ORDERED:
+            rows = rows.annotate(period=Coalesce(select_text(period.code), Value(""), output_field=TextField()))
+            order = ("-period", *order)
+        if self.ranking is None:
+            return rows, order
+        keys = list(self.ranking.outlooks)
+        place = Func(
+            Value(keys, ArrayField(UUIDField())), F("pk"), function="array_position", output_field=IntegerField()
+        )
+        urgency = Coalesce(place, len(keys) + 1, output_field=IntegerField())
+        return rows.annotate(urgency=urgency), ("urgency", *order)
+
+    def _keep_light(self, rows: EntryQuerySet, colour: str) -> EntryQuerySet:
+        if colour not in WARNINGS or self.ranking is None:
+            return keep_light(rows, self.definition, colour, self.request.on)
+        return self._keep(rows, lambda outlook: outlook.light == colour)
+
+    def _keep_due(self, rows: EntryQuerySet, when: str) -> EntryQuerySet:
+        test = {LATE: Outlook.is_late, SOON: Outlook.is_soon, READY: Outlook.is_ready}.get(when)
+        return rows.none() if test is None else self._keep(rows, lambda outlook: test(outlook, self.request.on))
+
+    def _keep(self, rows: EntryQuerySet, test: Callable[[Outlook], bool]) -> EntryQuerySet:
+        outlooks = self.ranking.outlooks if self.ranking else rank_entries(iterate_states(rows, self.request.on))
+        return rows.filter(pk__in=[key for key, outlook in outlooks.items() if test(outlook)])
+
+
+def _find_concealed(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> dict[str, Any]:
+    """Return by entry the values that a user may read, where these are not all."""
+    known = EntryExpressions(definition, request.on)
+    is_pending = any_of(
+        Q(~Exists(known.find_taken(step.code)), values_then__has_key=code)
+        for step in definition.steps.values()
+        for code in step.fields
+        if definition.fields[code].filled_by or step.filled_by
+    )
+    pending = list(rows.filter(is_pending))
+    states = load_states(pending, request.on) if pending else []
+    pairs = zip(states, conceal_decisions(request, states), strict=True)
+    return {str(shown.entry.pk): shown.entry.values for state, shown in pairs if shown is not state}

@@ -1,0 +1,113 @@
+"""Sort a list by a field or by the summary of a log. Rows without a value come last, in both directions."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from sys import maxsize
+from typing import Any
+
+from django.db import DataError, transaction
+from django.db.models import Case, F, JSONField, Value, When
+from django.db.models.functions import Cast, Coalesce
+
+from taizhang.domain.registers.calculation.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.calculation.operators import COLUMNS, Built, build_literal, build_sql
+from taizhang.domain.registers.calculation.states import iterate_states
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
+from taizhang.domain.registers.definitions.reader.values import MEASURED
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind
+from taizhang.domain.registers.models import EntryQuerySet
+from taizhang.kernel.formulas import DAY, NUMBER, TEXT
+from taizhang.web.ui.lists.paging import SIZE, Slice, slice_list
+from taizhang.web.ui.lists.views import read_conditions
+from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+SORT_VALUE = "sort_value"
+KEYS_AT_ONCE = 1000
+SORTED_TYPES = frozenset({*MEASURED, FieldType.DAY, FieldType.MOMENT, FieldType.MONTH})
+# What stands for a missing value in ascending and in descending order.
+LAST: dict[type, tuple[object, object]] = {
+    NUMBER: (Decimal(10**30), Decimal(-(10**30))),
+    DAY: (date.max, date.min),
+    TEXT: ("z" * 41, ""),  # Only months, moments and the codes of options are sorted as text.
+}
+
+
+def as_sorted(field: FieldDefinition) -> FieldDefinition:
+    """Return a field as it is read for sorting: a moment as text, since formulas know only its day."""
+    return replace(field, type=FieldType.TEXT) if field.type is FieldType.MOMENT else field
+
+
+def annotate_sort_value(rows: Any, value: Built, kind: type, sort: str) -> Any:
+    """Annotate the value by which rows are sorted."""
+    last = build_literal(LAST[kind][sort.startswith("-")], kind)
+    return rows.annotate(**{SORT_VALUE: Coalesce(value, last, output_field=COLUMNS[kind])})
+
+
+@dataclass(frozen=True)
+class EntrySorting:
+    """The order that ?sort= asks of the entries of a register."""
+
+    request: PageRequest
+    definition: RegisterDefinition
+    by: FieldDefinition | LogSummary
+    sort: str
+    concealed: Mapping[str, Mapping[str, Any]]  # by entry the values that the user may read, if these are not all
+
+    @property
+    def _kind(self) -> type:
+        by = self.by
+        if isinstance(by, FieldDefinition):
+            return OF_FORMULAS.get((as_sorted(by) if by.typed else by).type, TEXT)
+        if by.field:
+            return OF_FORMULAS[by.field.type]
+        return DAY if by.kind is SummaryKind.DAY else NUMBER
+
+    def annotate(self, rows: EntryQuerySet, *, guarded: bool = True) -> Any:
+        """Annotate the value by which entries are sorted."""
+        known = EntryExpressions(self.definition, self.request.on, guarded)
+        by = self.by
+        value = by.select(known) if isinstance(by, LogSummary) else self._select_field(by, known, rows)
+        if hidden := self._list_hidden():
+            value = Case(When(pk__in=hidden, then=None), default=value, output_field=COLUMNS[self._kind])
+        return annotate_sort_value(rows, value, self._kind, self.sort)
+
+    def _list_hidden(self) -> list[str]:
+        """List the entries whose place in the order would give away a decision that does not count yet."""
+        by = self.by
+        if isinstance(by, LogSummary):
+            return []
+        sources = self.definition.sources_of(by.formula) if by.formula else {by.code}
+        codes = self.definition.typed_fields.keys() & sources
+        return [key for key, values in self.concealed.items() if codes - values.keys()]
+
+    def _select_field(self, field: FieldDefinition, known: EntryExpressions, rows: EntryQuerySet) -> Built:
+        try:
+            return known.read(as_sorted(field), known.values) if field.typed else known.value(field.code)
+        except OnlyOneByOne:
+            values = ((state.entry.pk, state.value(field.code)) for state in iterate_states(rows, known.on))
+            texts = {str(key): str(value) for key, value in values if isinstance(value, self._kind)}
+            return Cast(build_sql("({} ->> {}::text)", TEXT, Value(texts, JSONField()), F("pk")), COLUMNS[self._kind])
+
+    def find_page(self, rows: EntryQuerySet, order: Sequence[str]) -> Slice[Any]:
+        """Find the entries of the page. No index has this order, so the keys are cached until the next change.
+
+        Pages go by position, since a condition on the value would calculate it several times for each entry.
+        """
+        request = self.request
+        end = max(slice_list(range(maxsize), request.GET, SIZE).rows, default=0) + 1
+        limit = (end // KEYS_AT_ONCE + 1) * KEYS_AT_ONCE
+        key = "sorted entries", self.definition.sha256, read_conditions(request.GET), limit
+        part = slice_list(cached_for_user(request, key, lambda: self._sort(rows, order, limit)), request.GET, SIZE)
+        entries = rows.in_bulk(part.rows)
+        return replace(part, rows=[entries[key] for key in part.rows if key in entries])
+
+    def _sort(self, rows: EntryQuerySet, order: Sequence[str], limit: int) -> list[Any]:
+        """Sort without testing the form of each stored value, which is slow, unless the database cannot read one."""
+        with suppress(DataError), transaction.atomic():
+            return list(self.annotate(rows, guarded=False).order_by(*order).values_list("pk", flat=True)[:limit])
+        return list(self.annotate(rows).order_by(*order).values_list("pk", flat=True)[:limit])

@@ -1,0 +1,298 @@
+"""The list of a register: its columns and chips are built from the definition."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.procedures.admission.applicants import is_about_applicants
+from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL
+from taizhang.domain.registers.calculation.stages import FINISHED, map_stages
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.exported import ALERTS, STAGE, TURN
+from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
+from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step
+from taizhang.domain.registers.values.quantities import (
+    Quantity,
+    find_quantity,
+    label_without_unit,
+)
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.units import find_own_size
+from taizhang.domain.registers.values.written_texts import list_misfits
+from taizhang.web.procedures.transfers.lists import arrange_transfers
+from taizhang.web.registers.lists.cells import Cell, build_field_column
+from taizhang.web.registers.lists.filters import (
+    COLOURS,
+    LATE,
+    NOT_BEGUN,
+    PREFIX,
+    RETURNED,
+    list_due_options,
+    list_stages,
+    list_turns,
+    name_stages,
+)
+from taizhang.web.registers.lists.row_notes import describe_rows, name_keepers
+from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
+from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES, EntrySorting
+from taizhang.web.registers.logs.tables import list_log_sheets, write_row_day
+from taizhang.web.ui import markup
+from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.tables import ALWAYS, ASKED, FILE, Column, Table
+from taizhang.web.ui.lists.views import FILE_FORMATS, Listing
+
+MOST_CHIPS = 6  # for the steps of a register, or the options of a field
+MOST_COLUMNS = 8  # on the screen, beyond which further summaries of logs are only offered
+STAGE_COLUMN = "present-stage"
+TURN_COLUMN = "whose-turn"
+OWN_COLUMNS = frozenset({"number", "org_short", "step", "due", "light"})
+
+
+def build_listing(
+    selection: EntrySelection, shown: list[Entry], *, with_stages: bool = True
+) -> tuple[Listing, EntryQuerySet]:
+    """Build the list of a register and its rows; `shown` collects the sealed ones.
+
+    A page that counts the stages above the list needs no chips for them. In a workbook, programs expect the order
+    of the numbers.
+    """
+    output_format = selection.request.GET.get("format", "")
+    output_format = output_format if output_format in FILE_FORMATS else ""
+    sorting = _find_sorting(selection)
+    rows = selection.candidates
+    rows, order = (rows, BY_NUMBER) if sorting or output_format == "xlsx" else selection.rank(rows)
+    table = replace(_build_table(selection, order, output_format), load=partial(_load, selection, shown))
+    listing = Listing(
+        in_words(selection.definition.title),
+        table,
+        "registers/entries.html",
+        taken_by="register",
+        chips=tuple(
+            chip
+            for chip in _list_chips(selection)
+            if with_stages or chip.field != "stage" or chip.value in (FINISHED, selection.filter.stage)
+        ),
+        cached=True,
+        find_page=sorting.find_page if sorting else None,
+    )
+    listing = arrange_transfers(listing, selection.request, selection.definition)
+    return listing, sorting.annotate(rows) if sorting and output_format else rows
+
+
+def _load(selection: EntrySelection, shown: list[Entry], rows: Sequence[Any]) -> None:
+    on = selection.request.on
+    states = selection.load_states(rows)
+    names = find_names(selection.definition.fields.values(), [state.entry.values for state in states], on)
+    name_keepers(selection.definition, rows, on)
+    notes = describe_rows(selection.request, states)
+    for row, state in zip(rows, states, strict=True):
+        row.state = state
+        row.names = names
+        row.notes = notes[row.pk]
+        row.outlook = find_outlook(state)
+        row.next_step = name_next_step(state)
+        row.has_misfit = bool(list_misfits(state.entry.values))
+    sealed = find_sealed_versions()
+    shown.extend(row for row in rows if row.register_id in sealed)
+
+
+def _find_sorting(selection: EntrySelection) -> EntrySorting | None:
+    """Return the order by a field or by the summary of a log, if the address asks for one."""
+    definition = selection.definition
+    sort = selection.filter.sort
+    fields = (field for field in definition.fields.values() if field.type in SORTED_TYPES)
+    sortable: dict[str, FieldDefinition | LogSummary] = {name_column(field.code, definition): field for field in fields}
+    sortable |= {summary.key: summary for summaries in list_summaries(definition) for summary in summaries}
+    by = sortable.get(sort.removeprefix("-"))
+    return EntrySorting(selection.request, definition, by, sort, selection.concealed) if by else None
+
+
+def _build_table(selection: EntrySelection, order: tuple[str, ...], output_format: str) -> Table:
+    """Build the table. The column by which it is sorted is shown, on a phone too.
+
+    The screen says below the name whose turn it is, so it has that column only if the address asks for it.
+    """
+    definition = selection.definition
+    has_turn = bool(output_format) or TURN_COLUMN in selection.filter.columns.split(",")
+    sorted_by = "" if output_format == "xlsx" else selection.filter.sort.removeprefix("-")
+    columns = tuple(
+        replace(column, shown=ALWAYS) if column.key == sorted_by else column
+        for column in _list_columns(definition, output_format)
+        if has_turn or column.key != TURN_COLUMN
+    )
+    head = name_column(definition.key, definition)
+    state = "light" if definition.lights else "step" if definition.steps else ""
+    keys = [column.key for column in columns if column.shown == ALWAYS and column.key not in (head, state)]
+    phone = sorted(keys, key=lambda key: (key != sorted_by, key not in ("due", "step")))[:2]
+    if is_about_applicants(definition):  # The row says in words what its light means.
+        state = STAGE_COLUMN if definition.stages else "step"
+        phone = sorted(
+            set(keys) & {sorted_by, "org_short", "due"} - {state}, key=lambda key: (key != sorted_by, key == "due")
+        )[:2]
+    sheets = partial(list_log_sheets, definition, selection.request.on)
+    return Table(columns, order=order, head=head, phone=tuple(phone), state=state, sheets=sheets)
+
+
+def name_column(code: str, definition: RegisterDefinition) -> str:
+    """Return the key of a field's column: its code, unless the list has a column of that name itself."""
+    is_there = {"step": definition.steps, "due": definition.steps, "light": definition.lights}.get(code, True)
+    return f"field-{code}" if code in OWN_COLUMNS and is_there else code
+
+
+def _list_columns(definition: RegisterDefinition, output_format: str) -> list[Column]:
+    """Return number, fields, logs, organisation, step and light. A workbook keeps the places of its older columns."""
+    number = Column("number", gettext("Number"), by=("year", "serial"), shown=ALWAYS if output_format else FILE)
+    fields = {code: _build_column(field, definition, output_format) for code, field in definition.fields.items()}
+    standing = [Column("org_short", gettext("Organisation")), *_list_standing(definition, output_format)]
+    room = MOST_COLUMNS - sum(column.shown == ALWAYS for column in (*fields.values(), *standing))
+    logs = _list_log_columns(definition, room, output_format)
+    notes = _list_note_columns(definition, ALWAYS if output_format else FILE)
+    if not output_format and is_about_applicants(definition):
+        return _arrange_for_applicants(definition, [number, *fields.values(), *standing, *notes], logs)
+    if output_format != "xlsx":
+        return [number, *fields.values(), *logs, *standing, *notes]
+    appended = [fields.pop(code) for code in definition.appended if code in fields]
+    return [number, *fields.values(), *standing, *notes, *logs, *appended]
+
+
+def _arrange_for_applicants(definition: RegisterDefinition, columns: list[Column], logs: list[Column]) -> list[Column]:
+    """Put first where an applicant stands and what comes next; the light and the logs are only offered."""
+    by_key = {column.key: column for column in columns}
+    keys = (name_column(definition.key, definition), "org_short", STAGE_COLUMN, "step", "due")
+    by_key["due"] = replace(by_key["due"], label=gettext("Next step"))
+    offered = [by_key.pop("light"), *logs] if definition.lights else logs
+    leading = [replace(by_key.pop(key), shown=ALWAYS) for key in keys if key in by_key]
+    return [*leading, *by_key.values(), *(replace(column, shown=FILE) for column in offered)]
+
+
+def _list_standing(definition: RegisterDefinition, output_format: str) -> Iterator[Column]:
+    if definition.steps:
+        names = {code: in_words(step.label) for code, step in definition.steps.items()} | {ENDED: gettext(ENDED_LABEL)}
+        shown = ALWAYS if has_deadlines(definition) else FILE
+        yield Column("step", gettext("Step"), lambda row: names.get(row.step_then, ""), by=("step_then",))
+        yield Column(
+            "due", gettext("Next deadline"), "outlook.due_on" if output_format else "outlook.next_on", shown=shown
+        )
+    if definition.lights:
+        colours = {code: str(label) for code, label in COLOURS}
+        yield Column("light", gettext("Light"), lambda row: colours.get(row.state.light, ""))
+
+
+def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[Column]:
+    """Yield as columns what the screen says below the name."""
+    if definition.lights:
+        yield Column("light-reason", gettext(ALERTS), "notes.alerts", shown=shown)
+    if definition.steps:
+        yield Column(TURN_COLUMN, gettext(TURN), "notes.progress", shown=shown)
+    if stages := name_stages(definition):
+        stages[FINISHED] = pgettext("workbook", "Concluded")
+        names = {step: stages[code] for step, code in map_stages(definition).items()}
+        yield Column(STAGE_COLUMN, gettext(STAGE), lambda row: names.get(row.step_then, ""), shown=FILE)
+
+
+def _list_log_columns(definition: RegisterDefinition, room: int, output_format: str) -> list[Column]:
+    """Return the summaries of the logs. The screen has one or two, and more as far as there is room."""
+    logs = list_summaries(definition)
+    if not logs:
+        return []
+    first, *others = logs
+    further = [*([] if first[0].log.every else first[2:]), *(summary for log in others for summary in log[:2])]
+    shown = {summary.key for summary in [*first[:2], *further][: max(room, 2 if room >= 0 else 1)]}
+    summaries = [summary for log in logs for summary in log if not is_repeated(definition, summary)]
+    columns = [_build_log_column(summary, output_format) for summary in summaries]
+    labels = Counter(column.label for column in columns)
+    return [
+        replace(
+            column,
+            label=f"{in_words(summary.log.label)} · {column.label}" if labels[column.label] > 1 else column.label,
+            shown=ALWAYS if column.key in shown else FILE,
+            by=(SORT_VALUE,),
+        )
+        for summary, column in zip(summaries, columns, strict=True)
+    ]
+
+
+def _build_log_column(summary: LogSummary, output_format: str) -> Column:
+    label = summary.write_label()
+    if summary.kind is SummaryKind.DAY:
+        return Column(summary.key, label, lambda row: write_row_day(summary.log, summary.read(row.state)))
+    if summary.field is None:
+        return Column(summary.key, label, lambda row: summary.read(row.state), align="end")
+    column = build_field_column(
+        summary.key, summary.field, lambda row: Cell(summary.read(row.state), {}, {}), output_format
+    )
+    if not output_format and _is_in_yuan(summary.field):
+        return _with_units(column, summary.write_label(with_unit=False))
+    return replace(column, label=label)
+
+
+def _is_in_yuan(field: FieldDefinition) -> bool:
+    return find_quantity(field) is Quantity.YUAN and find_own_size(field) == 1
+
+
+def _with_units(column: Column, label: str) -> Column:
+    """Write each amount with its unit, as a form also accepts it. A bare number is always in the unit of the form."""
+
+    def read(row: Any) -> Any:
+        value = column.of(row)
+        return markup.amount(value, gettext("yuan")) if isinstance(value, Decimal) else value
+
+    return replace(column, label=label, value=read)
+
+
+def _build_column(field: FieldDefinition, definition: RegisterDefinition, output_format: str) -> Column:
+    def find(row: Any) -> Cell:
+        state = row.state
+        is_too_large = state.is_too_large(field.code)
+        return Cell(state.value(field.code), state.entry.values, row.names, state.definition.sensitive, is_too_large)
+
+    shown = ALWAYS if field.code in (definition.key, *definition.keys, *definition.columns) else ASKED
+    shown = FILE if shown == ASKED and definition.journal and field.typed else shown  # its rows are known as a whole
+    identifies = field.code in {definition.key} | (set(definition.keys) - {definition.period})
+    column = build_field_column(name_column(field.code, definition), field, find, output_format)
+    column = replace(column, shown=shown, is_kept=identifies)
+    if output_format:
+        return column
+    label = label_without_unit(field.label, find_quantity(field, definition))
+    if _is_in_yuan(field):
+        return _with_units(column, label)
+    return column if field.unit else replace(column, label=label)
+
+
+def _list_chips(selection: EntrySelection) -> tuple[Chip, ...]:
+    """Return what needs attention, and the stages or steps; then the latest periods, or the kinds of entries."""
+    definition = selection.definition
+    chips = list[Chip]()
+    if selection.ranking and has_deadlines(definition):
+        chips += [Chip(label, "due", code, alarm=code == LATE) for code, label in list_due_options(definition)]
+    if selection.ranking:
+        lights = (light for light in COLOURS if light[0] in WARNINGS and light[0] in definition.lights)
+        chips[1:1] = [Chip(label, "light", code, alarm=code == "red") for code, label in lights]
+    chips[:0] = [Chip(label, "turn", code, alarm=code == RETURNED) for code, label in list_turns(definition)]
+    if definition.stages:
+        chips += [Chip(label, "stage", code) for code, label in name_stages(definition).items()]
+    elif not is_watched(definition) and 1 < len(definition.steps) <= MOST_CHIPS:
+        chips += [Chip(label, "step", code or NOT_BEGUN) for code, label in list_stages(definition).items()]
+    if definition.period:
+        chips += [Chip(label, PREFIX + definition.period, code) for code, label in selection.periods[:MOST_CHIPS]]
+    elif field := _find_kind(definition):
+        chips += [Chip(in_words(label), PREFIX + field.code, code) for code, label in field.options.items()]
+    return tuple(chips)
+
+
+def _find_kind(definition: RegisterDefinition) -> FieldDefinition | None:
+    """Return the first column with a few options, before all one that must be filled in."""
+    fields = (definition.fields[code] for code in definition.columns if code != definition.key)
+    choices = (field for field in fields if field.typed and field.type is FieldType.CHOICE)
+    few = (field for field in choices if len(field.options) <= MOST_CHIPS)
+    return min(few, key=lambda field: not field.required, default=None)

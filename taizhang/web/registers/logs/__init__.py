@@ -1,0 +1,1 @@
+"""The logs of entries: their cards, forms and lists."""

@@ -1,0 +1,196 @@
+"""The logs of an entry as its page shows them."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.forms import Form
+from django.utils import timezone
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.entries.rights import Rights
+from taizhang.domain.registers.imports.pasted_rows import read_log_day
+from taizhang.domain.registers.logs.rights import find_log, may_confirm
+from taizhang.domain.registers.logs.summaries import is_filled_by_steps
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.steps.closures import may_wait
+from taizhang.domain.registers.steps.remarks import LONG_PAST
+from taizhang.domain.registers.steps.returns import find_returned_rows
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.periods import Period
+from taizhang.web.registers.forms import LogForm
+from taizhang.web.registers.logs.forms import find_locks, write_row
+from taizhang.web.registers.logs.lookups import find_rights
+from taizhang.web.registers.logs.row_steps import StepOffer, offer_with_confirmation, offer_with_row
+from taizhang.web.registers.lookups import holds_over
+from taizhang.web.registers.showing import show_written
+from taizhang.web.ui.pages import PageRequest
+
+LATEST = 12  # rows of a log on the page at first
+
+
+@dataclass(frozen=True, slots=True)
+class WaitingRow:
+    """A change that waits for a second person, and what the reader can do with it."""
+
+    row: LogRow
+    names: Mapping[str, str]
+    may_confirm: bool
+    is_own: bool
+    offers: Sequence[StepOffer] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class LogCard:
+    """A log with its latest rows and their number; only those who fill it in have a form."""
+
+    log: LogDefinition
+    rows: Sequence[LogRow]
+    count: int
+    waiting: Sequence[WaitingRow]
+    form: LogForm | None
+    period: Period | None = None  # which the form proposes
+    returned: Sequence[LogRow] = ()
+    may_write: bool = False  # in the entry, as its keeper or as a party
+    may_correct: bool = False
+    offers: Sequence[StepOffer] = ()
+
+    @property
+    def is_filled(self) -> bool:
+        """Whether the proposed period has a row, which another one would replace."""
+        return self.period is not None and any(row.on == self.period.first for row in self.rows)
+
+    def find_day_field(self, definition: RegisterDefinition) -> FieldDefinition | None:
+        """Return the field for the end of a round, if it only repeats the day of each row."""
+        ends = (
+            step.again.after for step in definition.steps.values() if step.again and step.again.log == self.log.code
+        )
+        code = next(ends, "")
+        is_repeated = all(row.values.get(code) == row.on.isoformat() for row in self.rows)
+        return self.log.fields.get(code) if is_repeated else None
+
+    def show_written(self, field: FieldDefinition, row: LogRow) -> str | None:
+        """Return a cell as its office wrote it, or marked."""
+        return show_written(field, row.values)
+
+    def find_late_day(self, row: LogRow) -> date | None:
+        """Return the day on which a row was entered, if its own day or period was long past then."""
+        period = self.log.find_period(row.on)
+        entered_on = timezone.localdate(row.at)
+        return entered_on if entered_on - (period.last if period else row.on) > LONG_PAST else None
+
+    def ends_next_day(self, row: LogRow, code: str) -> bool:
+        """Whether a field is the end of an activity that lasted past midnight."""
+        times = self.log.presence
+        return times is not None and code == times.ends and row.values.get(code, "") < row.values.get(times.begins, "")
+
+    def is_changing(self, row: LogRow) -> bool:
+        """Whether a correction or the removal of a row is waiting."""
+        return any(waiting.row.replaces_id == row.pk for waiting in self.waiting)
+
+
+def list_logs(
+    request: PageRequest, state: EntryState, forms: Mapping[str, LogForm], rights: Rights | None = None
+) -> list[LogCard]:
+    """Return a card for each log; `forms` are those that were refused."""
+    logs = state.definition.logs
+    organization_id = state.entry.organization_id
+    rights = rights or find_rights(request, logs.values(), [organization_id])
+    waiting = _list_waiting(request, state, rights)
+    latest = None if "all" in request.GET else -LATEST
+    cards = []
+    may_write = bool(logs) and _may_write(request, state.entry)
+    for code, log in logs.items():
+        rows = state.logs.get(code, ())
+        locks = find_locks(log, rights, state.entry)
+        fills = may_write and (len(locks) < len(log.typed_fields) or rights.may_report(state.entry, log))
+        own = [change for change in waiting if change.row.log == code]
+        period = _propose_period(log, [*rows, *(change.row for change in own)], request.today)
+        returned = list(find_returned_rows(state.entry).filter(log=code)) if may_wait(state.definition, log) else []
+        chosen = _choose_returned(request, returned)
+        period = log.find_period(chosen.on) if chosen else period
+        replaced = next((row for row in rows if fills and period and row.on == period.first), None)
+        initial = _build_initial(log, period, chosen or replaced, request.today)
+        form = forms.get(code)
+        if form is None and fills and not is_filled_by_steps(state.definition, code):
+            form = LogForm(log, prefix=code, locked=locks, initial=initial, organization=organization_id)
+        offers = offer_with_row(state, log, rights) if form else []
+        cards.append(LogCard(log, rows[latest:], len(rows), own, form, period, returned, may_write, fills, offers))
+    return cards
+
+
+def _may_write(request: PageRequest, entry: Entry) -> bool:
+    is_open = entry.removed_at is None and entry.register.withdrawn_at is None and request.on == request.today
+    return is_open and holds_over(request, entry)
+
+
+def show_returned_correction(request: PageRequest, row: LogRow, form: Form, values: Form) -> None:
+    """Put a returned correction of a row into its forms. They are still compared with the stored row when saved."""
+    if returned := _choose_returned(request, find_returned_rows(row.entry).filter(replaces=row)):
+        form["on"].initial = returned.on
+        form["because"].initial = returned.reason
+        log = find_log(row)
+        typed = _write_values(log, returned, request.today)
+        for code in log.typed_fields:
+            values[code].initial = typed.get(code)
+
+
+def _choose_returned(request: PageRequest, rows: Iterable[LogRow]) -> LogRow | None:
+    """Return the returned row that the user has chosen to correct."""
+    key = request.GET.get("returned")
+    return next((row for row in rows if str(row.pk) == key), None) if key else None
+
+
+def _write_values(log: LogDefinition, row: LogRow, today: date) -> dict[str, Any]:
+    """Return the values of a row as its form shows them."""
+    return write_row(log, row.values, find_names(log.typed_fields.values(), [row.values], today))
+
+
+def _build_initial(log: LogDefinition, period: Period | None, row: LogRow | None, today: date) -> dict[str, Any]:
+    values = _write_values(log, row, today) if row else {}
+    day = row.on if row else today
+    return values | {"on": _write_period(period, today) if period else day}
+
+
+def _propose_period(log: LogDefinition, rows: Sequence[LogRow], today: date) -> Period | None:
+    """Return the period that has just ended if a log that has begun lacks it, else the present one."""
+    present = log.find_period(today)
+    if present is None or not rows:
+        return present
+    return present.previous if max(row.on for row in rows) < present.previous.first else present
+
+
+def _write_period(period: Period, today: date) -> str:
+    """Return a period in words if these can be read again, else its first day."""
+    with suppress(Refused):
+        if read_log_day(in_words(period), period.kind, today) == period.first:
+            return in_words(period)
+    return period.first.isoformat()
+
+
+def _list_waiting(request: PageRequest, state: EntryState, rights: Rights) -> list[WaitingRow]:
+    logs = state.definition.logs
+    person_id = request.account.person_id
+    if request.on != request.today or not logs:
+        return []
+    rows = list(state.entry.log_rows.waiting().filter(log__in=logs).select_related("replaces"))
+    names = {
+        code: find_names(logs[code].fields.values(), [row.values for row in rows if row.log == code], request.on)
+        for code in {row.log for row in rows}
+    }
+    return [
+        WaitingRow(
+            row,
+            names[row.log],
+            may_confirm(row, rights, person_id),
+            row.by_person_id == person_id,
+            offer_with_confirmation(state, row, rights),
+        )
+        for row in rows
+    ]

@@ -1,0 +1,110 @@
+"""The tab of a log: its rows across all entries, with filters, totals and exports."""
+
+from dataclasses import replace
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import F
+from django.http import HttpResponseBase
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words, join_sentences
+from taizhang.domain.registers.calculation.expressions import EntryExpressions
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.models import LogRowQuerySet
+from taizhang.domain.registers.steps.closures import may_wait
+from taizhang.domain.registers.values.quantities import label_with_unit
+from taizhang.kernel.formulas import TEXT
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.tables.moments import write_hours
+from taizhang.web.registers.lists.filters import PREFIX
+from taizhang.web.registers.lists.sorting import SORTED_TYPES, annotate_sort_value, as_sorted
+from taizhang.web.registers.logs.forms import list_periods
+from taizhang.web.registers.logs.selection import (
+    STATES,
+    WAITING,
+    LogFilter,
+    add_up_rows,
+    build_log_filter,
+    find_log_rows,
+)
+from taizhang.web.registers.logs.tables import LogTable
+from taizhang.web.registers.lookups import VIEW, find_keepers, find_visible_entries, note_look
+from taizhang.web.registers.numbers import write_digits
+from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.filters import Options
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+
+def render_log_list(
+    request: PageRequest, definition: RegisterDefinition, log: LogDefinition, context: dict[str, Any]
+) -> HttpResponseBase:
+    """Show the rows of a log, or give them out in print or as a workbook."""
+    asked = build_log_filter(log).from_query(request.GET)
+    rows = find_log_rows(request, definition, log, asked)
+    output_format = request.GET.get("format", "")
+    table = LogTable(definition, log, find_visible_entries(request, definition.code), request.on, output_format)
+    title = f"{in_words(definition.title)} · {in_words(log.label)}"
+    listing = Listing(
+        title,
+        table.build(),
+        "registers/log_list.html",
+        chips=[Chip(dict(STATES)[WAITING], "state", WAITING)] if may_wait(definition, log) else [],
+        cached=True,
+    )
+    if output_format != "xlsx":
+        context = {**context, "log": log, **_describe_totals(request, table, asked, rows)}
+        listing = replace(listing, note=" ".join(filter(None, (context["total"], context["left_out"]))))
+    options = _list_options(request, table, asked)
+    response = render_list(request, listing, asked, _sort(rows, table, asked.sort), options=options, context=context)
+    note_look(request, table.sealed.values())
+    return response
+
+
+def _sort(rows: LogRowQuerySet, table: LogTable, sort: str) -> Any:
+    field = table.log.fields.get(sort.removeprefix("-").removeprefix(PREFIX))
+    if field is None or field.type not in SORTED_TYPES:
+        return rows
+    field = as_sorted(field)
+    value = EntryExpressions(table.definition, table.on, guarded=True).read(field, F("values"))
+    return annotate_sort_value(rows, value, OF_FORMULAS.get(field.type, TEXT), sort)
+
+
+def _describe_totals(request: PageRequest, table: LogTable, asked: LogFilter, rows: LogRowQuerySet) -> dict[str, str]:
+    """Return the totals of all pages in the units of their columns, and what they leave out."""
+    log = table.log
+    key = "log totals", table.definition.sha256, log.code, asked.query_string(sort=None, columns=None)
+    totals = cached_for_user(request, key, lambda: add_up_rows(asked.apply(rows), table.definition, log, request.on))
+    sums = [_write_total(log.fields[code], total) for code, total in totals.sums.items() if total is not None]
+    omissions = (
+        (
+            totals.waiting if totals.sums else 0,
+            gettext("Rows that wait for review and are not counted: {count}."),
+        ),
+        (sum(totals.skipped.values()), gettext("Cells that hold text and are not counted: {count}.")),
+    )
+    return {
+        "total": f"{gettext('In total:')} {' · '.join(sums)}" if sums else "",
+        "left_out": join_sentences(*(sentence.format(count=count) for count, sentence in omissions if count)),
+    }
+
+
+def _write_total(field: FieldDefinition, total: Decimal) -> str:
+    number = write_hours(total) if field.type is FieldType.DURATION else write_digits(field, total)
+    return f"{label_with_unit(field)} {number}"
+
+
+def _list_options(request: PageRequest, table: LogTable, asked: LogFilter) -> dict[str, Options]:
+    keepers = find_keepers(request, table.definition, VIEW)
+    year = Period.containing(request.on, Kind.YEAR)
+    recent = list_periods(Period.containing(request.on, table.log.every or Kind.MONTH), request.on)
+    periods = dict.fromkeys(filter(None, (year, year.previous, *recent, asked.during)))
+    return {
+        "during": [("", gettext("All periods")), *((str(period), in_words(period)) for period in periods)],
+        "organization": keepers if len(keepers) > 1 else [],
+        "state": STATES if may_wait(table.definition, table.log) or asked.state else (),
+    }

@@ -1,0 +1,119 @@
+"""The rows of a log across entries as a table, for its tab and for its sheet in the workbooks of the register."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.registers.calculation.past_values import recall_entries
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.imports.exported import ENTRY_NUMBER
+from taizhang.domain.registers.logs.summaries import list_summaries, read_row_value
+from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow
+from taizhang.domain.registers.steps.closures import may_wait
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.kernel.identity import mask_numbers
+from taizhang.web.registers.lists.cells import Cell, build_field_column
+from taizhang.web.registers.lists.filters import PREFIX
+from taizhang.web.registers.lists.row_notes import name_keepers
+from taizhang.web.registers.logs.selection import LATEST_FIRST
+from taizhang.web.ui.lists.tables import ALWAYS, FILE, Column, FurtherSheet, Table
+
+
+@dataclass(frozen=True)
+class LogTable:
+    """Builds the table for the rows of some placed entries; `sealed` collects the sealed entries that it shows."""
+
+    definition: RegisterDefinition
+    log: LogDefinition
+    entries: EntryQuerySet
+    on: date
+    output_format: str
+    sealed: dict[UUID, Entry] = field(default_factory=dict)
+
+    def build(self) -> Table:
+        """Return the table: the entry, the day, the fields, and who entered and confirmed the row."""
+        log = self.log
+        named_by = (in_words(self.definition.fields[code].label) for code in self.definition.named_by)
+        when = pgettext("log", "Period") if log.every else gettext("Day")
+        columns = [
+            Column("number", gettext(ENTRY_NUMBER), "entry.number", shown=FILE),
+            Column("name", " · ".join(named_by), self._read_name, is_kept=True),
+            Column("on", when, lambda row: write_row_day(log, row.on), by=("on", "id"), is_kept=True),
+            *map(self._build_column, log.fields.values()),
+            Column("org_short", gettext("Organisation"), "org_name" if self.output_format == "xlsx" else ""),
+            Column("by_name", gettext("Entered by"), shown=FILE),
+            Column("confirmed_by_name", pgettext("workbook", "Confirmed by"), shown=FILE),
+            Column(
+                "state",
+                gettext("State"),
+                _describe_state,
+                shown=ALWAYS if may_wait(self.definition, log) else FILE,
+                exported=_describe_exported_state,
+            ),
+        ]
+        first = next(summaries[0] for summaries in list_summaries(self.definition) if summaries[0].log is log)
+        brief = first.field.code if first.field else next(iter(log.fields), "")
+        return Table(tuple(columns), LATEST_FIRST, head="name", load=self._load, phone=("on", PREFIX + brief))
+
+    def _build_column(self, definition: FieldDefinition) -> Column:
+        def find(row: Any) -> Cell:
+            return Cell(read_row_value(definition, row.values), row.values, row.names, self.definition.sensitive)
+
+        column = build_field_column(PREFIX + definition.code, definition, find, self.output_format)
+        return replace(column, is_kept=True)
+
+    def _read_name(self, row: LogRow) -> str:
+        return mask_numbers(row.entry.name) if self.definition.sensitive else row.entry.name
+
+    def _load(self, rows: Sequence[Any]) -> None:
+        stored = self.entries.filter(pk__in={row.entry_id for row in rows}).select_related("register", "organization")
+        entries = {entry.pk: entry for entry in recall_entries(list(stored), self.on)}
+        name_keepers(self.definition, entries.values(), self.on)
+        names = find_names(self.log.fields.values(), [row.values for row in rows], self.on)
+        versions = {key for key in {entry.register_id for entry in entries.values()} if is_sealed(key)}
+        self.sealed.update((key, entry) for key, entry in entries.items() if entry.register_id in versions)
+        for row in rows:
+            row.entry = entries.get(row.entry_id) or row.entry  # It may have been removed during a long export.
+            row.names = names
+            for name in ("org_name", "org_short", "org_path"):
+                setattr(row, name, getattr(row.entry, name, ""))
+
+
+def list_log_sheets(definition: RegisterDefinition, on: date, entries: EntryQuerySet) -> Iterator[FurtherSheet]:
+    """Yield a sheet for each log. It has only the rows that count, so that its columns can be added up."""
+    for log in definition.logs.values():
+        table = LogTable(definition, log, entries, on, "xlsx").build()
+        keys = [column.key for column in table.columns if column.key != "state"]
+        rows = LogRow.objects.standing(on).filter(log=log.code, entry__in=entries.order_by().values("pk"))
+        yield FurtherSheet(in_words(log.label), table.chosen(",".join(keys)), rows)
+
+
+def write_row_day(log: LogDefinition, on: date | None) -> date | str | None:
+    """Return the day of a row, or its period in words."""
+    period = log.find_period(on) if on else None
+    return in_words(period) if period else on
+
+
+def _describe_state(row: LogRow) -> str:
+    if row.confirmed:
+        return ""
+    if row.removes:
+        return gettext("Removal to review")
+    return gettext("Correction to review") if row.replaces_id else gettext("New row to review")
+
+
+def _describe_exported_state(row: LogRow) -> str:
+    if row.confirmed:
+        return ""
+    if row.removes:
+        return pgettext("workbook", "Removal to confirm")
+    if row.replaces_id:
+        return pgettext("workbook", "Correction to confirm")
+    return pgettext("workbook", "New row to confirm")

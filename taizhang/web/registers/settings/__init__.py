@@ -1,0 +1,1 @@
+"""The forms in which a register is changed without its file. Begin with `revision_forms.py`."""

@@ -1,0 +1,273 @@
+"""The part of a register's settings that says what its columns hold, and by which of them a row is known."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.registers.columns.columns import Column, DraftColumn
+from taizhang.domain.registers.columns.kinds import ColumnKind
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, SEVERAL, FieldDefinition
+from taizhang.domain.registers.definitions.reader.keys import PERIODS
+from taizhang.domain.registers.definitions.reader.values import LONGEST_LABEL, LONGEST_UNIT
+from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
+from taizhang.domain.registers.imports.additions import refuse_private
+from taizhang.domain.registers.values.quantities import ADDED_TYPES, is_added
+from taizhang.domain.registers.values.units import find_factor, name_yuan
+from taizhang.domain.registers.values.validation import LONGEST_TEXT
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.kernel.tables.vocabulary import choices
+from taizhang.web.registers.settings.form_rows import NEW, Row, RowForm, choose, tick
+
+TYPE_LABELS = {
+    FieldType.TEXT: pgettext_lazy("type of a field", "Text"),
+    FieldType.LONG_TEXT: pgettext_lazy("type of a field", "Long text"),
+    FieldType.DECIMAL: pgettext_lazy("type of a field", "Number"),
+    FieldType.WHOLE: pgettext_lazy("type of a field", "Whole number"),
+    FieldType.MONEY: pgettext_lazy("type of a field", "Amount"),
+    FieldType.PERCENT: pgettext_lazy("type of a field", "Percentage"),
+    FieldType.DAY: pgettext_lazy("type of a field", "Date"),
+    FieldType.MONTH: pgettext_lazy("type of a field", "Month"),
+    FieldType.TIME: pgettext_lazy("type of a field", "Time of day"),
+    FieldType.MOMENT: pgettext_lazy("type of a field", "Date and time"),
+    FieldType.DURATION: pgettext_lazy("type of a field", "Duration"),
+    FieldType.CHOICE: pgettext_lazy("type of a field", "Options"),
+    FieldType.CHOICES: pgettext_lazy("type of a field", "Several options"),
+    FieldType.FLAG: pgettext_lazy("type of a field", "Yes or no"),
+    FieldType.PERSON: pgettext_lazy("type of a field", "Person"),
+    FieldType.PEOPLE: pgettext_lazy("type of a field", "Several people"),
+    FieldType.ORGANIZATION: pgettext_lazy("type of a field", "Organisation"),
+    FieldType.PHONE: pgettext_lazy("type of a field", "Telephone"),
+    FieldType.IDENTITY: pgettext_lazy("type of a field", "Identity number"),
+    FieldType.ENTRY: pgettext_lazy("type of a field", "Entry of another register"),
+}
+KIND_LABELS = {
+    ListKind.THINGS: _("The same things each time: a new file corrects their rows"),
+    ListKind.PERIODS: _("By period: each month or quarter has rows of its own"),
+    ListKind.JOURNAL: _("A journal: new rows are appended"),
+}
+COUNTED_TYPES = NUMBERS - {FieldType.PERCENT}  # which have a unit
+USUAL_SIZES = (1, 1000, 10**4, 10**8)  # of the units of money that are offered
+MOST_CHIPS = 1400  # options on the page: each has two inputs, and a request may have 5,000
+NEW_PERIOD = "+"
+
+
+@dataclass(frozen=True, slots=True)
+class ColumnRow:
+    """The inputs of a column: those of the column itself, those of each option, and the type that the page shows."""
+
+    code: str
+    field: FieldDefinition
+    inputs: Row
+    options: dict[str, Row]
+    kind: FieldType
+
+    @property
+    def has_unit(self) -> bool:
+        """Whether its numbers can have a unit."""
+        return self.kind in COUNTED_TYPES and self.field.typed
+
+    @property
+    def has_sum(self) -> bool:
+        """Whether its numbers can be added up."""
+        return self.kind in ADDED_TYPES and not self.field.known
+
+    @property
+    def has_options(self) -> bool:
+        """Whether people choose among its options."""
+        return self.kind in CHOICE_TYPES and self.field.typed
+
+
+class ColumnSettings:
+    """The inputs of a form for the columns of a register, for the options in its logs, and for its kind of list."""
+
+    def __init__(self, form: RowForm, definition: RegisterDefinition, *, has_entries: bool) -> None:
+        self._form = form
+        self._definition = definition
+        self._has_entries = has_entries
+        self._chips = 0
+        self.rows = [self._add_column(field) for field in definition.fields.values()]
+        self.log_rows = list(self._add_log_choices())
+        self.new = form.add_row(f"{NEW}column", build_new_column())
+        self.kind = form.add_row("list", _build_kind(definition))
+        filled = forms.CharField(
+            label=_("Period of the entries that have none"), max_length=LONGEST_TEXT, required=False
+        )
+        self.period = form.add_row(f"{NEW}period", {"text": filled})["text"]
+
+    def clean(self) -> None:
+        """Refuse an amount without its unit, and a kind of list that does not agree with the key."""
+        for row in self.rows:
+            values = self._form.read(row.inputs)
+            is_new = values["type"] == FieldType.MONEY and row.field.type is not FieldType.MONEY
+            if is_new and not find_factor(values["unit"] or values["label"] or ""):
+                self._form.add_error(row.inputs["unit"].name, gettext("Choose the unit in which these are written."))
+        kind = self._form.read(self.kind)
+        text = self._form.cleaned_data.get(self.period.name)
+        has_key = bool(self._list_keys())
+        if kind["kind"] == ListKind.THINGS and not has_key:
+            self._form.add_error(self.kind["kind"].name, gettext("Tick the columns that identify a row."))
+        elif kind["kind"] == ListKind.JOURNAL and has_key and self._definition.journal:
+            self._form.add_error(self.kind["kind"].name, gettext("A journal has no key. Choose another kind of list."))
+        elif kind["kind"] != ListKind.PERIODS and text:
+            self._form.add_error(self.period.name, gettext("Only a list by period has periods."))
+        elif kind == {"kind": ListKind.PERIODS, "period": NEW_PERIOD} and self._has_entries and not text:
+            self._form.add_error(self.period.name, gettext("Enter the period of the entries that are there."))
+
+    def revise(self, revision: Revision) -> None:
+        """Change the columns as was entered."""
+        for row in self.rows:
+            self._revise_column(revision, row)
+        for row in self.log_rows:
+            self._revise_options(revision, row)
+        revision.list_fields([row.code for row in self.rows if self._form.read(row.inputs)["listed"]])
+        if (new := self._form.read(self.new))["label"]:
+            add_new_column(revision, new, self._form.today)
+        self._revise_kind(revision)
+
+    def _revise_column(self, revision: Revision, row: ColumnRow) -> None:
+        values = self._form.read(row.inputs)
+        changed = self._form.changed_data
+        revision.rename_field(row.code, values["label"])
+        if row.field.typed:
+            self._revise_options(revision, row)
+        if row.has_unit and row.inputs["unit"].name in changed:
+            revision.set_unit(row.code, values["unit"])
+        if row.has_sum and row.inputs["summed"].name in changed:
+            revision.set_summed(row.code, values["summed"])
+
+    def _revise_options(self, revision: Revision, row: ColumnRow) -> None:
+        """Rename and retire options, then set the type with the new ones."""
+        if options := {code: self._form.read(inputs) for code, inputs in row.options.items()}:
+            retired = [code for code, values in options.items() if values["retired"]]
+            revision.change_options(row.code, {code: values["label"] for code, values in options.items()}, retired)
+        revision.set_type(row.code, row.kind, _split_lines(self._form.read(row.inputs)["options"]))
+
+    def _revise_kind(self, revision: Revision) -> None:
+        values = self._form.read(self.kind)
+        text = self._form.cleaned_data[self.period.name]
+        keys = [] if values["kind"] == ListKind.JOURNAL else self._list_keys()
+        if values["kind"] != ListKind.PERIODS:
+            revision.set_keys(keys)
+        elif values["period"] in self._definition.fields:
+            revision.set_keys(keys, values["period"])
+            revision.fill(values["period"], text)
+        else:
+            revision.set_keys(keys)
+            revision.add_period(text)
+
+    def _list_keys(self) -> list[str]:
+        """Return the ticked columns; those that were the key keep their order."""
+        ticked = [row.code for row in self.rows if self._form.read(row.inputs)["key"]]
+        return [code for code in dict.fromkeys((*self._definition.keys, *ticked)) if code in ticked]
+
+    def _add_column(self, field: FieldDefinition) -> ColumnRow:
+        definition = self._definition
+        prefix = f"column-{field.code}"
+        sent = self._form.data.get(f"{prefix}-type")
+        kind = FieldType(sent) if field.typed and sent in _list_types(field) else field.type
+        is_listed = field.code in definition.columns
+        is_key = field.code in definition.keys
+        is_summed = is_added(field if field.type in ADDED_TYPES else replace(field, type=FieldType.DECIMAL))
+        inputs = {
+            "label": forms.CharField(label=field.label.zh, max_length=LONGEST_LABEL, initial=field.label.zh),
+            "type": _build_type(field),
+            "unit": _build_unit(field, kind),
+            "key": tick(_("Identifies the row"), is_key and field.code != definition.period),
+            "summed": tick(_("Added up"), is_summed),
+            "listed": tick(
+                _("Shown in the list"), is_listed or is_key, disabled=is_key or field.code == definition.key
+            ),
+        }
+        inputs["key"].disabled = not field.typed or kind in SEVERAL or field.code == definition.period
+        return self._add_options(ColumnRow(field.code, field, self._form.add_row(prefix, inputs), {}, kind))
+
+    def _add_log_choices(self) -> Iterator[ColumnRow]:
+        for log in self._definition.logs.values():
+            for field in (field for field in log.typed_fields.values() if field.options):
+                named = replace(field, label=replace(field.label, zh=f"{log.label.zh} · {field.label.zh}"))
+                yield self._add_options(ColumnRow(f"{log.code}.{field.code}", named, {}, {}, field.type))
+
+    def _add_options(self, row: ColumnRow) -> ColumnRow:
+        """Return a row with an input for new options and, as far as a request can hold them, for each that it has."""
+        field = row.field
+        name = row.code.replace(".", "-")
+        added = self._form.add_row(f"{NEW}column-{name}", {"options": _build_lines()})
+        self._chips += len(field.options)
+        shown = field.options if field.typed and self._chips <= MOST_CHIPS else {}
+        options = {code: self._form.add_row(f"option-{name}-{code}", _build_option(field, code)) for code in shown}
+        return replace(row, inputs=row.inputs | added, options=options)
+
+
+def _list_types(field: FieldDefinition | None = None) -> list[FieldType]:
+    """Return the types that a field can get: encrypted numbers stay so, and only a file can make a link."""
+    kinds = [kind for kind in TYPE_LABELS if kind is not FieldType.ENTRY or (field and field.type is kind)]
+    return [kind for kind in kinds if kind in PROTECTED] if field and field.type in PROTECTED else kinds
+
+
+def _label_types(kinds: Iterable[FieldType]) -> list[tuple[str, Any]]:
+    return [(kind.value, TYPE_LABELS[kind]) for kind in kinds]
+
+
+def _build_type(field: FieldDefinition) -> forms.Field:
+    kind = choose(_("What it holds"), _label_types(_list_types(field)), field.type.value)
+    kind.disabled = not field.typed
+    return kind
+
+
+def _build_unit(field: FieldDefinition, kind: FieldType) -> forms.Field:
+    """Return the input of a unit: one of a list for money, else any word."""
+    initial = field.unit or (name_yuan() if field.type is FieldType.MONEY else "")
+    if kind is not FieldType.MONEY:
+        return forms.CharField(label=_("Unit of measurement"), max_length=LONGEST_UNIT, initial=initial, required=False)
+    usual = [name for name, size in reversed(list(choices("money_units").items())) if Decimal(size) in USUAL_SIZES]
+    return choose(_("Unit of measurement"), [(name, name or "—") for name in dict.fromkeys((initial, *usual))], initial)
+
+
+def _build_option(field: FieldDefinition, code: str) -> dict[str, forms.Field]:
+    label = field.options[code].zh
+    return {
+        "label": forms.CharField(label=label, max_length=LONGEST_LABEL, initial=label),
+        "retired": tick(pgettext_lazy("option", "Retired"), code in field.retired),
+    }
+
+
+def _build_lines() -> forms.Field:
+    return forms.CharField(label=_("New options, one on each line"), widget=forms.Textarea, required=False)
+
+
+def add_new_column(revision: Revision, values: dict[str, Any], today: date) -> str:
+    """Add the column that was entered in the inputs of `build_new_column`; return its code."""
+    refuse_private(DraftColumn(Column(0, values["label"], (), today), ColumnKind.TEXT), revision.earlier)
+    code = revision.add_field(values["label"], {"type": FieldType.TEXT.value})
+    revision.set_type(code, FieldType(values["kind"] or FieldType.TEXT), _split_lines(values["options"]))
+    return code
+
+
+def build_new_column() -> dict[str, forms.Field]:
+    """Return the inputs that add a column."""
+    return {
+        "label": forms.CharField(label=_("Add a column"), max_length=LONGEST_LABEL, required=False),
+        "kind": choose(_("What it holds"), _label_types(_list_types()), FieldType.TEXT.value),
+        "options": _build_lines(),
+    }
+
+
+def _build_kind(definition: RegisterDefinition) -> dict[str, forms.Field]:
+    kinds = [(kind.value, label) for kind, label in KIND_LABELS.items()]
+    kind = forms.ChoiceField(
+        label=_("Kind of list"), choices=kinds, initial=definition.list_kind.value, widget=forms.RadioSelect
+    )
+    columns = [(code, field.label.zh) for code, field in definition.typed_fields.items() if field.type in PERIODS]
+    periods = [(NEW_PERIOD, gettext("A new column")), *columns]
+    return {"kind": kind, "period": choose(_("Column with the period"), periods, definition.period or NEW_PERIOD)}
+
+
+def _split_lines(text: str) -> list[str]:
+    return [line.strip() for line in text.splitlines() if line.strip()]

@@ -1,0 +1,260 @@
+"""The part of a register's settings that says who takes which step, by when, and with which fields."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fillers import OWN
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
+from taizhang.domain.registers.versions.revisions.assignments import ANYBODY, CUSTOM, OFFICES, PARTY, read_taker
+from taizhang.domain.registers.versions.revisions.revisions import Revision
+from taizhang.domain.registers.versions.revisions.steps import DAYS, Duration, StepInput, read_duration
+from taizhang.web.registers.settings.column_forms import add_new_column, build_new_column
+from taizhang.web.registers.settings.form_rows import NEW, Row, RowForm, choose, count_units, tick, tick_several
+from taizhang.web.registers.settings.step_words import UNIT_LABELS, name_level, name_party, name_taker
+
+# Empty rows.
+FIRST_STEPS = 6
+FURTHER_STEPS = 3
+NEW_FIELDS = 2
+LONGEST_NAME = 60
+BLANK_STEP = StepDefinition("", Wording("", ""))
+# Choices that no code can equal.
+LAST = "-"
+READING = "*"
+NEW_LOG = "+"
+
+Inputs = dict[str, forms.Field]
+
+
+@dataclass(frozen=True, slots=True)
+class StepRow:
+    """The inputs of a step, which has no code if it is new, and those of the fields that can be added to it."""
+
+    code: str
+    inputs: Row
+    new_fields: list[Row]
+
+    @property
+    def is_touched(self) -> bool:
+        """Whether the request changes it, or it has an error."""
+        form = self.inputs["label"].form
+        rows = (self.inputs, *self.new_fields)
+        return form.is_bound and any(
+            form.list_changed(row) or any(bound.errors for bound in row.values()) for row in rows
+        )
+
+
+class StepSettings:
+    """The inputs of a form for the steps of a register, and for the organisations that its entries name."""
+
+    def __init__(self, form: RowForm, definition: RegisterDefinition) -> None:
+        self._form = form
+        self._definition = definition
+        levels = {NEAREST, *OFFICES, *(step.review for step in definition.steps.values() if step.review)}
+        self._levels = {level: name_level(level) for level in levels}
+        self.rows = [self._add_step(f"step-{code}", step) for code, step in definition.steps.items()]
+        numbers = range(FURTHER_STEPS if self.rows else FIRST_STEPS)
+        self.new_rows = [self._add_step(f"step{number}", BLANK_STEP) for number in numbers]
+        parties = {field.code: _build_party(definition, field) for field in _list_organizations(definition)}
+        self.parties = form.add_row("party", parties)
+
+    def clean(self) -> None:
+        """Refuse a new step without a name, and a field that two steps newly require."""
+        for row in self.new_rows:
+            if row.is_touched and self._form.read(row.inputs)["label"] == "":
+                self._form.add_error(row.inputs["label"].name, gettext("Enter the name of this step."))
+        required = set[str]()
+        for row in (*self.rows, *self.new_rows):
+            bound = row.inputs["required"]
+            added = set(self._form.cleaned_data.get(bound.name, ())) - set(bound.initial)
+            if added & required:
+                self._form.add_error(bound.name, gettext("A column can be required at only one step."))
+            required |= added
+
+    def revise(self, revision: Revision) -> None:
+        """Change the steps and parties as was entered."""
+        rows = dict(self._place_steps(revision))
+        stages = {}
+        for code, row in rows.items():
+            values = self._form.read(row.inputs)
+            changed = self._form.list_changed(row.inputs)
+            if "taker" in changed:
+                revision.set_taker(code, values["taker"])
+            if "reviewer" in changed:
+                revision.set_reviewer(code, values["reviewer"])
+            if "stage" in changed:
+                stages[code] = values["stage"]
+            self._revise_fields(revision, code, row)
+            if values.get("removed"):
+                revision.remove_step(code)
+        revision.arrange_steps(stages)
+        self._revise_parties(revision)
+
+    def _place_steps(self, revision: Revision) -> Iterator[tuple[str, StepRow]]:
+        """Rename, move and add the steps; yield their rows by their codes."""
+        for row in self.rows:
+            values = self._form.read(row.inputs)
+            revision.change_step(row.code, self._read_step(row))
+            if values.get("before"):
+                revision.move_step(row.code, values["before"])
+            yield row.code, row
+        for row in self.new_rows:
+            values = self._form.read(row.inputs)
+            if values["label"]:
+                yield revision.add_step(self._read_step(row), values.get("before", "")), row
+
+    def _read_step(self, row: StepRow) -> StepInput:
+        values = self._form.read(row.inputs)
+        amount = values.get("amount")
+        within = None if amount is None else Duration(amount, values["unit"] or DAYS)
+        earlier = self._definition.steps.get(row.code, BLANK_STEP).within
+        kept = earlier.after if earlier else ""
+        after = values["after"] if "after" in self._form.list_changed(row.inputs) else kept
+        return StepInput(values["label"], within, values.get("due", ""), values["closes"], after)
+
+    def _revise_fields(self, revision: Revision, step: str, row: StepRow) -> None:
+        values = self._form.read(row.inputs)
+        if self._form.list_changed(row.inputs) & {"required", "optional"}:
+            before = _join_fields(row.inputs["required"].initial, row.inputs["optional"].initial)
+            after = _join_fields(values["required"], values["optional"])
+            for code in sorted(before.keys() - after.keys()):
+                revision.remove_step_field(step, code)
+            for code, required in sorted(after.items() - before.items()):
+                revision.add_step_field(step, code, required=required)
+        for new in map(self._form.read, row.new_fields):
+            if new["label"]:
+                revision.add_step_field(step, add_new_column(revision, new, self._form.today), required=new["required"])
+
+    def _revise_parties(self, revision: Revision) -> None:
+        values = self._form.read(self.parties)
+        for code in sorted(self._form.list_changed(self.parties)):
+            logs = [log for log in self._definition.logs if log in values[code]]
+            if NEW_LOG in values[code]:
+                logs.append(revision.add_report_log(code))
+            revision.set_party(code, reads=READING in values[code], reports=logs)
+
+    def _add_step(self, name: str, step: StepDefinition) -> StepRow:
+        definition = self._definition
+        label = forms.CharField(
+            label=_("Name of the step"), max_length=LONGEST_NAME, initial=step.label.zh, required=bool(step.code)
+        )
+        is_first = step.code == definition.order[0] if definition.steps else name == "step0"
+        inputs = {
+            "label": label,
+            "taker": _choose_taker(definition, step, self._levels),
+            "reviewer": _choose_reviewer(step, self._levels),
+            **({} if is_first else _build_time(definition, step)),
+            **_build_due(definition, step),
+            **_build_fields(definition, step),
+            **({} if step.between else _build_place(definition, step)),
+            "closes": tick(_("Ends the entry"), step.closes),
+            **({"removed": tick(_("Remove this step"), False)} if step.code else {}),
+        }
+        new_fields = [
+            self._form.add_row(f"{NEW}{name}-field{number}", _build_new_field()) for number in range(NEW_FIELDS)
+        ]
+        return StepRow(step.code, self._form.add_row(name if step.code else NEW + name, inputs), new_fields)
+
+
+def _join_fields(required: list[str], optional: list[str]) -> dict[str, bool]:
+    return dict.fromkeys(optional, False) | dict.fromkeys(required, True)
+
+
+def _list_organizations(definition: RegisterDefinition) -> list[FieldDefinition]:
+    return [field for field in definition.typed_fields.values() if field.type is FieldType.ORGANIZATION]
+
+
+def _choose_taker(definition: RegisterDefinition, step: StepDefinition, names: Mapping[str, str]) -> forms.Field:
+    taker = read_taker(step)
+    options = [
+        (ANYBODY, gettext("The organisation itself, or an office on its behalf")),
+        (OWN, gettext("Only the organisation itself")),
+        *((level, names[level]) for level in OFFICES),
+        *((PARTY + field.code, name_party(field)) for field in _list_organizations(definition)),
+        *([(CUSTOM, name_taker(definition, step))] if taker == CUSTOM else []),
+    ]
+    return choose(_("Who takes it"), options, taker)
+
+
+def _choose_reviewer(step: StepDefinition, names: Mapping[str, str]) -> forms.Field:
+    levels = dict.fromkeys((NEAREST, Kind.DISTRICT.value, step.review or NEAREST))
+    is_needed = step.if_returned or (step.membership and not step.membership.change.is_floating)
+    nobody = [] if is_needed and step.review else [("", gettext("It needs no review"))]
+    return choose(_("Who reviews it"), [*nobody, *((level, names[level]) for level in levels)], step.review)
+
+
+def _build_time(definition: RegisterDefinition, step: StepDefinition) -> Inputs:
+    """Return the inputs of a time; none for one that is made of several units."""
+    duration = read_duration(step.within)
+    if step.within and duration is None:
+        return {}
+    before = definition.order[: definition.order.index(step.code)] if step.code else definition.order
+    starts = [("", gettext("The step before")), *((code, definition.steps[code].label.zh) for code in before)]
+    return {
+        "amount": count_units(_("Deadline"), duration.amount if duration else None),
+        "unit": choose(_("Counted in"), UNIT_LABELS.items(), duration.unit if duration else DAYS),
+        "after": choose(_("Counted from the step"), starts, step.within.after if step.within else ""),
+    }
+
+
+def _build_due(definition: RegisterDefinition, step: StepDefinition) -> Inputs:
+    days = [(code, field.label.zh) for code, field in definition.fields.items() if field.type is FieldType.DAY]
+    return {"due": choose(_("Or by the day in the column"), [("", "—"), *days], step.due)} if days else {}
+
+
+def _build_fields(definition: RegisterDefinition, step: StepDefinition) -> Inputs:
+    """Return the choice among the fields that a new entry can do without."""
+    options = [
+        (code, field.label.zh)
+        for code, field in definition.typed_fields.items()
+        if code in step.fields or not (field.required or code in definition.keys)
+    ]
+    required = [code for code in step.fields if definition.fields[code].required_from == step.code]
+    optional = [code for code in step.fields if code not in required]
+    return {
+        "required": tick_several(_("Must be filled in at this step"), options, required),
+        "optional": tick_several(_("May be filled in at this step"), options, optional),
+    }
+
+
+def _build_new_field() -> Inputs:
+    return {**build_new_column(), "required": tick(_("Must be filled in at this step"), False)}
+
+
+def _build_place(definition: RegisterDefinition, step: StepDefinition) -> Inputs:
+    """Return the inputs of a step's stage and position. A new step stands before the end of an entry at first."""
+    stage = next((stage.label.zh for stage in definition.stages.values() if step.code in stage.steps), "")
+    name = forms.CharField(label=_("Stage that it belongs to"), max_length=LONGEST_NAME, initial=stage, required=False)
+    others = [other for other in definition.steps.values() if not other.between and other is not step]
+    if not others:
+        return {"stage": name}
+    options = [(other.code, gettext("Before “%(step)s”") % {"step": other.label.zh}) for other in others]
+    if step.code:
+        options = [("", gettext("Where it is")), *options, (LAST, gettext("As the last step"))]
+        initial = ""
+    else:
+        options.append(("", gettext("As the last step")))
+        initial = next((other.code for other in others if other.closes), "")
+    return {"stage": name, "before": choose(_("Position of the step"), options, initial)}
+
+
+def _build_party(definition: RegisterDefinition, field: FieldDefinition) -> forms.Field:
+    rounds = {step.again.log for step in definition.steps.values() if step.again}
+    reports = field.party.reports if field.party else ()
+    logs = [log for code, log in definition.logs.items() if code in reports or code not in rounds]
+    options: list[tuple[str, Any]] = [
+        (READING, gettext("May read the entry")),
+        *((log.code, gettext("Reports in “{log}”").format(log=log.label.zh)) for log in logs),
+        *([] if reports else [(NEW_LOG, gettext("Reports its progress in a new log"))]),
+    ]
+    return tick_several(name_party(field), options, [READING, *reports] if field.party else [])

@@ -1,0 +1,1 @@
+"""Registers as workbooks, for download and for import."""

@@ -1,0 +1,168 @@
+"""The columns of a register's workbook: what their cells hold, and how Excel shows it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, name_stage
+from taizhang.domain.registers.calculation.states import EntryState, typed_value
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
+from taizhang.domain.registers.imports.month_years import MonthColumns
+from taizhang.domain.registers.imports.months import MONTH, split_key
+from taizhang.domain.registers.models import Layout
+from taizhang.domain.registers.values.quantities import label_with_unit
+from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
+from taizhang.domain.registers.values.units import find_factor, find_own_size
+from taizhang.kernel.tables import units
+from taizhang.kernel.tables.cells import cell_text
+from taizhang.kernel.tables.units import find_unit_above
+from taizhang.kernel.tables.vocabulary import Headings, Item, choices
+from taizhang.web.registers.workbooks.cells import Values, write_cell, write_marked
+
+YUAN = Decimal(1)
+KINDS = {FieldType.MONEY: "money", FieldType.PERCENT: "percent"}
+FACT = "fact:"  # before the code of a field that is calculated or known: it is written, and never read
+
+
+@dataclass(frozen=True, slots=True)
+class WorkbookColumn:
+    """A column: its heading, its key in the layout, its field if it has one, and the yuan of its unit.
+
+    The field of a monthly log has the first day of its month.
+    """
+
+    title: str
+    key: str
+    field: FieldDefinition | None = None
+    factor: Decimal = YUAN
+    month: date | None = None
+
+    @property
+    def kind(self) -> str:
+        """How its cells are written: texts keep their zeros and digits, amounts have their thousands apart."""
+        if self.field is None or self.field.type in (FieldType.DAY, FieldType.MOMENT, FieldType.DURATION):
+            return ""
+        return KINDS.get(self.field.type, "") if self.field.type in NUMBERS else "text"
+
+
+def list_default_columns(definition: RegisterDefinition) -> list[tuple[str, str]]:
+    """Return a heading and key for every column that can be imported, and for what is calculated."""
+    headings = Headings(list_columns(definition))
+    order = [NUMBER, ORGANIZATION, *(key for key in headings.items if key not in (NUMBER, ORGANIZATION, "faults"))]
+    columns = [(_name_unit(definition.fields.get(key), headings.items[key].title), key) for key in order]
+    facts = [field for field in definition.fields.values() if not field.typed and not headings.find(field.label.zh)]
+    columns += [(_name_unit(fact, fact.label.zh), f"{FACT}{fact.code}") for fact in facts]
+    places = {key: place for place, key in enumerate(definition.appended, start=1)}
+    return sorted(columns, key=lambda column: places.get(column[1].removeprefix(FACT), 0))
+
+
+def _name_unit(field: FieldDefinition | None, title: str, factor: Decimal | None = None) -> str:
+    """Return a heading that says in which unit its amounts are; without a factor, in that of the field."""
+    if field is None or field.type is not FieldType.MONEY:
+        return title
+    if factor is None and field.unit:
+        return label_with_unit(field, ZH)
+    if find_factor(title):
+        return title
+    factor = factor or YUAN
+    names = {Decimal(number): unit for unit, number in choices("money_units").items()}
+    return f"{title}（{names[factor]}）" if factor in names else title
+
+
+def build_columns(definition: RegisterDefinition, layout: Layout, on: date) -> list[WorkbookColumn]:
+    """Return the columns of a layout; a heading that the register calculates is filled, too."""
+    months = MonthColumns({key: title for title, key, *_unit in layout.columns}, (*layout.above, layout.sheet), on)
+    file_month = months.settle(next(iter(months.list_first_years(filled=range(1, 13))), None))
+    facts = {
+        field_definition.code: field_definition
+        for field_definition in definition.fields.values()
+        if not field_definition.typed
+    }
+    headings = Headings(
+        Item(code, field_definition.label.zh, (field_definition.label.en,)) for code, field_definition in facts.items()
+    )
+    above = find_unit_above(layout.above)
+    columns = []
+    for title, key, *unit in layout.columns:
+        found = headings.find(title) if not key else None
+        field = facts.get(found[0]) if found else _find_field(definition, key)
+        named = (find_factor(title) or units.find_factor(above)) if field and field.type is FieldType.MONEY else None
+        factor = Decimal(unit[0]) if unit and unit[0] else named or _find_own_factor(field)
+        heading = title if above else _name_unit(field, title, factor)
+        month = file_month.find_first_day(key) if key.startswith(MONTH) else None
+        columns.append(WorkbookColumn(heading, key, field, factor, month))
+    return columns
+
+
+def _find_own_factor(field: FieldDefinition | None) -> Decimal:
+    return find_own_size(field) if field and field.type is FieldType.MONEY else YUAN
+
+
+def _find_field(definition: RegisterDefinition, key: str) -> FieldDefinition | None:
+    """Return the field of an entry, or of a monthly log, that a column holds."""
+    if not key.startswith(MONTH):
+        return definition.fields.get(key.removeprefix(FACT))
+    log, code = split_key(key)
+    return definition.logs[log].fields.get(code) if log in definition.logs else None
+
+
+class EntryLines:
+    """The cells of entries below some columns; names are loaded for many entries at a time."""
+
+    def __init__(
+        self, definition: RegisterDefinition, columns: Sequence[WorkbookColumn], on: date, whole: Names
+    ) -> None:
+        self._definition = definition
+        self._columns = columns
+        self._on = on
+        self._whole = whole
+
+    def read(self, states: Sequence[EntryState], first: int) -> Iterator[list[Any]]:
+        """Yield the cells of each entry; the running numbers begin with the first."""
+        entries = [state.entry for state in states]
+        names = write_names(self._definition, entries, self._on)
+        if self._whole:
+            names = {key: {**names.get(key, {}), **self._whole} for key in {entry.organization_id for entry in entries}}
+        places = name_organizations({entry.organization.code for entry in entries}, self._on)
+        for number, state in enumerate(states, start=first):
+            entry = state.entry
+            facts = {NUMBER: number, ORGANIZATION: places.get(entry.organization.code, entry.organization.code)}
+            known = names.get(entry.organization_id, {})
+            yield [
+                facts[column.key] if column.key in facts else read_cell(column, state, known)
+                for column in self._columns
+            ]
+
+
+def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
+    """Return a cell of an entry: amounts in the unit of the column, people and organisations by their names."""
+    if column.key.startswith(STEP):
+        step = state.taken.get(column.key.removeprefix(STEP))
+        return step.day if step else None
+    field = column.field
+    if field is None:
+        return name_stage(state.definition, state.taken) if column.key == STAGE else None
+    if column.key.startswith(MONTH):
+        rows = (row for row in state.logs.get(split_key(column.key)[0], ()) if row.on.replace(day=1) == column.month)
+        values: Values = next((row.values for row in rows), {})
+        return _write_value(field, typed_value(field, values.get(field.code)), values, column.factor, names)
+    if state.is_too_large(field.code):
+        return gettext("Too large to calculate")
+    return _write_value(field, state.value(field.code), state.entry.values, column.factor, names)
+
+
+def _write_value(field: FieldDefinition, value: Any, values: Values, factor: Decimal, names: Names) -> Any:
+    if value in (None, "", []):
+        return write_marked(field, values, names)
+    if (cell := write_cell(field, value, values, factor)) is not None:
+        return cell
+    if isinstance(value, bool):
+        return cell_text(value)
+    return value if isinstance(value, date) else field.words(value, ZH, names)

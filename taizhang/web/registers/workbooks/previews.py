@@ -1,0 +1,42 @@
+"""Guard the previews of imports into sealed registers: they show stored values beside those of the file."""
+
+from collections.abc import Mapping
+
+from taizhang.domain.access import policy
+from taizhang.domain.orgs.imports import storage
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.imports.revising import is_revising, refuse_revision
+from taizhang.domain.registers.imports.rows import NEW
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.web.registers.lookups import PUBLISH, hide_sealed, note_look, require_reveal
+from taizhang.web.ui.pages import PageRequest
+
+
+def require_open_register(request: PageRequest, answers: Mapping[str, str]) -> None:
+    """Refuse answers that name a sealed register which the person may not open, or exceed the key of a program."""
+    is_publishing = request.method == "POST" and (answers.get(NEW) or is_revising(answers))
+    if is_publishing and request.account.key and not policy.may(request.account, PUBLISH, on=request.today):
+        raise refuse_revision()
+    code = answers.get("register", "")
+    if code and code in find_sealed_versions().values():
+        require_reveal(request, Register.objects.filter(code=code).latest("version"))
+
+
+def note_preview(request: PageRequest, run: ImportRun) -> None:
+    """Record a look at the sealed entries that a preview names; at all of them where it is not plain which."""
+    code = run.answers.get("register", "")
+    if not code or code not in find_sealed_versions().values():
+        return
+    stored = storage.remembered(run)
+    entries = Entry.objects.of(code).standing()
+    tables = stored.get("tables", ())
+    register = Register.objects.filter(code=code).latest("version").readable
+    rows = [row for table in tables for row in table["rows"]]
+    texts = {text for row in rows for cell in row["cells"] for text in (cell["text"], cell["before"]) if text}
+    # The page can unfold more rows than these, and it shows the entries that the file lacks.
+    is_all_listed = len(rows) >= sum(count for table in tables for count in table["counts"].values())
+    shows_missing = any(sheet["missing"] for sheet in stored.get("sheets", ()))
+    if register and len(register.named_by) == 1 and is_all_listed and not shows_missing:
+        entries = entries.filter(name__in=texts)
+    note_look(request, hide_sealed(request, entries))

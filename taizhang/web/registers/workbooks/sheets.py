@@ -1,0 +1,155 @@
+"""Write a register as the workbook that an office keeps, with its headings, order and units."""
+
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from itertools import islice
+from typing import IO, Any
+
+from django.http import FileResponse
+from django.urls import reverse
+from django.utils import translation
+
+from taizhang.core.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
+from taizhang.domain.registers.models import EntryQuerySet, Layout
+from taizhang.domain.registers.values.queries import ZH
+from taizhang.kernel.files import file_name, sheet_name
+from taizhang.kernel.origins import Origin
+from taizhang.kernel.tables.cells import cell_text
+from taizhang.kernel.tables.vocabulary import Headings, row_words
+from taizhang.web.registers.entries.decisions import conceal_decisions
+from taizhang.web.registers.logs.tables import list_log_sheets
+from taizhang.web.registers.workbooks.columns import EntryLines, WorkbookColumn, build_columns, list_default_columns
+from taizhang.web.ui.lists.exports import CHUNK, XLSX_TYPE, write_table
+from taizhang.web.ui.pages import PageRequest
+
+FILLED_ROWS = 500  # rows of an empty workbook that offer the options of their column
+
+
+def build_default_layout(definition: RegisterDefinition, on: date) -> Layout:
+    """Return the layout of an office that keeps no workbook of its own yet: every column there is."""
+    title = f"{definition.title.zh} {on.year}"
+    columns = list_default_columns(definition)
+    return Layout(sheet=sheet_name(definition.title.zh), above=[title], columns=columns)
+
+
+def name_offices(layout: Layout, definition: RegisterDefinition, rows: EntryQuerySet) -> Layout:
+    """Return the layout with a column that says whose entry it is, if there are entries of other organisations."""
+    if any(key == ORGANIZATION for _title, key, *_unit in layout.columns):
+        return layout
+    if not rows.exclude(organization=layout.organization_id).exists():
+        return layout
+    heading = Headings(list_columns(definition)).items[ORGANIZATION].title
+    return Layout(sheet=layout.sheet, above=layout.above, columns=[*layout.columns, (heading, ORGANIZATION)])
+
+
+def name_periods(layout: Layout, definition: RegisterDefinition) -> Layout:
+    """Return the layout with a column for the period, if the office wrote that into its title or its sheet's name."""
+    if not definition.period or any(key == definition.period for _title, key, *_unit in layout.columns):
+        return layout
+    column = (definition.fields[definition.period].label.zh, definition.period)
+    title = definition.title.zh
+    return Layout(sheet=sheet_name(title), above=[title], columns=[*layout.columns, column])
+
+
+@dataclass(frozen=True)
+class RegisterWorkbook:
+    """A register in a layout, as of a day."""
+
+    definition: RegisterDefinition
+    layout: Layout
+    on: date
+    whole: Mapping[str, str] | None = None  # numbers that were revealed, by their stored form
+    request: PageRequest | None = None  # of the user from whom pending decisions may be concealed
+
+    def respond(self, rows: EntryQuerySet | None) -> FileResponse:
+        """Return the entries as a download; without any, a workbook to fill in."""
+        file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
+        self.write(file, rows)
+        file.seek(0)
+        name = file_name(f"{self.definition.title.zh}.xlsx")
+        return FileResponse(file, as_attachment=True, filename=name, content_type=XLSX_TYPE)
+
+    def write(self, file: IO[bytes], rows: EntryQuerySet | None) -> None:
+        """Write the workbook: the lines above, the headings, a row for each entry, and a sheet for each log."""
+        layout = self.layout if rows is None else name_offices(self.layout, self.definition, rows)
+        layout = name_periods(layout, self.definition)
+        columns = build_columns(self.definition, layout, self.on)
+        page = reverse("registers:entries", args=[self.definition.code])
+        book = create_workbook(file, Origin(self.definition.title.zh, page, "register"))
+        sheet = book.add_worksheet(sheet_name(layout.sheet))
+        for place, line in enumerate(layout.above):
+            sheet.write_string(place, 0, to_cell_text(line), book.add_format({"bold": True, "font_size": 14}))
+        cells = CellWriter(book)
+        head = len(layout.above)
+        _write_headings(sheet, head, columns, book.add_format({"bold": True, "border": 1}), cells)
+        lines = [self._example(columns)] if rows is None else self._lines(columns, rows)
+        for number, line in enumerate(lines, start=head + 1):
+            for place, (column, value) in enumerate(zip(columns, line, strict=True)):
+                cells.write(sheet, (number, place), value, column.kind)
+        if rows is None:
+            _offer_options(sheet, head + 1, columns)
+        else:
+            self._write_logs(book, rows)
+        book.close()
+
+    def _write_logs(self, book: Any, rows: EntryQuerySet) -> None:
+        with translation.override(ZH):
+            for sheet in list_log_sheets(self.definition, self.on, rows):
+                write_table(book, sheet.table, sheet.rows, sheet.name)
+
+    def _lines(self, columns: Sequence[WorkbookColumn], rows: EntryQuerySet) -> Iterator[list[Any]]:
+        """Yield the cells of each entry, many at a time."""
+        lines = EntryLines(self.definition, columns, self.on, self.whole or {})
+        entries = rows.order_by("year", "serial")
+        first = 1
+        waiting = entries.select_related("register", "organization").iterator(CHUNK)
+        while part := list(islice(waiting, CHUNK)):
+            states = load_states(part, self.on)
+            yield from lines.read(conceal_decisions(self.request, states) if self.request else states, first)
+            first += len(part)
+
+    def _example(self, columns: Sequence[WorkbookColumn]) -> list[Any]:
+        """Return a line that shows how cells are filled in; marked as an example, it is never imported."""
+        mark = max(row_words("examples"), key=len)
+        return [mark if place == 0 else self._sample(column) for place, column in enumerate(columns)]
+
+    def _sample(self, column: WorkbookColumn) -> Any:
+        field = column.field
+        if field is None or not field.typed:
+            return self.on if column.key.startswith(STEP) else None
+        if field.offered:
+            return next(iter(field.offered.values())).zh
+        samples = {FieldType.DAY: self.on, FieldType.MONTH: f"{self.on:%Y-%m}", FieldType.TIME: "09:30"}
+        samples |= {FieldType.FLAG: cell_text(True), FieldType.TEXT: f"…{field.label.zh}"}
+        samples |= {FieldType.MOMENT: f"{self.on} 09:30", FieldType.DURATION: "1:30"}
+        if field.type is FieldType.PERCENT:
+            return Decimal("0.85")
+        return Decimal(1000) if field.type in NUMBERS else samples.get(field.type)
+
+
+def _write_headings(sheet: Any, row: int, columns: Sequence[WorkbookColumn], bold: Any, cells: CellWriter) -> None:
+    """Write the headings; what is typed below them keeps its zeros and digits."""
+    sheet.freeze_panes(row + 1, 0)
+    for place, column in enumerate(columns):
+        style = cells.style(FORMATS["text"]) if column.kind == "text" else None
+        sheet.set_column(place, place, 8 if column.key == NUMBER else 18, style)
+        sheet.write_string(row, place, to_cell_text(column.title), bold)
+
+
+def _offer_options(sheet: Any, row: int, columns: Sequence[WorkbookColumn]) -> None:
+    """Let the cells of a choice offer its options."""
+    for place, column in enumerate(columns):
+        field = column.field
+        if field and field.typed and (field.type in CHOICE_TYPES or field.type is FieldType.FLAG):
+            options = [label.zh for label in field.offered.values()] or [cell_text(True), cell_text(False)]
+            if len(",".join(options)) < 255 and "," not in "".join(options):  # what a list in Excel can hold
+                rule = {"validate": "list", "source": options, "show_error": field.type is not FieldType.CHOICES}
+                sheet.data_validation(row, place, row + FILLED_ROWS, place, rule)

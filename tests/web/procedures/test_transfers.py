@@ -1,0 +1,271 @@
+"""Letters of transfer from both sides: inside the district, out of it, and into it."""
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+from django.urls import reverse
+from lxml import html
+
+from taizhang.core.doubts import collect_doubts
+from taizhang.domain.duties.models import Fulfilment
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.placements import merge_organizations
+from taizhang.domain.orgs.models import Membership, Person, Post
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.procedures.transfers.actions.letters import accept_member
+from taizhang.domain.procedures.transfers.letters import continue_number
+from taizhang.domain.registers.actions.entries.entries import change_entry
+from taizhang.domain.registers.actions.steps.steps import confirm_step, undo_step
+from taizhang.domain.registers.indicators.measures import measure_register
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.turns.filters import is_turn_of
+from taizhang.modules.dues.members import load_member
+from taizhang.web.procedures.transfers.lookups import get_received_step
+from tests.domain.refusals import refused
+from tests.domain.registers.offices import acting, standing
+from tests.support.factories import dues, orgs
+from tests.support.factories.orgs import DAY, SEED
+from tests.support.factories.registers import entry, register, step_taken
+from tests.support.scenarios.district import browser_of
+from tests.web.api.programs import new, problem, program_of
+from tests.web.registers.lookup_helpers import request_of, select
+from tests.web.registers.papers_helpers import download
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+LIST = "/registers/transfers/"
+OUTSIDE = "临川市远帆公司党支部"
+FEBRUARY = date(2018, 2, 1)
+
+
+@pytest.fixture
+def transfers(town):
+    return register("transfers")
+
+
+def issue(transfers, town, on=DAY, **values) -> Entry:
+    values = {"name": f"{Entry.objects.count() + 1}号", "member": str(town.member.person_id), **values}
+    letter = entry(transfers, town.first, on, **values)
+    step_taken(letter, "letter", on)
+    return letter
+
+
+def find_branches(person, on=DAY) -> list:
+    return [row.organization for row in Membership.objects.on(on).filter(person=person)]
+
+
+def list_waiting(account) -> list[Entry]:
+    return list(Entry.objects.filter(is_turn_of(account, DAY)))
+
+
+def list_notices(account) -> list[str]:
+    return list(Notice.objects.filter(person=account.person, link__contains="entries").values_list("kind", flat=True))
+
+
+def list_sides(browser, letter) -> list[str]:
+    return [side for side in ("in", "out", "inside") if str(letter.pk) in browser.get(LIST, {"side": side}).text]
+
+
+def test_a_transfer_inside_takes_one_form_and_one_click(town, transfers):
+    member = town.member.person
+    sender = browser_of(town.secretary)
+    receiver = browser_of(town.other_secretary)
+    blank = sender.get(f"{LIST}new/?member={member.pk}").text
+    assert 'value="2018-001"' in blank and f'value="{member.name}"' in blank
+    values = {"name": "2018-001", "member": member.name, "branch": town.second.code, "letter-on": DAY}
+    sender.post(f"{LIST}new/", {"id": new(), "organization": town.first.code, **values})
+    assert f"已登记{member.name}的" in sender.get(LIST).text
+    [letter] = list_waiting(town.other_secretary)
+    assert list_notices(town.other_secretary) == ["to-confirm"]
+    assert list_waiting(town.secretary) == list_waiting(town.street_officer) == []
+    assert (list_sides(sender, letter), list_sides(receiver, letter)) == (["out"], ["in"])
+    assert f'{letter.pk}/">{member.name}</a>' in receiver.get(LIST, {"q": member.name[1:]}).text
+    address = f"/registers/steps/{standing(letter, 'letter').pk}/receiving/"
+    assert address in receiver.get(f"/registers/entries/{letter.pk}/").text
+    assert sender.post(address, {"on": DAY}).status_code == 404
+    assert receiver.post(address, {"on": FEBRUARY}).status_code == 422
+    receiver.post(address, {"on": DAY})
+    assert (find_branches(member, date(2018, 5, 30)), find_branches(member)) == ([town.first], [town.second])
+    assert (list_notices(town.secretary), list_notices(town.other_secretary)) == (["entry-recorded"], [])
+    assert Entry.objects.get() == letter
+
+
+def test_the_receivers_program_refuses_with_a_reason_and_accepts_the_next_letter(town, transfers):
+    program = program_of(town.other_secretary)
+
+    def answer(letter, step, note=""):
+        body = {"id": new(), "step": step, "on": str(DAY), "note": note}
+        return program.post(f"registers/entries/{letter.pk}/steps", body)
+
+    first = issue(transfers, town, branch=town.second.code)
+    assert answer(first, "refused").status_code == 422
+    answer(first, "refused", "本人未来报到")
+    page = browser_of(town.secretary).get(f"/registers/entries/{first.pk}/").text
+    assert "本人未来报到" in page and "重新开具介绍信" in page
+    own = browser_of(town.other_secretary).get(f"/registers/entries/{first.pk}/").text
+    for words in ("对方不接收", "form=supplied"):
+        assert words in page and words not in own
+    assert problem(answer(first, "received")) == (422, "registers.step")
+    answer(issue(transfers, town, branch=town.second.code), "received")
+    assert find_branches(town.member.person) == [town.second]
+
+
+def test_a_program_records_the_letter_and_the_receipt_and_another_confirms(town, transfers):
+    sender = program_of(town.secretary)
+    values = {"name": "1号", "member": str(town.member.person_id), "to": "汇金二支部", "branch": town.second.code}
+    key = new()
+    sender.post("registers/transfers/entries", {"id": key, "organization": town.first.code, "values": values})
+    for step in ("letter", "received"):
+        sender.post(f"registers/entries/{key}/steps", {"id": new(), "step": step, "on": str(DAY)})
+    assert find_branches(town.member.person) == [town.first]
+    receipt = standing(Entry.objects.get(), "received")
+    answer = program_of(town.street_officer).post(f"registers/steps/{receipt.pk}/confirmation", {"id": new()})
+    assert answer.status_code == 200, answer.text
+    assert find_branches(town.member.person) == [town.second]
+    assert Entry.objects.get().step == "received"
+
+
+def test_a_secretary_who_was_accepted_by_mistake_gets_the_post_back(town, transfers):
+    post = Post.objects.get(organization=town.first, kind="secretary")
+    with collect_doubts() as doubts:
+        letter = issue(transfers, town, member=str(post.person_id), branch=town.second.code)
+    assert [doubt.code for doubt in doubts] == ["registers.secretary-moves"]
+    accept_member(entry=letter, on=DAY, by=acting(town.other_secretary))
+    assert post not in Post.objects.on(DAY)
+    undo_step(step=standing(letter, "received"), because="点错", by=acting(town.other_secretary))
+    assert post in Post.objects.on(DAY)
+    assert (find_branches(post.person), list_waiting(town.other_secretary)) == ([town.first], [letter])
+
+
+def test_the_office_answers_for_a_branch_without_an_account_and_a_successor_for_a_merged_one(town, transfers):
+    unstaffed = orgs.branch(town.street)
+    letter = issue(transfers, town, branch=unstaffed.code)
+    assert (list_waiting(town.street_officer), list_notices(town.street_officer)) == ([letter], ["to-confirm"])
+    with refused("registers.reviewer"):
+        accept_member(entry=letter, on=DAY, by=acting(town.other_secretary))
+    merge_organizations(organization=unstaffed, into=town.second, on=DAY, because="调整", by=SEED)
+    assert (list_waiting(town.street_officer), list_waiting(town.other_secretary)) == ([], [letter])
+    accept_member(entry=letter, on=DAY, by=acting(town.other_secretary))
+    assert find_branches(town.member.person) == [town.second]
+
+
+def test_a_member_has_one_valid_letter(town, transfers):
+    expired = issue(transfers, town, FEBRUARY, branch=town.second.code)
+    assert list_waiting(town.secretary) == [expired]
+    second = issue(transfers, town, branch=town.second.code)
+    assert standing(expired, "expired").on == DAY
+    with refused("registers.second-letter"):
+        issue(transfers, town, to=OUTSIDE)
+    withdrawal = step_taken(second, "withdrawn")
+    assert list_waiting(town.other_secretary) == [] and "to-confirm" not in list_notices(town.other_secretary)
+    issue(transfers, town, to=OUTSIDE)
+    with refused("registers.second-letter"):
+        undo_step(step=withdrawal, because="点错", by=SEED)
+
+
+def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_stored_version(town):
+    stored = register("transfers", text=(Path(__file__).parent / "earlier/transfers.yaml").read_text("utf-8"))
+    branch = orgs.branch(town.street, name="淮河社区第一支部")
+    letter = issue(stored, town, to="淮河社区第一支部")
+    assert letter.values["branch"] == branch.code
+    names = (OUTSIDE, "二七区淮河社区第一党支部", "准河社区第一支部", "中共淮河社区第1党支部委员会")
+    with collect_doubts() as doubts:
+        for name in names:
+            assert "branch" not in change_entry(entry=letter, values={"to": name}, by=SEED).values
+    assert tuple(doubt.values["name"] for doubt in doubts) == names[1:]
+    with refused("registers.destination"):
+        step_taken(letter, "received")
+
+
+def test_the_day_of_reception_must_be_within_the_validity_and_ends_the_membership(town, transfers):
+    letter = issue(transfers, town, FEBRUARY, to=OUTSIDE)
+    browser = browser_of(town.secretary)
+
+    def record(day):
+        receipt = {"step": "received", "on": "2018-05-10", "received_on": day}
+        return browser.post(f"/registers/entries/{letter.pk}/steps/", receipt)
+
+    late = html.fromstring(record("2018-05-02").text)
+    assert late.xpath("//input[@aria-invalid='true']/@name") == ["received_on"]
+    assert "“接收日期”不得晚于2018年5月1日" in late.text_content()
+    assert [record(day).status_code for day in ("", "2018-01-31", "2018-04-20")] == [422, 422, 303]
+    confirm_step(step=standing(letter, "received"), by=acting(town.street_officer))
+    assert Membership.objects.get(person=town.member.person).ends_on == date(2018, 4, 19)
+    assert Fulfilment.objects.get(source_id=standing(letter, "received").pk).held_on == date(2018, 4, 20)
+    assert "可能已经转出" not in browser.get(reverse("registers:document", args=[letter.pk])).text
+    assert Entry.objects.get() == letter
+    undo_step(step=standing(letter, "received"), because="回执是别人的", by=SEED)
+    assert find_branches(town.member.person) == [town.first]
+
+
+def list_owed(person) -> list[int]:
+    return [month.first.month for month in load_member(person.pk).schedule.list_owed(date(2018, 7, 31))]
+
+
+def test_one_form_takes_a_probationer_from_outside_with_the_letter(town, transfers):
+    browser = browser_of(town.secretary)
+    letter = {"origin": OUTSIDE, "number": "临7号", "issued_on": "2018-05-20", "dues_until": "2018-06"}
+    person = {"name": "林知远", "standing": "probationary", "joined_on": "2018-01-10", "registration": "normal"}
+    form = {"id": new(), "organization": town.first.code, "starts_on": "2018-05-25", **letter, **person}
+    for wrong in ({"issued_on": "2018-05-26"}, {"id_number": "123"}, {"dues_until": "不详x"}):
+        assert browser.post(f"{LIST}new/?direction=in", form | wrong).status_code == 422
+    assert not Person.objects.filter(name="林知远").exists()
+    first, second = (browser.post(f"{LIST}new/?direction=in", form) for _click in range(2))
+    assert first.url == second.url and "paper-receipt" in browser.get(first.url).text
+    stay = Membership.objects.get(person__name="林知远")
+    assert (stay.organization, stay.standing, stay.starts_on) == (town.first, "probationary", date(2018, 5, 25))
+    arrival = Entry.objects.get()
+    for text in (browser.get(first.url).text, download(browser, arrival)):
+        assert "转出党员" not in text and "接收日期" in text
+    assert "接收日期|2018年5月25日" in text
+    assert (list_sides(browser, arrival), measure_register("transfers", DAY).values["open"]) == (["in"], 0)
+    dues.assessment(stay.person)
+    assert list_owed(stay.person) == [7]
+    with refused("registers.arrival"):
+        undo_step(step=standing(arrival, "arrived"), because="点错", by=SEED)
+
+
+def test_a_program_brings_a_former_member_back_with_the_letter(town, transfers, settings):
+    settings.DEMO = True
+    number = orgs.id_number(77)
+    member = orgs.person(town.first, id_number=number)
+    dues.assessment(member)
+    end_membership(person=member, on=FEBRUARY, ground=Ending.MOVED_OUT, by=SEED)
+    letter = {"id": new(), "number": "临8号", "origin": OUTSIDE, "dues_until": "2018-06"}
+    body = {"id": new(), "name": member.name, "id_number": number, "organization": town.second.code, "letter": letter}
+    assert program_of(town.other_secretary).post("people", body).json()["id"] == str(member.pk)
+    assert str(Entry.objects.get(step="arrived").pk) == letter["id"]
+    assert (find_branches(member), list_owed(member)) == ([town.second], [1, 7])
+
+
+def test_the_proposed_number_is_written_like_the_last():
+    lasts = ("", "9号", "组介字〔2018〕第09号", "2017-031", "2018007")
+    proposed = ["2018-001", "10号", "组介字〔2018〕第10号", "2018-001", "2018008"]
+    assert [continue_number(last, 2018) for last in lasts] == proposed
+
+
+def test_a_letter_of_last_year_is_proposed_a_number_of_that_year_once(town, transfers):
+    browser = browser_of(town.secretary)
+    address = f"{LIST}new/?direction=out"
+    stranger = town.other_secretary.person
+    blank = browser.get(f"{address}&member={stranger.pk}").text
+    assert stranger.name not in blank
+    assert 'name="proposed-number" value="2018-001"' in blank and "有转接权限的党委" in blank
+    values = {"name": "2018-001", "proposed-number": "2018-001", "member": town.member.person.name, "to": OUTSIDE}
+    page = browser.post(address, {"id": new(), "organization": town.first.code, "letter-on": "2017-12-20", **values})
+    assert "下一个编号是2017-001" in page.text and 'name="proposed-number" value=""' in page.text
+
+
+def test_the_list_the_form_and_the_answer_each_find_the_member_or_letter_that_was_named(town, transfers):
+    other, named = (
+        issue(transfers, town, member=str(account.person_id), branch=town.second.code)
+        for account in (town.member, town.recorder)
+    )
+    assert list(select(town.secretary, transfers, q=town.recorder.person.name).rows) == [named]
+    steps = [standing(letter, "letter") for letter in (other, named)]
+    assert [get_received_step(request_of(town.other_secretary), step.pk) for step in steps] == steps
+    secretary = browser_of(town.secretary)
+    for account, is_own in ((town.recorder, True), (town.other_secretary, False)):
+        form = secretary.get(f"{LIST}new/?member={account.person_id}").text
+        assert (f'value="{account.person.name}"' in form) is is_own
