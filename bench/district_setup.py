@@ -8,11 +8,11 @@ from bench.measurements import Figure
 from bench.rosters import actor
 from taizhang.domain.access.actions.accounts import create_one_time_codes
 from taizhang.domain.access.models import Account
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.actions.import_runs import apply_import
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions.runs import apply_import
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Person, Placement
 from tests.support.factories.county import County

@@ -23,8 +23,8 @@ from taizhang.config.database import analyze
 from taizhang.core.bulk import copy_rows
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.registers.actions.upkeep import follow_all_turns
 from taizhang.domain.registers.actions.versions.publication import publish_register

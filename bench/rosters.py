@@ -10,8 +10,8 @@ from typing import Any
 import xlsxwriter
 
 from taizhang.core.actor import Actor, Channel
+from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
-from taizhang.domain.orgs.imports.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.kernel.identity import IdNumber, Sex, fictional_phone
 from taizhang.web.ui.clock import now

@@ -38,7 +38,7 @@ def run_import(kind: str, options: Namespace) -> int:
     from django.utils.translation import gettext
 
     from taizhang.config.processes import relax_garbage_collection
-    from taizhang.domain.orgs.imports.answers import describe_unused
+    from taizhang.domain.imports.answers import describe_unused
     from taizhang.kernel.errors import Refused
 
     relax_garbage_collection()
@@ -61,8 +61,8 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
 
     from taizhang.config.demo import progress_bar
     from taizhang.core.actor import system_actor
-    from taizhang.domain.orgs.actions import import_runs
-    from taizhang.domain.orgs.imports.cells import WholeTree
+    from taizhang.domain.imports.actions import runs as import_runs
+    from taizhang.domain.imports.cells import WholeTree
     from taizhang.domain.orgs.models import ImportRun
     from taizhang.web.ui.clock import now
 
@@ -87,7 +87,7 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
 @contextmanager
 def _pack_if_several(files: list[Path], *, together: bool) -> Iterator[Path]:
     """Yield the file, or several packed into one."""
-    from taizhang.domain.orgs.imports.storage import pack_files
+    from taizhang.domain.imports.storage import pack_files
 
     for file in files:
         _require(file)
@@ -114,7 +114,7 @@ def _require(file: Path) -> None:
 
 def _numbers(preview: Any, *, whole: bool = False) -> dict[str, Any]:
     """Return what an import does; its tables only where the `whole` preview is wanted, else just their sums."""
-    from taizhang.domain.orgs.imports.preview import summarize_tables
+    from taizhang.domain.imports.preview import summarize_tables
 
     run = preview.run
     tables = summarize_tables(preview.remembered()["tables"])
@@ -144,7 +144,7 @@ def _sentences(answer: dict[str, Any], dry: bool) -> str:
     from django.utils.translation import gettext
 
     from taizhang.core.language import join_sentences
-    from taizhang.domain.orgs.imports.cells import describe_left_out
+    from taizhang.domain.imports.cells import describe_left_out
 
     wrong = answer["refused"]
     questions = answer.get("questions", [])
@@ -195,7 +195,7 @@ def _format_sums(sums: Sequence[dict[str, Any]]) -> list[str]:
     """Say that the totals of the sheets agree with what was read, or which do not."""
     from django.utils.translation import gettext
 
-    from taizhang.domain.orgs.imports.preview import states_grand_totals
+    from taizhang.domain.imports.preview import states_grand_totals
 
     if sums and all(each["agrees"] for each in sums):
         if not states_grand_totals(sums):

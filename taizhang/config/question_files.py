@@ -9,7 +9,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.actor import system_actor
-from taizhang.domain.orgs.imports.cells import describe_left_out
+from taizhang.domain.imports.cells import describe_left_out
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7

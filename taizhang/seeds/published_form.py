@@ -11,7 +11,7 @@ from taizhang.domain.filling.actions import answer_form, publish_form, upload_fo
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.publishing import PublicationEntry
 from taizhang.domain.filling.returns import Returns
-from taizhang.domain.orgs.actions.import_runs import cancel
+from taizhang.domain.imports.actions.runs import cancel
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
 from taizhang.seeds import TODAY

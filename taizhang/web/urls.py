@@ -9,7 +9,7 @@ DAILY = (
 )  # fmt: skip
 OTHERS = (
     "access", "api", "archives", "ballots", "burden", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",
-    "preferences", "inspections.findings", "help", "history", "orgs.imports", "inspections", "access.keys", "me",
+    "preferences", "inspections.findings", "help", "history", "imports", "inspections", "access.keys", "me",
     "menu", "orgs.merges", "oddities", "orgs", "access.outside", "duties.packs", "records.paper", "policies",
     "inspections.recounts", "registers", "reports", "assessments.review_meetings", "inspections.rounds",
     "cases.samples", "assessments.schemes", "assessments.scores", "search", "setup", "access.staffing",

@@ -43,10 +43,10 @@ from taizhang.domain.encryption import ciphertexts
 from taizhang.domain.encryption.guard import KEYS_LOCK
 from taizhang.domain.encryption.key_sets import KeySet
 from taizhang.domain.encryption.models import KeyReplacement
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.undoing import undo_import
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.disclosure import reveal_field
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.secrets import blind_index, seal
 from taizhang.domain.registers.actions.entries.entries import change_entry
@@ -54,7 +54,7 @@ from taizhang.kernel.ballots import Choice
 from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.slips import find_slip
 from tests.config.replacing import Installation, killed_at, list_retired_files
-from tests.domain.orgs.imports.offering import BORN, member, offer, workbook
+from tests.domain.imports.offering import BORN, member, offer, workbook
 from tests.domain.refusals import refused
 from tests.operation.releases.servers import name_database
 from tests.support.factories import access, ballots, cases, exams, notices, orgs, registers

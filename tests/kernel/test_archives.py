@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import xlsxwriter
 
-from taizhang.domain.orgs.imports.storage import split_upload
+from taizhang.domain.imports.storage import split_upload
 from taizhang.domain.records.evidence.formats import detect_file_kind
 from taizhang.domain.reports import pdf_reader
 from taizhang.domain.reports.files import find_code, has_same_content
@@ -38,7 +38,7 @@ UNPACKERS = {
     "zipfile": {
         "kernel/archives.py",
         "kernel/filling/workbooks/package.py",  # writes
-        "domain/orgs/imports/storage.py",  # writes
+        "domain/imports/storage.py",  # writes
         "web/assignments/files.py",  # writes
         *(f"domain/archives/{name}.py" for name in ("building", "packing")),  # write
         "domain/archives/verification.py",  # only a command reads the operator's own file, of any size, as a stream
@@ -241,7 +241,5 @@ def test_archives_are_opened_by_one_function():
         for name in set(used_names(ast.parse(source))) & UNPACKERS.keys()
     ]
     assert [(file, name) for file, name in used if file not in UNPACKERS[name]] == [], "use kernel.archives"
-    calls = [
-        node for node in ast.walk(ast.parse(sources["domain/orgs/imports/storage.py"])) if isinstance(node, ast.Call)
-    ]
+    calls = [node for node in ast.walk(ast.parse(sources["domain/imports/storage.py"])) if isinstance(node, ast.Call)]
     assert all("'w'" in ast.unparse(call) for call in calls if ast.unparse(call.func).endswith("ZipFile"))

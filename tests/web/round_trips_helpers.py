@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.storage import pack_files
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun
 from tests.support.factories.orgs import SEED
 

@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.duties.packfile.definitions import CATEGORIES
 from taizhang.domain.duties.packfile.pack import load_pack_file
-from taizhang.domain.orgs.imports.naming import parse_category
+from taizhang.domain.imports.finder.names import parse_category
 from taizhang.domain.orgs.indicators.return_form import load_return_form
 from taizhang.domain.orgs.kinds import Category
 from taizhang.packs import NATIONAL

@@ -14,10 +14,10 @@ from taizhang.core.doubts import collect_doubts
 from taizhang.core.inputs import Day, Flag, list_inputs
 from taizhang.core.models import AuditEntry
 from taizhang.core.repetition import SAVED_ALREADY
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS, PersonEntry, register_person
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ending
@@ -28,7 +28,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.actions.payments import pay_voluntarily
 from taizhang.modules.dues.entries import VoluntaryEntry
 from taizhang.web.orgs.people.forms import RegistrationForm
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.domain.refusals import refused
 from tests.support.factories import orgs
 from tests.support.scenarios.district import actor, browser_of

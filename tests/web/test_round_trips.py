@@ -7,7 +7,7 @@ import pytest
 from django.utils.translation import override
 from openpyxl import load_workbook
 
-from taizhang.domain.orgs.imports.naming import parse_category
+from taizhang.domain.imports.finder.names import parse_category
 from taizhang.domain.orgs.kinds import Category
 from tests.support.scenarios.district import browser_of
 from tests.web.round_trips_helpers import look

@@ -9,14 +9,14 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Channel
 from taizhang.core.doubts import collect_doubts
-from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.memberships import confirm_member, exempt_person
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import correct_joining_day
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.doubts import find_day_doubts
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ground, Standing
@@ -28,7 +28,7 @@ from taizhang.modules.learning.actions.home_lessons import record_home_lesson
 from taizhang.modules.learning.actions.sessions import add_session
 from taizhang.modules.learning.entries import HomeLessonEntry, SessionEntry
 from taizhang.web.ui.doubts import CORRECTS
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.domain.refusals import refused
 from tests.modules.dues import steps
 from tests.support.factories import learning, orgs

@@ -14,7 +14,7 @@ def run(options: Namespace) -> int:
     from django.utils.translation import gettext
 
     from taizhang.core.actor import system_actor
-    from taizhang.domain.orgs.actions.imports import undo_import
+    from taizhang.domain.imports.actions.undoing import undo_import
     from taizhang.domain.orgs.models import ImportRun
     from taizhang.kernel.errors import N_, Refused
     from taizhang.web.ui.clock import now

@@ -56,11 +56,11 @@ from taizhang.domain.filling.rules import (
 from taizhang.domain.filling.sources.collected import find_incomplete
 from taizhang.domain.filling.sources.source import Masked
 from taizhang.domain.filling.uploads import Draft, load_blank, load_draft, save_draft
-from taizhang.domain.orgs.actions.import_runs import BLANK_FORM, store_file
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.actions.runs import BLANK_FORM, store_file
 from taizhang.domain.orgs.actions.people import reveal_values
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.disclosure import require_daily_allowance
-from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
 from taizhang.domain.registers.actions.entries.looks import log_access

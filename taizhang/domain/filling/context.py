@@ -13,8 +13,8 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import WHOLE_TREE, Visibility
+from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.indicators.extents import Days
-from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.registers.models import Entry

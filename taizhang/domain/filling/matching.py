@@ -13,10 +13,10 @@ from taizhang.domain.filling.comparison import agrees, read_written_day
 from taizhang.domain.filling.parts import Cell, Column, Part
 from taizhang.domain.filling.sources.places import PLACE_CODES
 from taizhang.domain.filling.sources.source import Masked, Row, Source
+from taizhang.domain.imports.finder.directory import KnownOrganization
+from taizhang.domain.imports.masking import mask_text
 from taizhang.domain.orgs.endings import Departure, read_departure
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.imports.directory import KnownOrganization
-from taizhang.domain.orgs.imports.masking import mask_text
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.secrets import blind_index

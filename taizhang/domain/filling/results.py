@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from taizhang.domain.filling.filling import Filling
-from taizhang.domain.orgs.imports import storage
+from taizhang.domain.imports import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import N_, Refused

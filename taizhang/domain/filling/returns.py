@@ -22,7 +22,7 @@ from taizhang.domain.filling.remarks import Senders, add_remarks, list_lacks
 from taizhang.domain.filling.rewrites import apply_rewrites
 from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.sources.source import Row
-from taizhang.domain.orgs.imports import storage
+from taizhang.domain.imports import storage
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE

@@ -1,7 +1,7 @@
 """Decide who may change the name, kind, place or term of an organisation: users who maintain the level above it."""
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import ImportScope
+from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.signals import placement_changing
 from taizhang.kernel import trees

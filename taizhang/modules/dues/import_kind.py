@@ -16,11 +16,11 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.core.import_questions import Answers, Fault, Question
-from taizhang.domain.orgs.imports.cells import ImportScope
-from taizhang.domain.orgs.imports.changes import ImportSummary, Step
-from taizhang.domain.orgs.imports.loading import load_sheets
-from taizhang.domain.orgs.imports.table_views import Protection, TableView
-from taizhang.domain.orgs.imports.writing import ImportKind
+from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.changes import ImportSummary, Step
+from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.table_views import Protection, TableView
+from taizhang.domain.imports.writing import ImportKind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.dues.amounts import ZERO, format_yuan
 from taizhang.kernel.dues.bands import find_table

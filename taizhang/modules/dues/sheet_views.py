@@ -6,7 +6,7 @@ from datetime import date
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.table_views import (
+from taizhang.domain.imports.table_views import (
     ADDED,
     UNCHANGED,
     CellNote,

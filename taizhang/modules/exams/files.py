@@ -6,7 +6,7 @@ from pathlib import Path
 
 from taizhang.core.import_questions import Answers
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.orgs.imports.answers import clean_answers
+from taizhang.domain.imports.answers import clean_answers
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.questions.files import read_markdown_questions, read_text_questions, read_word_questions

@@ -13,11 +13,11 @@ from taizhang.domain.filling.assembly import StoredRow, is_typed_figure
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part
 from taizhang.domain.filling.summary import show_cell
-from taizhang.domain.orgs.imports.masking import mask_text
+from taizhang.domain.imports.masking import mask_text
 from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place
 from taizhang.kernel.tables.cells import shown_text
 from taizhang.web.burden.moved_sheets import COLUMN_SUM, MovedSheet
-from taizhang.web.orgs.imports.drawing import DrawingState, DrawnCell, DrawnRow, TableDrawing
+from taizhang.web.imports.drawing import DrawingState, DrawnCell, DrawnRow, TableDrawing
 
 MOST_ROWS = 200  # that are shown of a table into which nothing is typed
 

@@ -13,7 +13,7 @@ from taizhang.kernel.filling.addresses import write_address
 from taizhang.kernel.filling.layout import CARD, CELLS, ROWS
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.tables.corrections import IMPORT, SKIP, make_key, name_column
-from taizhang.web.orgs.imports.chips import Chip, Option, list_options
+from taizhang.web.imports.chips import Chip, Option, list_options
 
 
 def build_source_chip(part: Part, index: int, answers: Mapping[str, str]) -> Chip:

@@ -14,7 +14,7 @@ from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part
 from taizhang.domain.filling.sources.source import Counted
 from taizhang.domain.filling.summary import show_cell
-from taizhang.domain.orgs.imports.recording import Record
+from taizhang.domain.imports.recording import Record
 from taizhang.kernel.filling.layout import CELLS
 from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place
 from taizhang.kernel.filling.words import is_word
@@ -23,9 +23,9 @@ from taizhang.kernel.tables.corrections import Role, make_key, name_column
 from taizhang.web.burden.moved_sheets import COLUMN_SUM, MovedSheet
 from taizhang.web.filling.chips import build_sheet_chip, build_source_chip, list_table_chips
 from taizhang.web.filling.pieces import QUIET, SheetPieces, describe_input
-from taizhang.web.orgs.imports.chips import Chip, build_row_chip
-from taizhang.web.orgs.imports.drawing import MOST_CELLS, DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
-from taizhang.web.orgs.imports.labels import VALUE_LABELS
+from taizhang.web.imports.chips import Chip, build_row_chip
+from taizhang.web.imports.drawing import MOST_CELLS, DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
+from taizhang.web.imports.labels import VALUE_LABELS
 
 WIDE = 8  # columns from which a table needs more than a screen; the chips are wider than those of an import
 CELLS_PER_CHIP = 10  # The chip of a row takes as much markup as so many cells.

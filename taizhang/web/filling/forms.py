@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.mappings import name_question
 from taizhang.domain.filling.parts import TYPED
-from taizhang.web.orgs.imports.forms import read_answers
+from taizhang.web.imports.forms import read_answers
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.pages import PageRequest
 

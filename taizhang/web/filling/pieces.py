@@ -13,13 +13,13 @@ from taizhang.domain.filling.operands import write_reference
 from taizhang.domain.filling.parts import TYPED, Column, Line, name_cells
 from taizhang.domain.filling.rules import LONGEST_ANSWER
 from taizhang.domain.filling.summary import show_cell
-from taizhang.domain.orgs.imports.masking import mask_text
+from taizhang.domain.imports.masking import mask_text
 from taizhang.kernel.filling.addresses import list_blanks, write_address
 from taizhang.kernel.filling.grid import is_placeholder
 from taizhang.kernel.filling.structure import CellFormat, Edit, FormSheet, Place, SheetChanges
 from taizhang.kernel.filling.words import is_word
 from taizhang.kernel.tables.cells import shown_text
-from taizhang.web.orgs.imports.drawing import DrawnCell, Piece
+from taizhang.web.imports.drawing import DrawnCell, Piece
 
 # How a piece looks: like the sheet's own text, as a place that stays empty, or as one with a source.
 QUIET = "quiet"

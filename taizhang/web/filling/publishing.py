@@ -38,7 +38,7 @@ from taizhang.domain.filling.publishing import (
 from taizhang.domain.filling.sources.collected import find_incomplete
 from taizhang.domain.filling.totals import propose_total
 from taizhang.domain.filling.uploads import Draft
-from taizhang.domain.orgs.actions.import_runs import cancel
+from taizhang.domain.imports.actions.runs import cancel
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused

@@ -17,7 +17,7 @@ from taizhang.web.filling.decisions import show_decisions
 from taizhang.web.filling.drawing import draw_form
 from taizhang.web.filling.publishing import describe_publishing
 from taizhang.web.filling.shapes import CARD_QUESTIONS, show_shapes
-from taizhang.web.orgs.imports.shown import MOST_BUTTONS, read_opened
+from taizhang.web.imports.shown import MOST_BUTTONS, read_opened
 from taizhang.web.ui.pages import PageRequest
 
 EARLY_QUESTIONS = ("organization", "day", "period", "only", "list")  # The samples of proposals depend on them.

@@ -22,9 +22,9 @@ from taizhang.web.burden.lookups import find_readable_forms
 from taizhang.web.history.entries import subject_label
 from taizhang.web.history.sealed import ENTRY, seal
 from taizhang.web.history.subject_kinds import PAGE_LOOKUPS, Register, SubjectKind
+from taizhang.web.imports.lookups import find_readable_uploads
 from taizhang.web.inspections.lookups import find_visible_plans, find_visible_rounds, find_visible_visits
 from taizhang.web.inspections.supervision.lookups import find_visible_versions
-from taizhang.web.orgs.imports.lookups import find_readable_uploads
 from taizhang.web.orgs.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reports.lookups import visible_reports

@@ -5,10 +5,10 @@ from types import SimpleNamespace
 
 import pytest
 
+from taizhang.domain.imports.rosters.row_checks import check_row
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.imports.row_checks import check_row
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.errors import Refused
 from tests.support.factories.orgs import DAY, SEED, branch, person

@@ -6,12 +6,12 @@ import pytest
 import xlsxwriter
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.imports.holidays import parse_holidays, read_holiday_sheet
 from taizhang.domain.orgs.actions.calendar import change_calendar, seed_calendar, undo_calendar_change
 from taizhang.domain.orgs.calendar import DayEntry, has_published_holidays, load_calendar
-from taizhang.domain.orgs.imports.holidays import parse_holidays, read_holiday_sheet
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import Refused
-from tests.domain.orgs.imports.offering import sheet
+from tests.domain.imports.offering import sheet
 from tests.support.factories.orgs import SEED
 
 DAY = date(2018, 6, 18)

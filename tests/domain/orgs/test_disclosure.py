@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.orgs.actions.exchange import export_members
+from taizhang.domain.imports.rosters.actions.exchange import export_members
 from taizhang.domain.orgs.actions.people import reveal_protected_field, reveal_values
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Refused

@@ -17,7 +17,7 @@ from taizhang.domain.registers.actions.entries.entries import change_entry, remo
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
-from tests.domain.orgs.imports.offering import member, offer, workbook
+from tests.domain.imports.offering import member, offer, workbook
 from tests.domain.registers.offices import acting
 from tests.support.factories.applicants import BORN, DEFINITION, NAME, NUMBER, PHONE
 from tests.support.factories.orgs import DAY, SEED, id_number, person

@@ -13,7 +13,7 @@ from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry, Turn
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories.orgs import DAY, SEED, id_number, person
 from tests.support.factories.registers import entry, register, step_taken

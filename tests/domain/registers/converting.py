@@ -2,8 +2,8 @@
 
 from io import BytesIO
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.values.written_texts import print_cell

@@ -8,7 +8,7 @@ from django.db import connection, transaction
 from taizhang.core.retention import clear_expired
 from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.models import Membership, Post
 from taizhang.domain.registers.comparisons import compare_definitions
 from taizhang.domain.registers.models import (

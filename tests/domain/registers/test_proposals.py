@@ -2,10 +2,10 @@
 
 import pytest
 
+from taizhang.domain.imports.actions.runs import apply_in_transaction, preview
+from taizhang.domain.imports.actions.undoing import undo_import
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction, preview
-from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step
 from taizhang.domain.registers.values.protected_numbers import open_protected

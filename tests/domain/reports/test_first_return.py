@@ -8,7 +8,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.statistics.returns import load_annual_return
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.support.factories import orgs
 
 pytestmark = pytest.mark.slow

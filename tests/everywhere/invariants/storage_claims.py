@@ -28,12 +28,12 @@ from taizhang.domain.cases.actions.peer_review import ReadingEntry, store_readin
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.feeds.actions import revoke_feed
+from taizhang.domain.imports.actions.runs import answer, apply_in_transaction, preview, settle
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.inspections.visits.actions.observations import PictureEntry, store_picture
 from taizhang.domain.notices.actions.contacts import Reach, set_contact
-from taizhang.domain.orgs.actions.import_runs import answer, apply_in_transaction, preview, settle
 from taizhang.domain.orgs.actions.merges import merge_people
 from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.policies.switches import Switch
@@ -51,8 +51,8 @@ from taizhang.modules.dues.models import Assessment
 from taizhang.modules.exams.answering import list_questions, save_answer
 from taizhang.web.records.views.drafts import SIGNER
 from taizhang.web.ui.middleware import SEEN
+from tests.domain.imports.offering import BORN, sheet
 from tests.domain.inspections.helpers import THERE, goes
-from tests.domain.orgs.imports.offering import BORN, sheet
 from tests.domain.records.helpers import marked_picture
 from tests.modules.dues.steps import upload_sheet
 from tests.support.factories import (

@@ -11,12 +11,12 @@ import pytest
 
 import taizhang
 from taizhang.core import time_limits
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.exchange import compare_export
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.examining import Examiner
-from taizhang.domain.orgs.imports.holidays import read_holiday_sheet
-from taizhang.domain.orgs.imports.storage import PACKED, pack_files
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.examining import Examiner
+from taizhang.domain.imports.holidays import read_holiday_sheet
+from taizhang.domain.imports.rosters.exchange import compare_export
+from taizhang.domain.imports.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.paper.workbook import read_workbook
 from taizhang.domain.registers.imports.recognition import rank_registers
@@ -39,8 +39,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 SOURCE = Path(taizhang.__file__).parent
 LOADERS = {"read_sheets", "load_sheets", "load_files"}
 READERS = {
-    "domain/orgs/imports/holidays.py": read_holiday_sheet,
-    "domain/orgs/imports/roster.py": lambda path: compare_export(path, WholeTree(), DAY),
+    "domain/imports/holidays.py": read_holiday_sheet,
+    "domain/imports/rosters/roster.py": lambda path: compare_export(path, WholeTree(), DAY),
     "domain/records/paper/workbook.py": lambda path: read_workbook(path, path.name),
     "domain/registers/imports/recognition.py": lambda path: rank_registers(path, path.name, DAY),
     "domain/reports/statistics/returns.py": read_return_workbook,
@@ -49,15 +49,12 @@ READERS = {
 FORMS = "kernel/filling/workbooks/reading.py"
 # The steps of the kinds of import, which are tried through `IMPORT_KINDS`.
 IMPORTERS = {
-    *(
-        f"domain/orgs/imports/{name}.py"
-        for name in ("district/lists", "divisions", "examining", "loading", "sheet_cache")
-    ),
+    *(f"domain/imports/{name}.py" for name in ("district/lists", "divisions", "examining", "loading", "sheet_cache")),
     *("domain/registers/drafting/conversion.py", "domain/registers/imports/files.py"),
     *("domain/records/imports/reading.py", "modules/dues/import_kind.py", "modules/exams/import_kind.py"),
 }
 # These copy or draw the cells of a file that an importer has analysed.
-COPIERS = {"domain/orgs/imports/returned.py", "domain/orgs/imports/workbooks.py", "web/orgs/imports/shown.py"}
+COPIERS = {"domain/imports/returned.py", "domain/imports/workbooks.py", "web/imports/shown.py"}
 WAYS = [*READERS, *import_runs.IMPORT_KINDS]
 
 

@@ -8,9 +8,9 @@ from io import BytesIO
 import pytest
 from django.urls import reverse
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.storage import PACKED, pack_files
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.tables.vocabulary import items
 from taizhang.modules.exams.actions import imports as question_imports

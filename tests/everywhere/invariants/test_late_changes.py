@@ -14,10 +14,10 @@ from taizhang.core.doubts import listen_for_doubts
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.duties.late_changes import Effect
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.orgs.actions.endings import readmit_member
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.merges import merge_people
 from taizhang.domain.orgs.actions.people import update_person
@@ -48,7 +48,7 @@ from taizhang.modules.dues.year_ledger import YearLedger
 from taizhang.modules.learning.actions import home_lessons
 from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.web.orgs.figures import OrganizationFigures
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.domain.refusals import refused
 from tests.everywhere.invariants.locked_district import (
     LOCKED_ON,

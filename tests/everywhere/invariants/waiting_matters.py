@@ -18,6 +18,7 @@ from taizhang.domain.cases.actions.support import request_help
 from taizhang.domain.cases.models import Verdict
 from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
 from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty, withdraw_waiver
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
 from taizhang.domain.inspections.findings.actions.findings import (
     RecheckEntry,
@@ -33,7 +34,6 @@ from taizhang.domain.notices.actions.recoveries import answer_recovery
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.queries import mark_all_read
 from taizhang.domain.orgs.actions.endings import undo_ending
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.people import tell_people_apart
 from taizhang.domain.procedures.transfers.actions.letters import accept_member
 from taizhang.domain.records.actions.corrections import return_correction, withdraw_correction

@@ -15,10 +15,10 @@ from django.utils import translation
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.models import Pack
+from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people, register_person
 from taizhang.domain.orgs.actions.placements import move_organization
-from taizhang.domain.orgs.imports.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.models import ImportRun, Membership
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry
@@ -26,7 +26,7 @@ from taizhang.domain.records.evidence import keep
 from taizhang.kernel.archives import SMALL
 from taizhang.kernel.ids import uuid7
 from taizhang.web.api import problems
-from tests.domain.orgs.imports.offering import TITLES, divisions, member, offer, sheet, workbook
+from tests.domain.imports.offering import TITLES, divisions, member, offer, sheet, workbook
 from tests.everywhere.refusals.speech import everything, is_said_in_chinese, refused_in_chinese
 from tests.support.factories import duties
 from tests.support.factories.orgs import id_number

@@ -23,7 +23,7 @@ from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.kernel.identity import mask_numbers
-from tests.domain.orgs.imports.offering import member, offer, workbook
+from tests.domain.imports.offering import member, offer, workbook
 from tests.domain.refusals import refused
 from tests.everywhere.refusals.helpers import business_pages
 from tests.everywhere.refusals.speech import refused_in_chinese

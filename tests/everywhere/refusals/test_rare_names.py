@@ -10,14 +10,14 @@ import openpyxl
 import pytest
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.imports.cells import CellParser
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people, register_person, update_person
 from taizhang.domain.orgs.actions.placements import rename_organization
-from taizhang.domain.orgs.imports.cells import CellParser
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Person
 from tests.domain.feeds.reading import read, titles
-from tests.domain.orgs.imports.offering import divisions, member, offer, workbook
+from tests.domain.imports.offering import divisions, member, offer, workbook
 from tests.everywhere.refusals.speech import everything, is_said_in_chinese, refused_in_chinese
 from tests.support.factories.feeds import feed
 from tests.support.factories.orgs import FOUNDED

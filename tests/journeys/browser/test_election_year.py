@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.models import Account
-from tests.domain.orgs.imports.offering import sheet
+from tests.domain.imports.offering import sheet
 from tests.support.factories import orgs
 from tests.support.scenarios.district import browser_of, enter
 from tests.web.axe import violations

@@ -2,11 +2,11 @@
 
 from io import BytesIO
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from tests.domain.orgs.imports.offering import sheet
+from tests.domain.imports.offering import sheet
 from tests.support.factories import orgs
 
 BRANCH = "汇金社区第一支部"

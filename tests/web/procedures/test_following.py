@@ -7,16 +7,16 @@ from django.urls import reverse
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.undoing import undo_import
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.admissions import admit_person, undo_membership_change
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import confirm_member, end_membership, transfer_member
 from taizhang.domain.orgs.actions.merges import merge_people, undo_merge
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations
 from taizhang.domain.orgs.actions.waiting import follow_waiting_work
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.procedures.roster.disagreements import list_disagreements
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
@@ -27,7 +27,7 @@ from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry, Turn
 from taizhang.domain.registers.steps.closures import find_closures
 from taizhang.kernel.errors import Refused
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.domain.registers.helpers import at, state, take
 from tests.domain.registers.offices import standing
 from tests.support.factories.orgs import DAY, SEED, branch, person

@@ -11,8 +11,8 @@ from django.urls import reverse
 from lxml import html
 from openpyxl import Workbook
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries
 from taizhang.domain.registers.actions.versions.publication import publish_register

@@ -2,8 +2,8 @@
 
 import pytest
 
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register

@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.values.written_texts import find_misfit

@@ -3,8 +3,8 @@
 import pytest
 from openpyxl import load_workbook
 
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.web.registers.views.workbook_download import find_layout
 from taizhang.web.registers.workbooks.sheets import name_offices

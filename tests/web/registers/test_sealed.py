@@ -15,11 +15,11 @@ from taizhang.domain.access.actions.grants import give_grant
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.undoing import undo_import
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers

@@ -16,12 +16,12 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Masked, Missing, Row, Source, find_headings
+from taizhang.domain.imports.masking import HIDDEN
 from taizhang.domain.indicators.starts import find_roster_start
 from taizhang.domain.orgs.absences import ABSENCE_COLUMNS
 from taizhang.domain.orgs.actions.people import PLAIN_FIELDS
 from taizhang.domain.orgs.details import PLAIN_DETAILS, add_details
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.imports.masking import HIDDEN
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, PastAbsence, Person, Placement, Post

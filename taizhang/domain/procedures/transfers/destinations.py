@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.functional import cached_property
 
 from taizhang.core.doubts import Doubt
-from taizhang.domain.orgs.imports.naming import BRANCH, core_name
+from taizhang.domain.imports.finder.names import BRANCH, core_name
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.procedures.transfers.shapes import Direction, find_shape
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -10,9 +10,9 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.late_changes import report_late_entries
+from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
-from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.evidence import Upload, keep, store

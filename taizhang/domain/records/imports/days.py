@@ -11,9 +11,9 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.cells import ask_date_order, date_order_key, name_some
-from taizhang.domain.orgs.imports.date_orders import DAY_FIRST, find_date_orders
-from taizhang.domain.orgs.imports.places import unread_columns
+from taizhang.domain.imports.cells import ask_date_order, date_order_key, name_some
+from taizhang.domain.imports.date_orders import DAY_FIRST, find_date_orders
+from taizhang.domain.imports.finder.places import unread_columns
 from taizhang.domain.orgs.names import first_day
 from taizhang.domain.records.imports.meeting_list import MeetingList, MeetingRow, offer_dropping
 from taizhang.domain.records.models import Activity

@@ -14,7 +14,7 @@ from taizhang.core.import_questions import LEAVE_EMPTY, Question
 from taizhang.core.language import in_site_language, in_words
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_validities, list_published_rules
-from taizhang.domain.orgs.imports.cells import name_some
+from taizhang.domain.imports.cells import name_some
 from taizhang.domain.records.attendance import ROLL
 from taizhang.domain.records.imports.meeting_list import MeetingList, MeetingRow, offer_dropping
 from taizhang.kernel.errors import N_, Refused

@@ -9,8 +9,8 @@ from pathlib import PurePath
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Fault, Question
-from taizhang.domain.orgs.imports.cells import describe_reading
-from taizhang.domain.orgs.imports.directory import KnownOrganization
+from taizhang.domain.imports.cells import describe_reading
+from taizhang.domain.imports.finder.directory import KnownOrganization
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import RollKind
 from taizhang.kernel.errors import Refused

@@ -12,11 +12,11 @@ from typing import NamedTuple
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Question
-from taizhang.domain.orgs.imports.branches import BranchFinder, takes_members
-from taizhang.domain.orgs.imports.cells import ImportScope, name_some
-from taizhang.domain.orgs.imports.directory import Directory, KnownOrganization
-from taizhang.domain.orgs.imports.naming import BRANCH, COMMITTEE, GENERAL, core_name
-from taizhang.domain.orgs.imports.places import column_texts, find_place_column
+from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.finder.directory import Directory, KnownOrganization
+from taizhang.domain.imports.finder.names import BRANCH, COMMITTEE, GENERAL, core_name
+from taizhang.domain.imports.finder.places import column_texts, find_place_column
+from taizhang.domain.imports.rosters.branches import BranchFinder, takes_members
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.imports.meeting_list import MOST_QUESTIONS, MeetingList, MeetingRow, offer_dropping
 from taizhang.kernel.identity import mask_numbers

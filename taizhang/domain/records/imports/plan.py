@@ -12,8 +12,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
-from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.records.context import EntryContext
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.imports.entries import build_record

@@ -8,7 +8,7 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.cells import name_some
+from taizhang.domain.imports.cells import name_some
 from taizhang.domain.records.attendance import ROLL, TALK, Roll, RollLine
 from taizhang.domain.records.context import EntryContext
 from taizhang.domain.records.entry import LEAST_MEETING, Absence, Headcount, RecordEntry, parse_absence

@@ -5,8 +5,8 @@ from collections import defaultdict
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.cells import name_some, shorten_cell, word_key
-from taizhang.domain.orgs.imports.places import unread_columns
+from taizhang.domain.imports.cells import name_some, shorten_cell, word_key
+from taizhang.domain.imports.finder.places import unread_columns
 from taizhang.domain.records.imports.meeting_list import MeetingList, MeetingRow, offer_dropping
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
 

@@ -17,7 +17,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.duties.forecast import build_forecast_id, is_forecast
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.orgs.imports.cells import ImportScope
+from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.attendance import Roll, Rosters, is_committee_meeting
 from taizhang.domain.records.context import PacksByDay, SubmittedRolls

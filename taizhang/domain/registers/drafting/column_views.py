@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from django.utils.translation import pgettext_lazy
 
-from taizhang.domain.orgs.imports.table_views import Choice, ColumnView, TableView
+from taizhang.domain.imports.table_views import Choice, ColumnView, TableView
 from taizhang.domain.registers.columns.columns import DraftColumn
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.drafting.drafts import Draft

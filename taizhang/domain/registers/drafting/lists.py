@@ -4,8 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.imports.directory import Directory
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.registers.columns.columns import Column, Source
 from taizhang.domain.registers.columns.headings import added_word, is_called, pattern
 from taizhang.kernel.tables.corrections import SKIP, name_column

@@ -6,7 +6,7 @@ from itertools import islice
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.orgs.imports.table_views import Options
+from taizhang.domain.imports.table_views import Options
 from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import guess_kind, is_counted, is_summed
 from taizhang.domain.registers.columns.headings import ends_with, list_units, pattern, speaks_of

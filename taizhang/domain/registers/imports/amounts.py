@@ -8,7 +8,7 @@ from unicodedata import normalize
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Question
-from taizhang.domain.orgs.imports.cells import shorten_cell
+from taizhang.domain.imports.cells import shorten_cell
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.imports.rows import (

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.utils.translation import gettext, pgettext_lazy
 
 from taizhang.core.import_questions import LEAVE_EMPTY
-from taizhang.domain.orgs.imports.table_views import Choice, ColumnView, Options, Protection
+from taizhang.domain.imports.table_views import Choice, ColumnView, Options, Protection
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, list_stage_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED

@@ -5,7 +5,7 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.core.import_questions import Fault
-from taizhang.domain.orgs.imports.cells import ImportScope
+from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.actions.steps.takeover import not_importable

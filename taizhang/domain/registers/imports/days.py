@@ -11,8 +11,8 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
-from taizhang.domain.orgs.imports.cells import ask_date_order, shorten_cell
-from taizhang.domain.orgs.imports.date_orders import DAY_FIRST, find_date_orders
+from taizhang.domain.imports.cells import ask_date_order, shorten_cell
+from taizhang.domain.imports.date_orders import DAY_FIRST, find_date_orders
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.imports.columns import STEP

@@ -8,7 +8,7 @@ from heapq import nlargest
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.orgs.imports.directory import Directory, Found, KnownOrganization
+from taizhang.domain.imports.finder.directory import Directory, Found, KnownOrganization
 from taizhang.kernel.tables.sheets import Table
 
 OFFICE = "office:"  # before a name, in the key of the question whom it means

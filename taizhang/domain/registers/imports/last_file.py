@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
-from taizhang.domain.orgs.imports.cells import shorten_cell
+from taizhang.domain.imports.cells import shorten_cell
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.field_type import FieldType

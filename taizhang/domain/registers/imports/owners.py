@@ -12,9 +12,9 @@ from itertools import accumulate, chain
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.cells import name_some
-from taizhang.domain.orgs.imports.directory import KnownOrganization
-from taizhang.domain.orgs.imports.places import column_texts, unread_columns
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.finder.directory import KnownOrganization
+from taizhang.domain.imports.finder.places import column_texts, unread_columns
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.registers.imports.columns import ORGANIZATION

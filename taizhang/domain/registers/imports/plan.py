@@ -6,8 +6,8 @@ from datetime import date
 
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt, report_doubts
-from taizhang.domain.orgs.imports.cells import ImportScope, describe_reading
-from taizhang.domain.orgs.imports.directory import Directory
+from taizhang.domain.imports.cells import ImportScope, describe_reading
+from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.imports.plan import CasePlan, CasePlanner
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE

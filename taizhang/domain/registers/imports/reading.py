@@ -9,7 +9,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question
-from taizhang.domain.orgs.imports.date_orders import complete_octobers
+from taizhang.domain.imports.date_orders import complete_octobers
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.imports.tables import prepare_rows
 from taizhang.domain.procedures.admission.imports.vocabulary import list_stage_columns

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import describe_table
-from taizhang.domain.orgs.imports.table_views import ADDED, CHANGED, UNCHANGED, CellNote, TableView
+from taizhang.domain.imports.cells import describe_table
+from taizhang.domain.imports.table_views import ADDED, CHANGED, UNCHANGED, CellNote, TableView
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.procedures.admission.imports.tables import list_barred_columns
 from taizhang.domain.registers.definitions.field_type import FieldType

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
-from taizhang.domain.orgs.imports.cells import name_some, shorten_cell, word_key
+from taizhang.domain.imports.cells import name_some, shorten_cell, word_key
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.imports.rows import ColumnRule, EntryRow, Finding, Verdict, refuse_answer

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
+from taizhang.domain.imports.cells import CellParser
 from taizhang.domain.orgs import secrets
-from taizhang.domain.orgs.imports.cells import CellParser
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import SEALED, FieldDefinition, mask_protected
 from taizhang.kernel.characters import normalize_code, strip_hidden_characters

@@ -6,14 +6,14 @@ from django.http import HttpResponse
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
-from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.kernel.dues.sheets import YEAR
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.dues.import_kind import BRANCH, KIND
 from taizhang.modules.dues.lookups import COLLECT
 from taizhang.modules.dues.views.context import account_url, build_context
-from taizhang.web.orgs.imports.pages import ImportPages
+from taizhang.web.imports.pages import ImportPages
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 

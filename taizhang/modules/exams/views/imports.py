@@ -29,8 +29,8 @@ from taizhang.modules.exams.files import TEXT, WORD, is_workbook, read_questions
 from taizhang.modules.exams.forms.banks import FileForm
 from taizhang.modules.exams.models.banks import Bank, QuestionImport
 from taizhang.modules.exams.question_labels import KIND_LABELS, list_question_words
-from taizhang.web.orgs.imports.forms import read_answers
-from taizhang.web.orgs.imports.shown import show_import
+from taizhang.web.imports.forms import read_answers
+from taizhang.web.imports.shown import show_import
 from taizhang.web.ui.http import redirect_back, refusal_sentence, return_refusal, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal, render_form

@@ -7,11 +7,11 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
-from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.imports.preview import summarize_tables
-from taizhang.domain.orgs.imports.storage import pack_files, split_upload
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions.runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
+from taizhang.domain.imports.actions.undoing import undo_import
+from taizhang.domain.imports.preview import summarize_tables
+from taizhang.domain.imports.storage import pack_files, split_upload
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.actions.imports import decide_entry_days
@@ -22,9 +22,9 @@ from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created
 from taizhang.web.api.schemas import Sent
-from taizhang.web.orgs.imports.lookups import get_import, get_own_import, get_undoable_import, import_rights
-from taizhang.web.orgs.imports.meetings import get_meeting_import
-from taizhang.web.orgs.imports.shown import count_outcome, read_stored
+from taizhang.web.imports.lookups import get_import, get_own_import, get_undoable_import, import_rights
+from taizhang.web.imports.meetings import get_meeting_import
+from taizhang.web.imports.shown import count_outcome, read_stored
 from taizhang.web.registers.workbooks.previews import note_preview, require_open_register
 from taizhang.web.ui.pages import PageRequest
 

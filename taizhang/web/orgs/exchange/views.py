@@ -13,8 +13,8 @@ from taizhang.core.language import in_site_language
 from taizhang.core.workbooks import CellWriter, create_workbook
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.actions.exchange import MemberExport, export_members
-from taizhang.domain.orgs.exchange import (
+from taizhang.domain.imports.rosters.actions.exchange import MemberExport, export_members
+from taizhang.domain.imports.rosters.exchange import (
     EXPORT_HEADINGS,
     MEMBER_ITEMS,
     OMITTED_ITEMS,
@@ -23,8 +23,8 @@ from taizhang.domain.orgs.exchange import (
     Comparison,
     compare_export,
 )
-from taizhang.domain.orgs.imports.roster import MEMBER_TITLES
-from taizhang.domain.orgs.imports.storage import temporary_file
+from taizhang.domain.imports.rosters.roster import MEMBER_TITLES
+from taizhang.domain.imports.storage import temporary_file
 from taizhang.domain.orgs.models.person import Ending, Sex, Standing
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.values import KnownDay

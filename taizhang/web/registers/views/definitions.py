@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.registers.actions.versions.adoption import enable_supplied_register
 from taizhang.domain.registers.actions.versions.publication import OpenEntries, find_open_entries, publish_register
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
@@ -24,7 +24,7 @@ from taizhang.domain.registers.versions.repetition import find_hints, find_repea
 from taizhang.domain.registers.versions.supplied import date_supplied, find_demo_document, find_supplied
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
-from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
+from taizhang.web.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.lookups import (
     PUBLISH,
     VIEW,

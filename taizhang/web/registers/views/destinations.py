@@ -6,12 +6,12 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports import storage
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
+from taizhang.web.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.forms import FileForm
 from taizhang.web.registers.lookups import IMPORT, PUBLISH, get_register
 from taizhang.web.registers.workbooks.destinations import (

@@ -12,8 +12,8 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.import_questions import Answers
 from taizhang.core.language import join_sentences
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports import storage
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.versions.drafts import convert_workbook
@@ -24,9 +24,9 @@ from taizhang.domain.registers.drafting.titles import name_list
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.versions.repetition import find_hints
 from taizhang.kernel.tables.corrections import YES
-from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
-from taizhang.web.orgs.imports.pages import ImportPages
-from taizhang.web.orgs.imports.shown import refuse_stale
+from taizhang.web.imports.lookups import get_own_import, import_rights
+from taizhang.web.imports.pages import ImportPages
+from taizhang.web.imports.shown import refuse_stale
 from taizhang.web.registers.lookups import PUBLISH, WRITE
 from taizhang.web.registers.settings.draft_forms import BasisForm
 from taizhang.web.ui.http import see_other, show_message

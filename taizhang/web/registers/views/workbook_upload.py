@@ -7,10 +7,10 @@ from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.versions.supplied import find_example
-from taizhang.web.orgs.imports.lookups import import_rights
+from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.endings import find_ended, render_choice
 from taizhang.web.registers.forms import FileForm
 from taizhang.web.registers.lookups import get_register, require_keepers

@@ -6,8 +6,8 @@ from typing import Any
 from django.urls import reverse
 
 from taizhang.domain.access import policy
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports import storage
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -16,7 +16,7 @@ from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.queries import find_version
-from taizhang.web.orgs.imports.lookups import import_rights
+from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.lookups import IMPORT, PUBLISH, find_keepers, require_keepers
 from taizhang.web.ui.pages import PageRequest
 

@@ -8,8 +8,8 @@ from django.db.models import Sum
 
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.doubts import DoubtAnswer
 from taizhang.domain.records.actions.imports import approve_imported, decide_entry_days

@@ -10,7 +10,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.records.models import Activity, RollKind
-from tests.domain.orgs.imports.offering import sheet
+from tests.domain.imports.offering import sheet
 from tests.support.factories.meeting_lists import BRANCH, meeting, offer, take, write
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.burden.cost import MINIMUM_SECONDS, SECONDS_PER_INPUT, minutes
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.records.actions import paper
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity, Decision, UploadState

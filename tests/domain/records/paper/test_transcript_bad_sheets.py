@@ -7,7 +7,7 @@ from datetime import date, time
 
 import pytest
 
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.records.actions import paper
 from taizhang.domain.records.models import Activity, PaperUpload
 from taizhang.domain.records.paper.blanks import build_single_blank

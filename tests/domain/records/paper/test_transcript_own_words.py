@@ -5,7 +5,7 @@ from datetime import date, time
 
 import pytest
 
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.records.actions import paper
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.paper.blanks import build_single_blank

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.registers.imports.periods import Period, read_period, read_titles
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused

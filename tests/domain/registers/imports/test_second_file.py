@@ -5,8 +5,8 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import WholeTree
+from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.values.written_texts import print_cell

@@ -6,7 +6,7 @@ import pytest
 from django.core import serializers
 
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
-from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook

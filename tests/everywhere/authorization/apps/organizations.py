@@ -42,7 +42,7 @@ rows("people.reveal", "person_reveal", "person_call", keys=nouns.person)
 
 rows("imports.run", "settings?view=imports", "imports_template")
 # A file is seen by who offered it, and by whoever imports into the whole tree; the latter is told that only the former
-# goes on with it (tests/web/orgs/imports).
+# goes on with it (tests/web/imports).
 rows(
     "imports.run",
     *(

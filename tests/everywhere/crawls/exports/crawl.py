@@ -24,7 +24,7 @@ from taizhang.modules.exams.models import Sitting
 from taizhang.packs import REGISTERS
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.lists.tables import ASKED, Table
-from tests.domain.orgs.imports import offering
+from tests.domain.imports import offering
 from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.authorization.rights import BELOW, OWN, PLACES, ROLES
 from tests.everywhere.authorization.world import MOMENT, World

@@ -7,9 +7,9 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.orgs.exchange import EXPORT_HEADINGS, MEMBER_ITEMS, ORGANIZATION_ITEMS
+from taizhang.domain.imports.rosters.exchange import EXPORT_HEADINGS, MEMBER_ITEMS, ORGANIZATION_ITEMS
 from taizhang.domain.orgs.models import ImportRun, Membership, Person
-from tests.domain.orgs.imports.offering import member, workbook
+from tests.domain.imports.offering import member, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 

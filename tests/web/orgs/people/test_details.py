@@ -12,13 +12,13 @@ from django.utils import translation
 
 from taizhang.core.inputs import Choice, Day, Flag, Line, list_inputs
 from taizhang.domain.cases.models import Case
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
+from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.cells import CellParser, WholeTree
+from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.merges import preview_merge
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.details import MONTH_FLAGS, PLAIN_DETAILS
-from taizhang.domain.orgs.imports.cells import CellParser, WholeTree
-from taizhang.domain.orgs.imports.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.reports.fields.entries import PERSON_PARTS, read_person
@@ -26,7 +26,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.vocabulary import Headings, items
 from taizhang.web.api.openapi import describe_api
 from tests.domain.filling.clerks import Desk
-from tests.domain.orgs.imports.offering import member, offer, workbook
+from tests.domain.imports.offering import member, offer, workbook
 from tests.domain.orgs.merges.merging import merge
 from tests.support.factories import orgs
 from tests.support.factories.details import FIRST, SECOND

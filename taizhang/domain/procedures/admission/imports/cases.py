@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.orgs.imports.cells import name_some
+from taizhang.domain.imports.cells import name_some
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.procedures.admission.applicants import Match
 from taizhang.domain.registers.imports.columns import STEP

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY
-from taizhang.domain.orgs.imports.cells import format_row_numbers
+from taizhang.domain.imports.cells import format_row_numbers
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.procedures.admission.person_fields import BIRTH

@@ -8,8 +8,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.doubts import report_doubts
 from taizhang.core.import_questions import Question
-from taizhang.domain.orgs.imports.cells import name_some
-from taizhang.domain.orgs.imports.table_views import DROPPED, UNCHANGED
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.table_views import DROPPED, UNCHANGED
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.procedures.admission.actions.enrolment import Enrolment
 from taizhang.domain.procedures.admission.applicants import find_matches, is_open

@@ -8,7 +8,7 @@ from itertools import pairwise
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
-from taizhang.domain.orgs.imports.cells import shorten_cell, word_key
+from taizhang.domain.imports.cells import shorten_cell, word_key
 from taizhang.domain.procedures.admission.imports.cases import Case, ask_about_cases
 from taizhang.domain.procedures.admission.imports.tables import find_titled_stage
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, get_words, list_step_words

@@ -27,13 +27,13 @@ from taizhang.domain.duties.actions.workdays import (
     undo_workdays,
 )
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.imports.cells import format_row_numbers
+from taizhang.domain.imports.holidays import ParsedHolidays, parse_holidays, read_holiday_sheet
 from taizhang.domain.orgs.calendar import (
     AHEAD,
     FIRST,
     has_published_holidays,
 )
-from taizhang.domain.orgs.imports.cells import format_row_numbers
-from taizhang.domain.orgs.imports.holidays import ParsedHolidays, parse_holidays, read_holiday_sheet
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.labels import short_names

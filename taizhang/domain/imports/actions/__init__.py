@@ -1,0 +1,1 @@
+"""Preview, apply, cancel and undo imports."""

@@ -1,0 +1,481 @@
+"""Preview, apply and cancel imports, and report how far each has come."""
+
+import logging
+from contextlib import nullcontext
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from functools import partial
+from pathlib import Path
+from threading import Thread
+from typing import IO, Any, TypedDict, Unpack
+
+from django.db import connection, transaction
+from django.db.models import Q
+from django.utils import translation
+from django.utils.translation import gettext
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers
+from taizhang.core.row_log import log_rows
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.answers import (
+    AnswerMemory,
+    clean_answers,
+    has_corrections,
+    list_lasting_corrections,
+    refuse_unfit,
+)
+from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.changes import (
+    write_divisions,
+)
+from taizhang.domain.imports.examining import Examination, Examiner
+from taizhang.domain.imports.loading import cache_sheets
+from taizhang.domain.imports.omissions import shorten_omissions
+from taizhang.domain.imports.organizations.division_plan import plan_divisions
+from taizhang.domain.imports.organizations.divisions import read_divisions
+from taizhang.domain.imports.organizations.lists import DISTRICT_KINDS, read_district_kind
+from taizhang.domain.imports.organizations.plan import plan_district, write_district
+from taizhang.domain.imports.organizations.table_views import offer_meanings, show_district, show_divisions, show_people
+from taizhang.domain.imports.previewing import Preview, build_preview, describe_faults, describe_run, recall_run
+from taizhang.domain.imports.progress import (
+    ImportCancelled,
+    Progress,
+    ReportProgress,
+    SilentProgress,
+    is_abandoned,
+)
+from taizhang.domain.imports.returned import find_returned, join_returned
+from taizhang.domain.imports.rosters.members import plan_roster
+from taizhang.domain.imports.rosters.posts import write_roster
+from taizhang.domain.imports.rosters.roster import read_roster
+from taizhang.domain.imports.rules import Findings
+from taizhang.domain.imports.writing import COUNTED, ImportKind, TakenBack
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import BLANK_FORM as BLANK_FORM
+from taizhang.domain.orgs.models.import_run import ImportState, ImportUndo
+from taizhang.kernel.errors import N_, Refused
+
+PREVIEW_LIFETIME = timedelta(days=7)  # a file that is neither applied nor cancelled by then is deleted
+PRIVATE_LIFETIME = timedelta(days=1)
+PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
+LONGEST_SUMMARY = 400  # characters of `ImportRun.because`
+log = logging.getLogger(__name__)
+
+
+IMPORT_KINDS = {
+    "people": ImportKind(
+        "people",
+        lambda path, today, fictional, answers: read_roster(path, today, fictional=fictional, answers=answers),
+        lambda reading, where, by, lock: plan_roster(reading, where, by.on, lock=lock),
+        write_roster,
+        show=show_people,
+        meanings=offer_meanings("people"),
+    ),
+    "divisions": ImportKind(
+        "divisions",
+        lambda path, today, _fictional, answers: read_divisions(path, today, answers),
+        lambda reading, where, by, _lock: plan_divisions(reading, where, by.on),
+        write_divisions,
+        show=show_divisions,
+        meanings=offer_meanings("divisions"),
+    ),
+    **{  # one list of a district, or several files that are recognised by their content
+        key: ImportKind(
+            key,
+            partial(read_district_kind, about),
+            plan_district,
+            write_district,
+            show=show_district,
+            meanings=offer_meanings(key),
+        )
+        for key, about in DISTRICT_KINDS.items()
+    },
+}
+
+
+def get_import_kind(kind: str) -> ImportKind:
+    """Return the import kind with a key; refuse an unknown one."""
+    if kind not in IMPORT_KINDS:
+        raise unknown_kind_error(kind)
+    return IMPORT_KINDS[kind]
+
+
+def unknown_kind_error(kind: str) -> Refused:
+    """Return the refusal of a kind of file that cannot be imported here."""
+    return Refused(
+        N_("You cannot import files of the kind “{kind}”."),
+        N_("Choose divisions or people."),
+        code="imports.kind",
+        kind=kind,
+    )
+
+
+def list_private_kinds() -> list[str]:
+    """Return the keys of the kinds whose runs only their uploaders see, on pages of their own."""
+    return [BLANK_FORM, *(key for key, kind in IMPORT_KINDS.items() if kind.private)]
+
+
+class PreviewOptions(TypedDict, total=False):
+    """What else a preview can be told."""
+
+    answers: Answers  # that the page of the upload knows already
+    fictional: bool  # whether invented identity numbers pass, as a demonstration needs
+
+
+def preview(
+    *, kind: str, file: IO[bytes], name: str, where: ImportScope, by: Actor, **options: Unpack[PreviewOptions]
+) -> Preview:
+    """Read a file and say what it would do, changing nothing; a file that is no such file is refused.
+
+    The same file offered again by the same person takes the place of the earlier preview.
+    """
+    run = store_file(kind, file, name, by)
+    run.answers = clean_answers(options.get("answers", {}))
+    try:
+        corrected = _join_corrections(run, by)
+        path = storage.stored(run)
+        cache_sheets(path, packed=run.kind == storage.PACKED)
+        examiner = _build_examiner(run, path, where, by, options.get("fictional", False))
+        result = build_preview(examiner, recall_run(run, corrected, by), {})
+        storage.remember(run, result.remembered())
+    except Refused:
+        storage.forget(run)
+        raise
+    except OSError as error:  # reading a workbook needs room for a copy
+        storage.forget(run)
+        raise storage.not_stored_error(error) from error
+    run.save()
+    _cancel_earlier(run, corrected)
+    return result
+
+
+def _join_corrections(run: ImportRun, by: Actor) -> ImportRun | None:
+    """Let a sheet of corrections be read as the rest of the file that it corrects; return the run of that file."""
+    returned = find_returned(run, by, alone=list_private_kinds())
+    if returned is None:
+        return None
+    join_returned(run, returned)
+    return returned.run
+
+
+def store_file(kind: str, file: IO[bytes], name: str, by: Actor) -> ImportRun:
+    """Store a file and describe it as an unsaved run."""
+    _cancel_expired(by.at - PREVIEW_LIFETIME, by)
+    if kind != BLANK_FORM:
+        get_import_kind(kind)
+    digest = storage.keep(file)
+    run = ImportRun(kind=kind, file_name=name[-200:], sha256=digest, stored=digest, offered_at=by.at)
+    run.offered_by_id = by.person_id
+    run.offered_by_name = by.name
+    return run
+
+
+def answer(*, run: ImportRun, answers: Answers, where: ImportScope, by: Actor, fictional: bool = False) -> Preview:
+    """Read a waiting file again with further answers and corrections. If that is refused, the run stays as it was."""
+    if run.state != ImportState.PREVIEWED:
+        raise _begun_error()
+    before = {name: getattr(run, name) for name in PREVIEW_FIELDS}
+    new = clean_answers(answers)
+    memory = recall_run(run, run, by)
+    run.answers = {**run.answers, **new}
+    try:
+        result = build_preview(_build_examiner(run, storage.stored(run), where, by, fictional), memory, new)
+        _replace_preview(run, result)
+    except Refused:
+        vars(run).update(before)
+        raise
+    return result
+
+
+@transaction.atomic
+def _replace_preview(run: ImportRun, result: Preview) -> None:
+    """Store a new preview, unless the run was applied or cancelled while its file was read."""
+    waiting = ImportRun.objects.filter(pk=run.pk, state=ImportState.PREVIEWED)
+    if not waiting.update(**{name: getattr(run, name) for name in PREVIEW_FIELDS}):
+        raise _begun_error()
+    storage.remember(run, result.remembered())
+
+
+def look(*, run: ImportRun, path: Path, where: ImportScope, by: Actor, fictional: bool = False) -> Preview:
+    """Do what a file says and take it back, and set the numbers of an unsaved run; nothing is stored."""
+    run.answers = clean_answers(run.answers)
+    return build_preview(_build_examiner(run, path, where, by, fictional), AnswerMemory(run, by), run.answers)
+
+
+def _build_examiner(run: ImportRun, path: Path, where: ImportScope, by: Actor, fictional: bool) -> Examiner:
+    return Examiner(get_import_kind(run.kind), run, path, where, by, fictional)
+
+
+@action
+def cancel(*, run: ImportRun, by: Actor, because: str = "") -> ImportRun:
+    """Give an import up: before it is applied, or while it is applied, which then leaves nothing behind."""
+    live = ImportRun.objects.filter(pk=run.pk, state__in=storage.LIVE)
+    ended = run.build_ending(ImportState.CANCELLED, by.at, because)
+    waiting = live.filter(state=ImportState.PREVIEWED).update(**ended)
+    if not (waiting or live.update(**ended)):
+        raise _ended_error()
+    run.refresh_from_db()
+    if waiting:
+        storage.forget(run)
+    if run.kind != BLANK_FORM:
+        note(Note(verb="imports.cancel", subject=run, by=by, details={"kind": run.kind, "sha256": run.sha256}))
+    return run
+
+
+@action
+def settle(*, run: ImportRun, by: Actor) -> ImportRun:
+    """See whether a run that is being applied still is; one whose process ended is marked as failed."""
+    if run.state == ImportState.APPLYING and is_abandoned(run.pk):
+        because = gettext("The program stopped during the import. Nothing was imported. Upload the file again.")
+        applying = ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING)
+        applying.update(**run.build_ending(ImportState.FAILED, by.at, because))
+        run.refresh_from_db()
+        if run.state == ImportState.FAILED:
+            storage.forget(run)
+    return run
+
+
+def _ended_error() -> Refused:
+    return Refused(
+        N_("This import has already ended and cannot be cancelled."),
+        N_("Correct the people or organisations on their pages."),
+        code="imports.ended",
+    )
+
+
+def _cancel_earlier(run: ImportRun, corrected: ImportRun | None = None) -> None:
+    """Cancel earlier previews of the same file by the same person: when a form is sent twice, the last one counts."""
+    waiting = ImportRun.objects.filter(state=ImportState.PREVIEWED, offered_by_id=run.offered_by_id).exclude(pk=run.pk)
+    because = gettext("The same file was uploaded again.")
+    for earlier in waiting.filter(kind=run.kind, sha256=run.sha256):
+        waiting.filter(pk=earlier.pk).update(**earlier.build_ending(ImportState.CANCELLED, run.offered_at, because))
+        storage.forget(earlier)
+    if corrected is not None:
+        because = gettext("Its corrections were uploaded.")
+        waiting.filter(pk=corrected.pk).update(**corrected.build_ending(ImportState.CANCELLED, run.offered_at, because))
+        storage.forget(corrected)
+
+
+def _cancel_expired(before: datetime, by: Actor) -> int:
+    """Cancel previews that were never applied in time, and count them: a file is stored no longer than needed."""
+    private = Q(kind__in=list_private_kinds(), offered_at__lt=by.at - PRIVATE_LIFETIME) & ~Q(kind=BLANK_FORM)
+    runs = ImportRun.objects.filter(Q(offered_at__lt=before) | private, state=ImportState.PREVIEWED)
+    because = gettext("The file waited too long and was deleted. Upload it again.")
+    return len([cancel(run=run, by=by, because=because) for run in runs])
+
+
+def clear_waiting_files(*, before: datetime, by: Actor) -> int:
+    """Cancel previews from before a moment, and delete what killed processes left behind; count the former."""
+    cancelled = _cancel_expired(before, by)
+    for run in ImportRun.objects.filter(state=ImportState.APPLYING):
+        settle(run=run, by=by)
+    storage.remove_leftovers()
+    return cancelled
+
+
+def apply_import(
+    *, run: ImportRun, where: ImportScope, by: Actor, fictional: bool = False, tell: ReportProgress | None = None
+) -> ImportRun:
+    """Apply a previewed file, compared again with the current database; `tell` receives the number of rows written."""
+    return run_import(claim_import(run, tell), where=where, by=by, fictional=fictional)
+
+
+@dataclass(frozen=True, slots=True)
+class SentFile:
+    """A file to be imported at once: what it is, and the answers to what it leaves open."""
+
+    kind: str
+    file: IO[bytes]
+    name: str
+    answers: Answers = field(default_factory=dict)
+
+
+def import_file(
+    *, sent: SentFile, where: ImportScope, by: Actor, fictional: bool = False, tell: ReportProgress | None = None
+) -> Preview:
+    """Read, compare and write a file in one go; nothing is written when a row is refused or a question is open."""
+    run = store_file(sent.kind, sent.file, sent.name, by)
+    run.answers = given = clean_answers(sent.answers)
+    try:
+        examiner = _build_examiner(run, storage.stored(run), where, by, fictional)
+        memory = AnswerMemory(run, by)
+        reading = examiner.read_first(memory)
+        if memory.has_more() or has_corrections(given) or not reading.rows:
+            refuse_unfit(given, examiner.try_out(memory, reading).findings)
+            reading = examiner.read()
+    except Refused:
+        storage.forget(run)
+        raise
+    run.rows = len(reading.rows)
+    run.save()
+    tried: list[Examination] = []
+    run_import(claim_import(run, tell), where=where, by=by, fictional=fictional, reading=reading, tried=tried)
+    result = describe_run(examiner, tried[0], memory)
+    if result.run.refused or result.run.open_questions:
+        run.state = ImportState.PREVIEWED
+        run.save()
+        questions = run.questions
+        cancel(run=run, by=by)
+        run.questions = questions  # The caller shows them, although they are no longer stored.
+    return result
+
+
+@action
+def apply_in_transaction(*, run: ImportRun, where: ImportScope, by: Actor, fictional: bool = False) -> ImportRun:
+    """Apply a previewed file within the caller's transaction; the caller waits for its end."""
+    run = ImportRun.objects.select_for_update().get(pk=run.pk)
+    _refuse_incomplete(run)
+    if run.state != ImportState.PREVIEWED:
+        raise _begun_error()
+    ImportRun.objects.filter(pk=run.pk).update(state=ImportState.APPLYING)
+    _write_import(progress=SilentProgress(run), where=where, fictional=fictional, reading=None, by=by)
+    transaction.on_commit(partial(storage.forget, run))
+    run.refresh_from_db()
+    return run
+
+
+def claim_import(run: ImportRun, tell: ReportProgress | None = None) -> Progress:
+    """Start to apply a run; refuse when it has refused rows, or was started already."""
+    _refuse_incomplete(run)
+    progress = Progress(run, tell)
+    if not progress.claim():
+        progress.close()
+        raise _begun_error()
+    return progress
+
+
+def _begun_error() -> Refused:
+    return Refused(
+        N_("This import is already running or has ended."),
+        N_("See the import page for progress."),
+        code="imports.begun",
+    )
+
+
+def _refuse_incomplete(run: ImportRun) -> None:
+    """Refuse to apply a file of which rows are refused, or questions are open."""
+    if run.refused:
+        raise Refused(
+            N_("{count} rows cannot be imported. A file is imported either completely or not at all."),
+            N_("Leave the wrong rows out, or correct them and upload the file again."),
+            code="imports.refused-rows",
+            count=len({fault["row"] for fault in run.refused}),
+        )
+    if run.open_questions:
+        raise Refused(
+            N_("{count} questions about this file have not been answered."),
+            N_("Answer them on the import page. If you import from the command line, add --answer."),
+            code="imports.questions",
+            count=len(run.open_questions),
+        )
+
+
+def run_import(
+    progress: Progress,
+    *,
+    where: ImportScope,
+    by: Actor,
+    fictional: bool = False,
+    reading: Any = None,
+    tried: list[Examination] | None = None,
+) -> ImportRun:
+    """Do what was begun; however it ends, the run says so and its file is deleted.
+
+    With `tried`, a file with faults or questions is no error: what it would have done is added there.
+    """
+    run = progress.run
+    try:
+        _write_import(progress=progress, where=where, fictional=fictional, reading=reading, tried=tried, by=by)
+    except (ImportCancelled, TakenBack):
+        pass
+    except Refused as refusal:
+        progress.fail(refusal.sentence(gettext), by.at)
+        raise
+    except BaseException:
+        progress.fail(
+            gettext("The import stopped and nothing was imported. The reason is in the log. Contact the operator."),
+            by.at,
+        )
+        raise
+    finally:
+        progress.close()
+        storage.forget(run)
+    run.refresh_from_db()
+    return run
+
+
+@action
+def _write_import(
+    *,
+    progress: Progress | SilentProgress,
+    where: ImportScope,
+    fictional: bool,
+    reading: Any,
+    tried: list[Examination] | None = None,
+    by: Actor,
+) -> None:
+    """Compare, write, and mark the run as applied, in one transaction."""
+    run = progress.run
+    examiner = _build_examiner(run, storage.stored(run), where, by, fictional)
+    with nullcontext() if examiner.kind.undo else log_rows() as log:
+        examination = examiner.write(examiner.read() if reading is None else reading, progress.step)
+    written = examination.written
+    findings = examination.findings
+    if tried is not None:
+        tried.append(examination)
+    if findings.is_blocked:
+        raise _overtaken_error(findings) if tried is None else TakenBack
+    answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
+    because = shorten_omissions(findings.omissions, LONGEST_SUMMARY)  # It outlasts the notes.
+    ending = run.build_ending(ImportState.APPLIED, by.at, because)
+    applying = ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING)
+    if not applying.update(**ending, **written.counts, done=run.rows, answers=answers):
+        raise ImportCancelled
+    changes = log.list_changes() if log else written.summary.details
+    ImportUndo.objects.create(run=run, changes=changes, notes=examination.notes)
+    details = {"kind": run.kind, "sha256": run.sha256, **written.counts, **written.summary.details}
+    details |= {"left_out": findings.left_out} if findings.left_out else {}
+    note(Note(verb="imports.apply", subject=run, by=by, details=details, subjects=written.summary.about))
+
+
+def _overtaken_error(findings: Findings) -> Refused:
+    """Build the refusal of rows that were valid and clear in the preview and are not now."""
+    if not findings.faults:
+        return Refused(
+            N_("The register has changed since the preview, which raises a new question."),
+            N_("Nothing was imported. Upload the file again to see all the problems."),
+            code="imports.overtaken",
+        )
+    first = describe_faults(findings.faults)[0]
+    return Refused(
+        N_("The register has changed since the preview. Row {row}, {column}: {message}"),
+        N_("Nothing was imported. Upload the file again to see all the problems."),
+        code="imports.overtaken",
+        **first,
+    )
+
+
+def apply_in_background(*, run: ImportRun, where: ImportScope, by: Actor, fictional: bool = False) -> Thread:
+    """Claim a run, which refuses when it cannot be applied, and apply it in a thread; return the thread.
+
+    If the process ends meanwhile, nothing is imported, and the next reader of the run marks it as failed.
+    """
+    progress = claim_import(run)
+    language = translation.get_language() or "zh-hans"
+    thread = Thread(target=_run_in_thread, args=(progress, where, by, fictional, language), name=f"import {run.pk}")
+    thread.start()
+    return thread
+
+
+def _run_in_thread(progress: Progress, where: ImportScope, by: Actor, fictional: bool, language: str) -> None:
+    translation.activate(language)
+    try:
+        run_import(progress, where=where, by=by, fictional=fictional)
+    except Refused as refusal:
+        log.info("%s: %s", progress.run.pk, refusal.code)  # the run holds the sentence
+    except Exception:
+        log.exception("The import %s broke off.", progress.run.pk)
+    finally:
+        connection.close()

@@ -1,0 +1,52 @@
+"""Ask once for each kind of doubt that the rows of a file raise; a program is only warned."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor, Channel
+from taizhang.core.doubts import Doubt, build_token
+from taizhang.core.import_questions import Answers, Question
+from taizhang.core.language import join_sentences
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.table_views import TableView
+
+DOUBT = "doubt:"  # before the code of the doubts in the key of their question
+MOST_NAMED = 100  # people whom a question names
+
+
+def ask_about_doubts(doubts: Iterable[Doubt], answers: Answers, by: Actor) -> Iterator[Question]:
+    """Yield a question for each kind of doubt that is not confirmed; its one answer holds only for these values."""
+    kinds = defaultdict[str, list[Doubt]](list)
+    for doubt in doubts:
+        kinds[DOUBT + doubt.code].append(doubt)
+    for key, group in kinds.items():
+        token = build_token(*group)
+        if answers.get(key) != token:
+            options = ((token, gettext("Yes, store it as it is written")),)
+            usual = "" if by.channel is Channel.WEB else token
+            rows = len({(id(doubt.row[0]), doubt.row[1]) if doubt.row else id(doubt) for doubt in group})
+            yield Question(key, _describe(group), rows, options, usual=usual)
+
+
+def mark_doubtful_rows(views: Iterable[TableView], doubts: Sequence[Doubt]) -> Iterator[TableView]:
+    """Let the rows wait for the questions about their doubts, so that they are shown and can be left out."""
+    asked = defaultdict[int, dict[int, str]](dict)
+    for doubt in doubts:
+        if doubt.row:
+            table, number = doubt.row
+            asked[id(table)].setdefault(number, DOUBT + doubt.code)
+    for view in views:
+        yield replace(view, asked={**view.asked, **asked[id(view.table)]})
+
+
+def _describe(doubts: Sequence[Doubt]) -> str:
+    """Describe the first doubt, and name those whom the others concern."""
+    first, *others = doubts
+    names = [str(doubt.values.get("name", "")) for doubt in others]
+    more = gettext("Further cases of this kind (%(count)s): %(names)s.")
+    more %= {"count": len(others), "names": name_some(list(dict.fromkeys(names)), MOST_NAMED)}
+    question = gettext("Is this correct? If not, correct the file and upload it again.")
+    return join_sentences(first.sentence(gettext), more if others else "", question)

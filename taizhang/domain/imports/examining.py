@@ -1,0 +1,139 @@
+"""Take a file through the steps of its kind and the rules of all kinds, for a preview and for an import alike."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from taizhang.core.actions import attempt
+from taizhang.core.actor import Actor, Channel
+from taizhang.core.doubts import Doubt, collect_doubts
+from taizhang.core.import_questions import Fault
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports import sheet_cache
+from taizhang.domain.imports.answers import AnswerMemory, hash_unrecognised
+from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.changes import ImportSummary
+from taizhang.domain.imports.doubts import ask_about_doubts, mark_doubtful_rows
+from taizhang.domain.imports.loading import load_sheets, open_files
+from taizhang.domain.imports.own_lists import find_own_lists
+from taizhang.domain.imports.rules import Findings, check_views, is_skipped_by_user
+from taizhang.domain.imports.storage import PACKED
+from taizhang.domain.imports.table_views import TableView
+from taizhang.domain.imports.writing import ImportKind, Step, Written, write_file
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.sheets import list_skipped_tables
+
+
+@dataclass(frozen=True, slots=True)
+class Examination:
+    """What a file has done, and what the rules say about it."""
+
+    written: Written
+    findings: Findings
+
+    @property
+    def notes(self) -> list[str]:
+        """How the file was read, and what is not stored of it."""
+        return list(dict.fromkeys((*self.written.reading.notes, *self.findings.omissions, *self.findings.warnings)))
+
+
+@dataclass(frozen=True, slots=True)
+class Examiner:
+    """The file of a run, as one person imports it."""
+
+    kind: ImportKind
+    run: ImportRun
+    path: Path
+    where: ImportScope
+    by: Actor
+    fictional: bool
+
+    def read(self) -> Any:
+        """Read the file with the answers that its run has now."""
+        with limit_analysis(self.path):
+            answers = {"file": self.run.file_name, **self.run.answers, "run": str(self.run.pk)}
+            return self.kind.read(self.path, self.by.on, self.fictional, answers)
+
+    def read_first(self, memory: AnswerMemory) -> Any:
+        """Read the file; what the same person answered for the last one of its layout counts again."""
+        if refusal := self._find_own_lists().get(""):
+            raise refusal
+        if self.kind.recall:
+            memory.note_lasting(self.kind.recall(self.by))
+        while True:
+            reading = self.read()
+            memory.note_layout(getattr(reading, "layout", ""))
+            if not memory.take_answers(question.spoken() for question in getattr(reading, "questions", ())):
+                return reading
+
+    def try_out(self, memory: AnswerMemory, reading: Any) -> Examination:
+        """Do what a file says and take it back, again as long as the last file has answers or corrections for it."""
+        kind = replace(self.kind, write=lambda *_given: ImportSummary()) if self.kind.is_checked_by_plan else self.kind
+        while True:
+            with attempt():
+                examination = replace(self, kind=kind).write(reading, lambda: None)
+            views = examination.findings.views
+            is_recognised = any(not view.table.skipped for view in views)
+            layout = getattr(examination.written.reading, "layout", "")
+            memory.note_layout(layout if is_recognised or not views else hash_unrecognised(views))
+            if not any([memory.take_corrections(views), memory.take_answers(examination.findings.questions)]):
+                return examination
+            try:
+                reading = self.read()
+            except Refused:  # what suited the last file must not bar this one
+                memory.drop_corrections()
+                reading = self.read()
+
+    def write(self, reading: Any, step: Step) -> Examination:
+        """Do what a file says, and check it by the rules; the caller takes it back if they stand in its way."""
+        with collect_doubts() as doubts:
+            written = write_file(self.kind, reading, self.where, self.by, step)
+        with limit_analysis(self.path):
+            return self._check(written, doubts)
+
+    def _check(self, written: Written, doubts: Sequence[Doubt]) -> Examination:
+        views = list(self._add_skipped(written.views, written.reading))
+        questions = list(getattr(written.reading, "questions", ()))
+        if doubts and all(question.usual for question in questions):  # Other answers would change what is doubtful.
+            questions += ask_about_doubts(doubts, self.run.answers, self.by)
+            views = list(mark_doubtful_rows(views, doubts))
+        wanted = {view.file for view in views if view.file and not is_skipped_by_user(view)}
+        own_lists = self._find_own_lists().items() if wanted else ()
+        refused = [Fault(0, "", refusal, sheet=file) for file, refusal in own_lists if file in wanted]
+        set_aside = getattr(written.reading, "unreadable", ())
+        faults = [*written.reading.faults, *refused]
+        is_for_program = self.by.channel is not Channel.WEB
+        return Examination(written, check_views(views, questions, faults, set_aside, is_for_program=is_for_program))
+
+    def _find_own_lists(self) -> dict[str, Refused]:
+        return {} if self.kind.takes_any_export else find_own_lists(self.path, self.kind.key)
+
+    def _add_skipped(self, views: Sequence[TableView], reading: Any) -> Iterator[TableView]:
+        """Yield the tables that are imported and everything else of the files, in the order in which they have it."""
+        with open_files(self.path, packed=self.kind.key == PACKED) as files:
+            for file, path in files:
+                own = [view for view in views if view.file == file]
+                sheets = self._load(path, file, own)
+                meanings = self.kind.meanings(reading) if self.kind.meanings else own[0].meanings if own else ()
+                skipped = list_skipped_tables(sheets, [view.table for view in own])
+                own += [TableView(table, {}, meanings=meanings, file=file) for table in skipped]
+                places = {sheet.name: place for place, sheet in enumerate(sheets)}
+                yield from sorted(own, key=partial(_place, sheets=places))
+
+    def _load(self, path: Path, file: str, views: Sequence[TableView]) -> list[Sheet]:
+        """Return the sheets of a file; only those with tables where the others would need parsing it again."""
+        if views and not sheet_cache.has(path):
+            return list({view.table.original.name: view.table.original for view in views}.values())
+        with suppress(Refused):  # its importer has said why
+            return load_sheets(path, self.run.answers, file)
+        return []
+
+
+def _place(view: TableView, sheets: dict[str, int]) -> tuple[int, int, int]:
+    table = view.table
+    return sheets.get(table.original.name, 0), min(table.roles, default=0), table.span.start

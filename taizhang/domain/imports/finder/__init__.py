@@ -1,0 +1,1 @@
+"""Find the organisation that a row of a file means."""

@@ -1,0 +1,246 @@
+"""Read holidays and make-up working days from text or a sheet: one day or one span of days a line."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from pathlib import Path
+from typing import Any
+
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports.cells import describe_left_out, describe_reading
+from taizhang.domain.orgs.calendar import DayEntry
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import filled, is_blank, shown_text
+from taizhang.kernel.tables.files import read_sheets
+from taizhang.kernel.tables.left_rows import count_left_out, list_missed_rows
+from taizhang.kernel.tables.rows import Entry
+from taizhang.kernel.tables.sheets import Table, find_tables, list_skipped_tables
+from taizhang.kernel.tables.shown import ShownDay, ShownMonth
+from taizhang.kernel.tables.values import read_exact_day
+from taizhang.kernel.tables.vocabulary import Headings, choices, items, plain_word, row_words
+
+WORKDAY_WORDS = {"free": False, "worked": True, "week": None}  # None: the day follows the week again
+GAPS = re.compile(r"[\t,;\s]+|、(?!\d)")  # 、 between days lists them
+WEEKDAY = re.compile(r"\([^()]*(?:星期|周)[一二三四五六日天]\)|(?<=\s)(?:星期|周)[一二三四五六日天](?=\s)")
+LOOSE = re.compile(r"(?<=\d)\s+(?=[年月日号])|(?<=[年月])\s+(?=\d)")  # gaps within a day: 2018 年 10 月 1 日
+GLUED = re.compile(r"(?<=[日号])(?=(?:放假|上班|休|班)(?:[\s,;]|$))")  # 6月18日放假 端午节
+UNTIL = re.compile(r"(?<=[\d日号])\s*(?:至|到|~|–|—+|\.\.)\s*(?=\d)")
+HYPHEN = re.compile(
+    r"^(.*[日号]|\d{8}|\d{4}([-/.])\d{1,2}\2\d{1,2}|\d{1,2}[./]\d{1,2})-(?=\d)"
+)  # one that parts days, not their numbers
+DAYS = re.compile(r"(?!\d{1,4}年?$)(?=.*\d)[\d年月日号./\-至、]+")
+DAY = re.compile(r"\d月\d+日|\d{4}[-/.]\d+[-/.]\d|\d{8}")
+CLAUSE = re.compile(r"([\d年月日至、,]{0,200}\d日) ?(放假|上班)")  # of the yearly notice, in which gaps part nothing
+NAMED = re.compile(r"(?:[一二三四五六七八九十]+、)?([^\s:]+):")  # 二、春节:
+NUMBERED = re.compile(r"[一二三四五六七八九十]+、")  # an item of that notice
+TITLED = re.compile(r"(?<!\d)((?:19|20)\d\d)年(?!\d)")  # the year that a title names, not one within a day
+YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d|年\d)")
+NO_DAY = "?"  # in the line of a row that names none
+LATEST = date(2099, 12, 31)  # years of two digits are of this century
+YEARLESS = re.compile(
+    r"(\d{1,2})(?:月|[-/.]\d{1,2}(?![-/.]\d{1,2}(?![-/.\d])|\d))"
+)  # how a day without its year begins
+SATURDAY = 5
+DECEMBER = 12
+LONGEST_STRETCH = 31
+DATED = ("day", "free_on", "worked_on")  # columns of days
+HEADED = {"free_on": "休", "worked_on": "上班"}  # what their headings say of them
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedHolidays:
+    """The days that were read, how many of them follow the week anyway, and what is wrong in which line."""
+
+    entries: tuple[DayEntry, ...]
+    plain: int
+    problems: tuple[tuple[int, Refused], ...]
+    passed_over: tuple[int, ...]  # the lines that are read as titles, headings or notes
+
+
+def read_holiday_sheet(path: Path) -> tuple[str, tuple[str, ...]]:
+    """Return the holidays of a file as the lines one would paste, and sentences about what is left out of them."""
+    with limit_analysis(path):
+        sheets = read_sheets(path)
+        if tables := find_tables(sheets, items("holiday"), (DATED,), DATED):
+            count = count_left_out([*tables, *list_skipped_tables(sheets, tables)])
+            notes = (*describe_left_out(count), *describe_reading(tables, sheets))
+            return "\n".join(line for table in tables for line in _table_lines(table)), notes
+        rows = (row for sheet in sheets if not sheet.hidden for row in sheet.rows if not is_blank(row))
+        return "\n".join("\t".join(_in_line(cell) for _column, cell in filled(row)) for row in rows), ()
+
+
+def parse_holidays(text: str) -> ParsedHolidays:
+    """Read lines such as “2027-02-05 至 2027-02-11 休 春节”. A day without a year has the one of the title above it."""
+    days: list[DayEntry] = []
+    problems: list[tuple[int, Refused]] = []
+    headings = Headings(items("holiday"))
+    passed_over = []
+    year = ""
+    lines = {number: line for number, line in enumerate(map(_plain, text.splitlines()), start=1) if line}
+    is_notice = any(NUMBERED.match(line) and CLAUSE.search(line) for line in lines.values())
+    for number, line in lines.items():
+        cells = [cell for cell in GAPS.split(line) if cell]
+        is_title = _is_title(line, cells, first=not days and not problems)
+        if is_title and TITLED.search(line):
+            year = _find_year([line])
+        if is_title or all(map(headings.find, cells)) or _is_note(cells) or (is_notice and _is_prose(line, cells)):
+            passed_over.append(number)
+            continue
+        try:
+            days += list(_parse_sentence(line, year)) or list(_days(cells, year))
+        except Refused as refusal:
+            problems.append((number, refusal))
+    entries = tuple(day for day in days if not _follows_week(day))
+    return ParsedHolidays(entries, len(days) - len(entries), tuple(problems), tuple(passed_over))
+
+
+def _table_lines(table: Table) -> Iterator[str]:
+    year = _find_year(table.above) or _find_year([table.sheet.name])
+    for entry in table.entries:
+        yield from _entry_lines(entry, year)
+    for number in list_missed_rows(table):  # The user corrects or deletes such a line.
+        yield "\t".join((NO_DAY, *(_in_line(cell) for _column, cell in filled(table.sheet.rows[number - 1]))))
+
+
+def _entry_lines(entry: Entry, year: str) -> Iterator[str]:
+    """Yield the lines of a row: days, whether they are free, and their name. One without days must be corrected."""
+    cells = {key: _in_line(cell) for key, cell in entry.cells.items()}
+    dated = [key for key in DATED if key in cells]
+    if not dated:
+        yield "\t".join((NO_DAY, *cells.values()))
+    for key in dated:
+        until = cells.get("until") if key == dated[0] else None
+        days = _add_year("至".join(filter(None, (cells[key], until))), year)
+        word = (cells.get("works") if len(dated) == 1 or key not in HEADED else None) or HEADED.get(key)
+        yield "\t".join(filter(None, (days, word, cells.get("name"))))
+
+
+def _find_year(titles: Iterable[str]) -> str:
+    """Return the year that some titles name; an empty text unless they name exactly one."""
+    years = {year for title in titles for year in YEAR.findall(title) if TITLED.search(title)}
+    return years.pop() if len(years) == 1 else ""
+
+
+def _add_year(days: str, year: str) -> str:
+    """Put the year before days that lack it, but not in December, where the New Year's holiday may begin."""
+    match = YEARLESS.match(_plain(days))
+    return f"{year}年{days}" if match and year and int(match[1]) != DECEMBER else days
+
+
+def _in_line(cell: Any) -> str:
+    """Return a cell as text, without the year that a spreadsheet adds to a day that was typed without one."""
+    if isinstance(cell, ShownDay):
+        return f"{cell.month}月{cell.day}日"
+    is_day = isinstance(cell, date) and not isinstance(cell, ShownMonth)
+    return cell.isoformat()[:10] if is_day else " ".join(shown_text(cell).split())
+
+
+def _plain(line: str) -> str:
+    """Return a line in half width, with spaces only between days, the word and the name."""
+    line = WEEKDAY.sub("", unicodedata.normalize("NFKC", strip_hidden_characters(line)).strip())
+    return UNTIL.sub("至", GLUED.sub(" ", LOOSE.sub("", line)))
+
+
+def _is_title(line: str, cells: Sequence[str], *, first: bool) -> bool:
+    """Check whether a line settles no day, and stands above the first one or names a year."""
+    is_heading = first or TITLED.search(line) is not None
+    return is_heading and not DAY.search(line) and _find_word(cells) is None and NO_DAY not in cells
+
+
+def _is_note(cells: Sequence[str]) -> bool:
+    return cells[0].partition(":")[0] in row_words("totals") | row_words("notes")
+
+
+def _is_prose(line: str, cells: Sequence[str]) -> bool:
+    """Check whether a line of the notice settles no day, like its closing paragraph, its signature and its date."""
+    return not (NUMBERED.match(line) or CLAUSE.search(line)) and _find_word(cells) is None
+
+
+def _find_word(cells: Sequence[str]) -> int | None:
+    """Return the index of the word for free or worked."""
+    words = choices("workday")
+    return next((place for place, cell in enumerate(cells) if plain_word(cell) in words), None)
+
+
+def _parse_sentence(line: str, year: str) -> Iterator[DayEntry]:
+    """Yield the days of a sentence of the notice: 二、春节:2月15日至21日放假调休,共7天。2月11日、2月24日上班。"""
+    if match := NAMED.match(line):
+        for days, word in CLAUSE.findall(line):
+            yield from _days([days.strip("、,"), word, match[1]], year)
+
+
+def _days(cells: Sequence[str], year: str) -> Iterator[DayEntry]:
+    """Yield the days of one line, first to last: days, the word and the name, in any order."""
+    place = _find_word(cells)
+    if place is None or len(cells) == 1:
+        raise Refused(
+            N_("“{text}” does not say whether the day is a holiday or a working day."),
+            N_("Write the day, then 休 or 上班, then the name of the holiday."),
+            code="workdays.word",
+            text=" ".join(cells)[:40],
+        )
+    works = WORKDAY_WORDS[choices("workday")[plain_word(cells[place])]]
+    others = [*cells[:place], *cells[place + 1 :]]
+    days = [cell for cell in others if DAYS.fullmatch(cell)]
+    if len(days) > 1:
+        raise Refused(
+            N_("“{text}” could mean single days, or the first and last day of a range."),
+            N_("Use 至 for a range of dates, or 、 between single days."),
+            code="workdays.days",
+            text=" ".join(days)[:40],
+        )
+    name = " ".join(cell for cell in others if cell not in days)
+    last = None
+    for text in (days or others)[0].split("、"):
+        first, last = _stretch(text, year, last)
+        for offset in range((last - first).days + 1):
+            yield DayEntry(first + timedelta(days=offset), works, "" if works is None else name)
+
+
+def _stretch(text: str, year: str, before: date | None) -> tuple[date, date]:
+    """Return the first and the last day; a day may omit what it shares with the one `before` it: 10月1日至3日."""
+    begins, _until, ends = HYPHEN.sub(r"\1至", text).partition("至")
+    first = _parse_following_day(begins, before, text) if before else _day(_add_year(begins, year), text)
+    last = _parse_following_day(ends, first, text) if ends else first
+    if not 0 <= (last - first).days <= LONGEST_STRETCH:
+        raise Refused(
+            N_("“{text}” is not a date range of up to {most} days."),
+            N_("Write the first day, then the last: 2027-02-05 至 2027-02-11."),
+            code="workdays.stretch",
+            text=text[:40],
+            most=LONGEST_STRETCH,
+        )
+    return first, last
+
+
+def _parse_following_day(text: str, before: date, original: str) -> date:
+    """Parse a day that may omit the month and year of the day before it; after December comes the next year."""
+    parts = [int(part) for part in re.findall(r"\d+", text)]
+    if not 0 < len(parts) <= 2 or (text.isdecimal() and len(text) > 2):
+        return _day(text, original)
+    month = parts[0] if len(parts) == 2 else before.month
+    return _day(f"{before.year + (month < before.month)}-{month}-{parts[-1]}", original)
+
+
+def _day(text: str, original: str) -> date:
+    if YEARLESS.match(text):
+        raise Refused(
+            N_("It is not certain in which year “{text}” lies."),
+            N_("Write the year before it, as in 2027年1月1日."),
+            code="workdays.day",
+            text=original[:40],
+        )
+    try:
+        return read_exact_day(text, LATEST)
+    except Refused:
+        raise Refused(
+            N_("“{text}” is not a date."), N_("Write it as 2027-01-01."), code="workdays.day", text=original[:40]
+        ) from None
+
+
+def _follows_week(entry: DayEntry) -> bool:
+    """Check whether a day is a free weekend day, which needs no entry."""
+    return entry.is_workday is False and entry.day.weekday() >= SATURDAY

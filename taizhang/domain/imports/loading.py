@@ -1,0 +1,46 @@
+"""Give importers the sheets of a file: parsed once while it waits, and with the user's corrections."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from taizhang.core.import_questions import Answers, answers_of
+from taizhang.domain.imports import sheet_cache
+from taizhang.domain.imports.storage import unpack_files
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.corrections import correct_sheets
+from taizhang.kernel.tables.files import read_sheets
+
+
+def load_sheets(path: Path, answers: Answers, file: str = "") -> list[Sheet]:
+    """Return the corrected sheets of a file, for the caller to keep; `file` names it where several were uploaded."""
+    return correct_sheets(sheet_cache.find(path) or read_sheets(path), answers_of(file, answers))
+
+
+@contextmanager
+def open_files(path: Path, *, packed: bool) -> Iterator[Sequence[tuple[str, Path]]]:
+    """Yield the files that are stored as one import, each with its name if there are several."""
+    if not packed:
+        yield [("", path)]
+        return
+    with unpack_files(path) as files:
+        yield files if len(files) > 1 else [("", place) for _name, place in files]
+
+
+def load_files(path: Path, answers: Answers, *, packed: bool) -> list[tuple[str, list[Sheet]]]:
+    """Return the corrected sheets of each file of a stored import that holds some."""
+    loaded = []
+    with open_files(path, packed=packed) as files:
+        for name, place in files:
+            with suppress(Refused):
+                loaded.append((name, load_sheets(place, answers, name)))
+    return loaded
+
+
+def cache_sheets(path: Path, *, packed: bool) -> None:
+    """Parse the files of a stored import for all later readings; its importer reports those that hold no sheets."""
+    with open_files(path, packed=packed) as files:
+        for _name, place in files:
+            with suppress(Refused):
+                sheet_cache.keep(path, place)

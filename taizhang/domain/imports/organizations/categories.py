@@ -1,0 +1,36 @@
+"""Decide the category of a listed organisation: by its row, else by its name, else by the one above."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from taizhang.domain.imports.finder.directory import KnownOrganization
+from taizhang.domain.imports.finder.names import says_village, shorten_name
+from taizhang.domain.imports.organizations.divisions import RURAL_ENDS
+from taizhang.domain.orgs.kinds import Category, Kind
+
+PRIVATE = re.compile(r"公司|事务所|商会|协会|合作社|非公|两新|社会组织|民营|民办|私营")
+STATE_OWNED = re.compile(r"国有|国资|国企|国网")
+COMMUNITY = re.compile(r"社区(?:第?[0-9一二三四五六七八九十]+)?(?:网格|联合|临时)?(?:党?支部|党?总支|党委|委员会|$)")
+
+
+def find_stated_category(said: Mapping[str, Any], kind: Kind | None) -> Category | None:
+    """Return the category that a row states. The kind of its unit says nothing of a town's committee."""
+    category: Category | None = said.get("category") or (None if kind is Kind.STREET else said.get("unit_category"))
+    return category
+
+
+def find_category(said: Mapping[str, Any], organization: KnownOrganization, above: KnownOrganization) -> Category:
+    """Return the category of a new organisation."""
+    name = organization.name
+    if category := find_stated_category(said, organization.kind):
+        return category
+    if organization.kind is Kind.STREET:
+        return Category.RURAL if shorten_name(name, "").endswith(RURAL_ENDS) else Category.COMMUNITY
+    if PRIVATE.search(name) and not STATE_OWNED.search(f"{name} {above.name}"):
+        return Category.NON_PUBLIC
+    if organization.kind is Kind.UNIT or above.category is None:
+        return Category.OFFICE
+    if COMMUNITY.search(name) and not COMMUNITY.search(above.name):  # a community's branches follow it
+        return Category.COMMUNITY
+    return Category.RURAL if says_village(name) else above.category

@@ -1,0 +1,261 @@
+"""Compare a list of divisions with the tree: what it creates, renames, and cannot place."""
+
+from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import date
+from graphlib import CycleError, TopologicalSorter
+
+from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.organizations.divisions import Division, DivisionList, DivisionRow
+from taizhang.domain.orgs.keepers import keeps_from_above, own_change_error
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import DistrictWord, Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import first_day
+from taizhang.kernel.errors import N_, Refused
+
+
+class MisplacedDivision(Exception):
+    """A cell of a row that the tree contradicts."""
+
+    def __init__(self, key: str, refusal: Refused) -> None:
+        super().__init__(key, refusal)
+        self.key = key
+        self.refusal = refusal
+
+
+def cycle_error() -> Refused:
+    """Build the refusal of a division above itself."""
+    return Refused(
+        N_("This division is in a loop: following its parent divisions upwards leads back to it."),
+        N_("Correct the code of the parent division."),
+        code="imports.cycle",
+    )
+
+
+def second_top_error() -> MisplacedDivision:
+    """Build the refusal of a second district, or of one outside the user's scope."""
+    refusal = Refused(
+        N_("This system already has an organisation at {district} level, or you do not have permission to set one up."),
+        N_("Import only the divisions of this {district}, or set up a separate installation."),
+        code="imports.second-top",
+        district=DistrictWord(),
+    )
+    return MisplacedDivision("code", refusal)
+
+
+def unknown_parent_error(key: str, code: str) -> MisplacedDivision:
+    """Build the refusal of a code that is neither in the file nor within scope."""
+    refusal = Refused(
+        N_("There is no organisation with the code {organization} in this file or among those you manage."),
+        N_("Add its row, or correct the code."),
+        code="imports.unknown-parent",
+        organization=code,
+    )
+    return MisplacedDivision(key, refusal)
+
+
+def refused_parent_error(number: int) -> MisplacedDivision:
+    """Build the refusal of a division whose parent's row is refused."""
+    refusal = Refused(
+        N_("The parent division, in row {number}, cannot be imported."),
+        N_("Correct that row first."),
+        code="imports.parent-refused",
+        number=number,
+    )
+    return MisplacedDivision("parent_code", refusal)
+
+
+def wrong_kind_error(kind: Kind, above: Kind) -> MisplacedDivision:
+    """Build the refusal of a level under which this one cannot be placed."""
+    refusal = Refused(
+        N_("{kind} cannot be placed under: {above}."),
+        N_("It can be placed under: {possible}."),
+        code="imports.kind-under",
+        kind=str(kind.label),
+        above=str(above.label),
+        possible=[str(each.label) for each in KIND_RULES[kind].under],
+    )
+    return MisplacedDivision("parent_code", refusal)
+
+
+def too_early_error(founded: date) -> MisplacedDivision:
+    """Build the refusal of a division founded before the one above it."""
+    refusal = Refused(
+        N_("The parent division was founded on {founded}, later than this one."),
+        N_("Enter that date or a later one, or correct the date of the parent division."),
+        code="imports.parent-younger",
+        founded=founded,
+    )
+    return MisplacedDivision("code", refusal)
+
+
+def not_current_error(place: Placement) -> MisplacedDivision:
+    """Build the refusal of an organisation that does not exist on the day of the import."""
+    refusal = Refused(
+        N_("{name} uses this code, but does not exist today or is already due to close or change."),
+        N_("Delete the row, or change the organisation on its own page."),
+        code="imports.not-standing",
+        name=place.name,
+    )
+    return MisplacedDivision("code", refusal)
+
+
+def other_kind_error(place: Placement) -> MisplacedDivision:
+    """Build the refusal of an organisation of another kind with the same code."""
+    refusal = Refused(
+        N_("This code belongs to {name} ({kind})."),
+        N_("Correct the code or the level."),
+        code="imports.other-kind",
+        name=place.name,
+        kind=str(Kind(place.kind).label),
+    )
+    return MisplacedDivision("level", refusal)
+
+
+def other_parent_error(place: Placement) -> MisplacedDivision:
+    """Build the refusal of an organisation that is under another one; a list never moves it."""
+    refusal = Refused(
+        N_("{name} currently belongs to the organisation with the code {parent}."),
+        N_("Move it on its own page, where you enter the date and the reason, or correct this cell."),
+        code="imports.stands-elsewhere",
+        name=place.name,
+        parent=place.parent.code if place.parent else "",
+    )
+    return MisplacedDivision("parent_code", refusal)
+
+
+@dataclass(slots=True)
+class PlannedRenaming:
+    """An organisation that exists and is called otherwise."""
+
+    row: DivisionRow
+    place: Placement
+    to: Division
+
+
+@dataclass(slots=True)
+class PlannedOrganization:
+    """An organisation that does not exist yet, with the code of the one above; none for the top."""
+
+    row: DivisionRow
+    to: Division
+    parent: str
+
+
+@dataclass(slots=True)
+class TreePlan:
+    """What a list of divisions would do."""
+
+    listing: DivisionList
+    added: list[PlannedOrganization] = field(default_factory=list)
+    changed: list[PlannedRenaming] = field(default_factory=list)
+    unchanged: list[DivisionRow] = field(default_factory=list)
+    other_foundings: list[DivisionRow] = field(default_factory=list)  # The registered day of founding stays.
+
+
+def plan_divisions(listing: DivisionList, where: ImportScope, today: date) -> TreePlan:
+    """Compare a list with the tree as of a day; one query. Faults are added to the list."""
+    planner = _DivisionPlanner(listing, where, today)
+    for row in planner.in_order():
+        if row.faulty:
+            continue
+        try:
+            planner.place(row)
+        except MisplacedDivision as unfit:
+            listing.refuse(row, unfit.key, unfit.refusal)
+    return planner.planned
+
+
+class _DivisionPlanner:
+    """One reading of a list against the tree."""
+
+    def __init__(self, listing: DivisionList, where: ImportScope, today: date) -> None:
+        self.planned = TreePlan(listing)
+        self.where = where
+        self.today = today
+        self.since = first_day() or today  # of those without a founding day in the list
+        self.rows = {row.code: row for row in listing.rows}
+        self.named = listing.named()
+        codes = {*self.rows, *(row.parent for row in listing.rows)}
+        rows = Placement.objects.filter(organization__code__in=codes).select_related("organization", "parent")
+        self.places: dict[str, Placement] = {row.organization.code: row for row in rows.order_by("starts_on")}
+        self.top = Placement.objects.filter(parent__isnull=True, ends_on__isnull=True).first()
+        self.allowed: set[str] = set()  # founded by this file below a place within reach
+
+    def in_order(self) -> list[DivisionRow]:
+        """Return the rows, those above before those below; refuse rows in a cycle."""
+        sorter = TopologicalSorter({row.code: [row.parent] for row in self.rows.values()})
+        with suppress(CycleError):
+            sorter.prepare()
+        order: dict[str, int] = {}
+        while ready := sorter.get_ready():
+            order.update((code, len(order)) for code in ready)
+            sorter.done(*ready)
+        for row in self.rows.values():
+            if row.code not in order and not row.faulty:
+                self.planned.listing.refuse(row, "parent_code", cycle_error())
+        return sorted(self.planned.listing.rows, key=lambda row: order.get(row.code, 0))
+
+    def place(self, row: DivisionRow) -> None:
+        """Put a row where it belongs: added, changed or unchanged."""
+        to = self.named[row.code]
+        place = self.places.get(row.code)
+        if place is None:
+            self._found(row, to)
+            return
+        self._refuse_other(row, place, to)
+        if row.founded_on and row.founded_on != place.organization.founded_on:
+            self.planned.other_foundings.append(row)
+        if (place.name, place.short_name) == (to.name, to.short_name):
+            self.planned.unchanged.append(row)
+        elif not keeps_from_above(self.where, place.path):
+            raise MisplacedDivision("name", own_change_error(place))
+        else:
+            self.planned.changed.append(PlannedRenaming(row, place, to))
+
+    def _found(self, row: DivisionRow, to: Division) -> None:
+        if to.kind is Kind.DISTRICT:
+            self._refuse_top(row)
+            self.planned.added.append(PlannedOrganization(row, to, ""))
+        else:
+            self._check_above(row, to)
+            self.planned.added.append(PlannedOrganization(row, to, row.parent))
+        self.allowed.add(row.code)
+
+    def _refuse_top(self, row: DivisionRow) -> None:
+        if self.top is not None or not self.where.covers("/"):
+            raise second_top_error()
+
+    def _check_above(self, row: DivisionRow, to: Division) -> None:
+        """Require the row above to be created by this file or to exist within scope, and to be of a suitable kind."""
+        above = self.rows.get(row.parent)
+        if above is not None and above.kind is not None and above.code in self.allowed:
+            kind = above.kind
+            founded = above.founded_on or self.since
+        elif above is not None and above.faulty:
+            raise refused_parent_error(above.number)
+        else:
+            kind, founded = self._standing(row.parent)
+        if kind not in KIND_RULES[to.kind].under:
+            raise wrong_kind_error(to.kind, kind)
+        if founded > (row.founded_on or self.since):
+            raise too_early_error(founded)
+
+    def _standing(self, code: str) -> tuple[Kind, date]:
+        """Return the kind and the founding day of the organisation above; refuse one that is closed or out of scope."""
+        place = self.places.get(code)
+        if place is None or place.ends_on is not None or not self.where.covers(place.path):
+            raise unknown_parent_error("parent_code", code)
+        return Kind(place.kind), place.organization.founded_on
+
+    def _refuse_other(self, row: DivisionRow, place: Placement, to: Division) -> None:
+        """Refuse a code that belongs to something else, or to an organisation that is elsewhere or closed."""
+        if not self.where.covers(place.path):
+            raise unknown_parent_error("code", row.code)
+        if place.ends_on is not None or place.starts_on > self.today:
+            raise not_current_error(place)
+        if place.kind != to.kind:
+            raise other_kind_error(place)
+        if place.parent is not None and place.parent.code != row.parent and not row.derived:
+            raise other_parent_error(place)

@@ -1,0 +1,328 @@
+"""Read a list of streets and communities, and name the organisation of each division."""
+
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.domain.imports.cells import CellParser, describe_reading, format_row_numbers
+from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.table_questions import ask_about_tables
+from taizhang.domain.orgs.kinds import Category, Kind
+from taizhang.kernel.characters import normalize_code, refuse_hidden_characters
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import CellError, Sheet, cell_text
+from taizhang.kernel.tables.limits import refuse_empty
+from taizhang.kernel.tables.rows import Entry
+from taizhang.kernel.tables.sheets import Table, find_tables
+from taizhang.kernel.tables.vocabulary import items
+
+# What the public lists write behind the name of a community or village.
+SUFFIX = re.compile(r"(居民管理委员会|居民委员会|村民委员会|管理委员会|委员会|拟居委会|居委会|村委会|委会)$")
+# A list that names the Party organisation itself knows best which kind of one a village has.
+PARTY = re.compile(r"(?:中共)?(.+?)(?:党委|党总支|总支|党支部|支部)(?:部)?(?:委员会)?")
+RURAL_ENDS = ("镇", "乡")
+# How lists call the government of a street or town, and what the street or town itself is called.
+OFFICES = (
+    ("街道办事处", "街道"),
+    ("街道办", "街道"),
+    ("地区办事处", "地区"),
+    ("办事处", "街道"),
+    ("镇人民政府", "镇"),
+    ("镇政府", "镇"),
+    ("乡人民政府", "乡"),
+    ("乡政府", "乡"),
+)
+KINDS = {6: Kind.DISTRICT, 9: Kind.STREET, 12: Kind.COMMUNITY}
+DIGITS = {kind: digits for digits, kind in KINDS.items()}
+ROUNDED_CODE = re.compile(r"\d+E\+?\d+")  # what is left of 4.10103E+11, to which a spreadsheet rounds a code
+DIVISION_COLUMNS = items("division")
+NEEDED = (("code",), ("name",))
+ENTRY = ("code", "name")
+LONGEST_NAME = 60
+DRAGGED_ROWS = 3  # parents that count on and fit no code: by then it is no accident
+SHOWN = 5  # names that a sentence repeats
+ABOVE = "above"  # the level of provinces and of cities with districts
+
+
+@dataclass(frozen=True, slots=True)
+class Division:
+    """A division seen as the Party organisation in it."""
+
+    name: str
+    short_name: str
+    kind: Kind
+    category: Category
+
+
+def build_division(name: str, kind: Kind, *, rural: bool = False) -> Division:
+    """Build the organisation of a division; `rural` means that the street or town above it is a rural one."""
+    if kind is Kind.DISTRICT:
+        return Division(f"{name}委", name, kind, Category.OFFICE)
+    if kind is Kind.STREET:
+        name = _street(name)
+        town = name.endswith(RURAL_ENDS)
+        return Division(f"{name}党委" if town else f"{name}党工委", name, kind, _category(town))
+    if match := PARTY.fullmatch(name):
+        return Division(name, match[1], kind, _category(rural or match[1].endswith("村")))
+    short = _village(name)
+    return Division(f"{short}党委", short, kind, _category(rural or short.endswith("村")))
+
+
+def _street(name: str) -> str:
+    """Return the name of a street or town without the word for its government."""
+    ending, replacement = next((pair for pair in OFFICES if name.endswith(pair[0])), ("", ""))
+    return name.removesuffix(ending) + replacement
+
+
+def _village(name: str) -> str:
+    """Return the name of a community or village without the words for its committee; a village keeps its 村."""
+    ends = next((end for end in ("民委员会", "委会") if name.endswith(f"村{end}")), "")
+    if not ends:
+        return SUFFIX.sub("", name)
+    village = name.removesuffix(ends)
+    return village.removesuffix("村") if village.endswith("村村") else village
+
+
+def _category(rural: bool) -> Category:
+    return Category.RURAL if rural else Category.COMMUNITY
+
+
+def parse_division_code(cell: Any) -> str:
+    """Return a code without what surrounds it and without the noughts that fill it up to 12 digits."""
+    text = normalize_code(cell_text(cell))
+    while text.isdecimal() and len(text) in (9, 12) and text.endswith("000"):
+        text = text[:-3]
+    return text
+
+
+def is_above_districts(code: str) -> bool:
+    """Return whether a code is that of a province or of a city with districts."""
+    return code.isdecimal() and (len(code) in (2, 4) or (len(code) == 6 and code.endswith("00")))
+
+
+def kind_of_code(code: str) -> Kind | None:
+    """Return the level of a code, by the number of its digits."""
+    return KINDS.get(len(code)) if code.isdecimal() else None
+
+
+def parent_code(code: str) -> str:
+    """Return the code of the division above, with which every code begins."""
+    return code[: -2 if len(code) <= 6 else -3]
+
+
+@dataclass(slots=True)
+class DivisionRow:
+    """A division as its row says it."""
+
+    number: int  # as a spreadsheet counts, from 1
+    table: Table
+    sheet: str = ""  # where the file has several
+    code: str = ""
+    name: str = ""
+    parent: str = ""
+    derived: bool = False  # the parent follows from the code, the row does not name it
+    kind: Kind | None = None
+    founded_on: date | None = None
+    faulty: bool = False
+
+
+@dataclass(slots=True)
+class DivisionList:
+    """The divisions of a file, its faults, and notes about the file."""
+
+    tables: Sequence[Table]
+    notes: tuple[str, ...] = ()
+    rows: list[DivisionRow] = field(default_factory=list)
+    faults: list[Fault] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)
+
+    def refuse(self, line: DivisionRow, key: str, refusal: Refused) -> None:
+        """Note what is wrong with a cell of a row; faults in what follows from the code are noted at the code."""
+        line.faulty = True
+        head = line.table.head
+        self.faults.append(Fault(line.number, head.title(key) or head.title("code"), refusal, key, line.sheet))
+
+    def named(self) -> dict[str, Division]:
+        """Return the organisation of each valid row, by code; a community's category follows the place above it."""
+        sound = {line.code: line for line in self.rows if not line.faulty}
+        towns = {code for code, line in sound.items() if line.kind is Kind.STREET and _rural(line)}
+        return {
+            c: build_division(line.name, line.kind, rural=line.parent in towns)
+            for c, line in sound.items()
+            if line.kind
+        }
+
+
+def read_divisions(path: Path, today: date, answers: Answers | None = None) -> DivisionList:
+    """Read a list of divisions; what is wrong within a row is noted, what is wrong with the file is refused."""
+    sheets = load_sheets(path, answers or {})
+    tables = find_division_tables(sheets)
+    listing = read_division_tables(tables, sheets, today) if tables else DivisionList(())
+    listing.questions += ask_about_tables(tables, "division")
+    return listing
+
+
+def read_division_tables(found: Sequence[Table], sheets: Sequence[Sheet], today: date) -> DivisionList:
+    """Read the divisions that some tables of a file list."""
+    listing = DivisionList(found)
+    above = []
+    for table in found:
+        _refuse_rounded_codes(table)
+        sheet = table.sheet.name if len(found) > 1 else ""
+        lines = [_read_line(listing, DivisionRow(entry.number, table, sheet), entry, today) for entry in table.entries]
+        _refuse_filled_down_codes(table, lines)
+        above += [line.name for line in lines if line.kind is None and not line.faulty]
+        listing.rows += [line for line in lines if line.kind is not None or line.faulty]
+    if not listing.rows and not any(sheet.corrections for sheet in sheets):
+        raise refuse_empty()
+    listing.notes = (*describe_reading(found, sheets), *_further_notes(found, above))
+    _refuse_repeated_codes(listing)
+    return listing
+
+
+def find_division_tables(sheets: Sequence[Sheet]) -> list[Table]:
+    """Return the tables that hold divisions."""
+    return find_tables(sheets, DIVISION_COLUMNS, NEEDED, ENTRY)
+
+
+def _further_notes(tables: Sequence[Table], above: Sequence[str]) -> Iterator[str]:
+    if above:
+        yield gettext("Divisions above district level are not read: %(names)s.") % {"names": "、".join(above[:SHOWN])}
+    if rows := [number for table in tables for number in table.sections]:
+        yield gettext("These rows contain only a name and were not read: %(rows)s.") % {
+            "rows": format_row_numbers(rows)
+        }
+
+
+def _read_line(listing: DivisionList, line: DivisionRow, entry: Entry, today: date) -> DivisionRow:
+    """Read the cells of a row, and note which of them are wrong."""
+    reader = CellParser(today)
+
+    def read(key: str, reader: Callable[[Any], Any]) -> Any:
+        try:
+            return reader(entry.cells.get(key))
+        except Refused as refusal:
+            listing.refuse(line, key, refusal)
+        return None
+
+    line.code = read("code", parse_division_code) or ""
+    line.name = read("name", _name) or ""
+    line.parent = read("parent_code", parse_division_code) or ""
+    line.founded_on = read("founded_on", lambda cell: None if cell is None else reader.day("founded_on", cell).day)
+    line.kind = read("level", lambda cell: _parse_level(reader, cell, line.code))
+    if not line.parent:
+        line.parent = parent_code(line.code)
+        line.derived = True
+    if not line.faulty:
+        read("code", lambda _cell: _check_code(line))
+    return line
+
+
+def _parse_level(reader: CellParser, cell: Any, code: str) -> Kind | None:
+    """Return the level by its word, or without one by the code; None above the districts."""
+    if cell is None:
+        return None if is_above_districts(code) else kind_of_code(code)
+    level = reader.choice("level", "level", cell)
+    return None if level in (None, ABOVE) else Kind(level)
+
+
+def _check_code(line: DivisionRow) -> None:
+    if not line.code:
+        raise Refused(
+            N_("The code of this division is missing."), N_("Enter its statistical code."), code="imports.division-code"
+        )
+    if line.kind is None and is_above_districts(line.code):
+        return
+    if line.kind is None or kind_of_code(line.code) is not line.kind:
+        raise Refused(
+            N_("“{text}” is not a division code for this level. Codes at this level have {digits} digits."),
+            N_("Enter the statistical code: 6 digits for a district, 9 for a street or town, 12 for a village."),
+            code="imports.division-code",
+            text=line.code[:20],
+            digits=DIGITS[line.kind] if line.kind else "6, 9, 12",
+        )
+
+
+def _name(cell: Any) -> str:
+    name = cell_text(cell)
+    name = " ".join(name.split()) if name.isascii() else "".join(name.split())
+    if not 0 < len(name) <= LONGEST_NAME:
+        raise Refused(
+            N_("A division needs a name of at most {most} characters."),
+            N_("Enter it as in the official list."),
+            code="imports.division-name",
+            most=LONGEST_NAME,
+        )
+    refuse_hidden_characters(name)
+    return name
+
+
+def _refuse_rounded_codes(table: Table) -> None:
+    """Refuse a file in which a spreadsheet has replaced codes by rounded numbers: their last digits are lost."""
+    for entry in table.entries:
+        for key in ("code", "parent_code"):
+            cell = entry.cells.get(key)
+            if not isinstance(cell, CellError) and ROUNDED_CODE.fullmatch(parse_division_code(cell)):
+                raise Refused(
+                    N_(
+                        "Excel shortened the codes in the column “{column}” (row {row} now says {text}). Their "
+                        "last digits have been lost."
+                    ),
+                    N_("Open the original list, format the column as text, save it again and then import it."),
+                    code="imports.code-shortened",
+                    column=table.head.title(key),
+                    text=cell_text(cell),
+                    row=entry.number,
+                )
+
+
+def _refuse_filled_down_codes(table: Table, lines: Sequence[DivisionRow]) -> None:
+    """Refuse a file in which the codes of the parents count on from row to row, fitting no code next to them."""
+    run: list[DivisionRow] = []
+    for line in lines:
+        counts_on = bool(run) and line.parent == _next(run[-1].parent) and not line.code.startswith(line.parent)
+        run = [*run, line] if counts_on else [line]
+        if len(run) > DRAGGED_ROWS:
+            raise Refused(
+                N_(
+                    "In the column “{column}”, the codes go up by one in each row from row {row}: {codes} … They "
+                    "were probably filled in by dragging down."
+                ),
+                N_(
+                    "When you drag, the spreadsheet adds one in each row. Select the rows from the correct code "
+                    "down and press Ctrl+D to fill in the same code."
+                ),
+                code="imports.dragged-down",
+                column=table.head.title("parent_code"),
+                row=run[0].number,
+                codes=[row.parent for row in run[:DRAGGED_ROWS]],
+            )
+
+
+def _next(code: str) -> str:
+    return str(int(code) + 1) if code.isdecimal() else ""
+
+
+def _refuse_repeated_codes(listing: DivisionList) -> None:
+    counts = Counter(line.code for line in listing.rows if line.code)
+    for line in listing.rows:
+        if counts[line.code] > 1:
+            refusal = Refused(
+                N_("The code {division} appears {count} times in this file."),
+                N_("Keep only one row. Delete or correct the others."),
+                code="imports.division-twice",
+                division=line.code,
+                count=counts[line.code],
+            )
+            listing.refuse(line, "code", refusal)
+
+
+def _rural(line: DivisionRow) -> bool:
+    return build_division(line.name, Kind.STREET).category is Category.RURAL

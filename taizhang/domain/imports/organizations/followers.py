@@ -1,0 +1,103 @@
+"""Ask whether the branches that follow a general branch or a committee in a list belong below it."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from itertools import takewhile
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.finder.directory import KnownOrganization
+from taizhang.domain.imports.finder.names import name_variants, own_places, parse_kind, parse_kind_word
+from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.kernel.tables.corrections import NO, YES, make_key
+from taizhang.kernel.tables.totals import read_summand
+
+LEAST_SUMMANDS = 2  # Two neighbours may have as many members by chance.
+
+
+class _Row(NamedTuple):
+    """The row of a new organisation."""
+
+    number: int
+    organization: KnownOrganization
+    is_branch: bool
+    members: Decimal | None
+
+
+def settle_followers(lists: Sequence[OrganizationList], new: dict[ListRow, KnownOrganization], district: str) -> None:
+    """Move new branches below the new organisation before them where an answer says so, and ask where none does.
+
+    Without an answer they stay where the list puts them, so the question stops no program.
+    """
+    for listing in lists:
+        _settle_list(listing, new, district)
+
+
+def _settle_list(listing: OrganizationList, new: dict[ListRow, KnownOrganization], district: str) -> None:
+    rows = list(_read_rows(listing, new))
+    times = Counter(organization.name for organization in new.values())
+    for place, head in enumerate(rows):
+        followers = [] if head.is_branch else _find_followers(head, rows[place + 1 :], district)
+        name = head.organization.name
+        key = f"below:{name}" if times[name] == 1 else f"below:{name}#{_name_row(listing, head)}"
+        answer = listing.answers.get(key)
+        if answer == YES:
+            for follower in followers:
+                follower.organization.above = head.organization
+        elif followers and answer != NO:
+            listing.ask(_ask(key, head, followers), ())
+
+
+def _read_rows(listing: OrganizationList, new: dict[ListRow, KnownOrganization]) -> Iterator[_Row]:
+    """Yield the rows of a list whose organisations are new, and have a parent and a kind."""
+    members = {entry.number: entry.cells.get("members") for entry in listing.table.entries}
+    for row in listing.rows:
+        organization = new.get(row)
+        if organization is None or organization.above is None:
+            continue
+        above = organization.above.kind
+        kind = parse_kind(organization.name, above) or parse_kind_word(row.said.get("kind", ""), "", above)
+        if kind:
+            yield _Row(row.number, organization, kind in BRANCHES, read_summand(members.get(row.number)))
+
+
+def _name_row(listing: OrganizationList, row: _Row) -> str:
+    """Return the reference of a row, with its sheet where a correction would name that."""
+    return make_key("row", listing.table.sheet, row.number).partition(":")[2]
+
+
+def _find_followers(head: _Row, later: Sequence[_Row], district: str) -> list[_Row]:
+    """Find the next branches beside an organisation whose members add up to its own, or that bear its name."""
+    beside = list(takewhile(lambda row: row.is_branch and row.organization.above is head.organization.above, later))
+    places = tuple(own_places(name_variants(head.organization.name, district)))
+
+    def bears_name(row: _Row) -> bool:
+        return any(form.startswith(places) for form in name_variants(row.organization.name, district))
+
+    return _find_summands(head, beside) or list(takewhile(bears_name, beside))
+
+
+def _find_summands(head: _Row, beside: Sequence[_Row]) -> list[_Row]:
+    total = Decimal(0)
+    for count, row in enumerate(beside, 1):
+        if row.members is None:
+            break
+        total += row.members
+        if head.members and total == head.members and count >= LEAST_SUMMANDS:
+            return list(beside[:count])
+    return []
+
+
+def _ask(key: str, head: _Row, followers: Sequence[_Row]) -> Question:
+    text = gettext(
+        "The list puts these branches beside {name}, but their names or their numbers of members suggest that they "
+        "belong below it: {branches}. Do they?"
+    )
+    branches = name_some([row.organization.name for row in followers], len(followers))
+    options = ((YES, gettext("Yes, place them below it")), (NO, gettext("No, leave them beside it")))
+    return Question(key, text.format(name=head.organization.name, branches=branches), len(followers), options, usual=NO)

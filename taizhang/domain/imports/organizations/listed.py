@@ -1,0 +1,155 @@
+"""Read one list of organisations or of posts."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.domain.imports.cells import CellParser
+from taizhang.domain.imports.date_orders import complete_octobers
+from taizhang.domain.imports.finder.directory import Found
+from taizhang.domain.imports.finder.names import BRANCH
+from taizhang.domain.imports.rosters.free_text import split_words
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.plain_detail import month_key
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.identity import IdNumber, MaskedNumber
+from taizhang.kernel.tables.cells import cell_text
+from taizhang.kernel.tables.lines import names_organization
+from taizhang.kernel.tables.rows import Entry
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.tables.vocabulary import items
+
+LIST_DAYS = ("founded_on", "starts_on", "elected_on")
+NO_ELECTION = re.compile(r"[尚暂从]?未(?:曾|进行)?换届|新成立|新建")
+SPACES = re.compile(r"\s+(?=[^\x00-\x7f])|(?<=[^\x00-\x7f])\s+")
+PHONE_COLUMNS = ("secretary_phone", "phone")
+PEOPLE_COLUMNS = ("secretary", "deputy", "commissioners", "contact_name")
+
+
+@dataclass(eq=False, slots=True)
+class ListRow:
+    """What the filled cells of a row say, by item."""
+
+    number: int  # as the sheet counts, from 1
+    said: dict[str, Any]
+    section: str = ""  # the heading line between the rows that it belongs to
+    group: str = ""  # the organisation above that this row or the last one before it names
+    faulty: bool = False
+    named: str = ""  # how the row of a post calls its organisation
+    may_be: Found = field(default_factory=list)  # the organisations that this may mean
+    home: Found = field(default_factory=list)  # where its person is a member, if the post is in an office above
+    post: PostKind | None = None  # in a list of posts
+    waits_for: str = ""  # the key of an open question
+    unstored: list[str] = field(default_factory=list)  # items of which the register keeps another value
+
+
+@dataclass(slots=True)
+class OrganizationList:
+    """A table of organisations or of posts: its rows, and what is wrong with them."""
+
+    about: str  # "organization" or "post", as the vocabulary has it
+    table: Table
+    label: str = ""  # the file and sheet, where there are several
+    titles: tuple[str, ...] = ()  # around the table; they may name the organisation that it is about
+    rows: list[ListRow] = field(default_factory=list)
+    faults: list[Fault] = field(default_factory=list)
+    answers: Answers = field(default_factory=dict)
+    prefix: str = ""  # stands before the keys of its questions, where there are several files
+    questions: dict[str, Question] = field(default_factory=dict)  # by their keys
+
+    def ask(self, question: Question, rows: Iterable[ListRow]) -> None:
+        """Add a question about some rows."""
+        self.questions[question.key] = question
+        for row in rows:
+            row.waits_for = row.waits_for or question.key
+
+    def refuse(self, row: ListRow, key: str, refusal: Refused) -> None:
+        """Note what is wrong with an item of a row."""
+        row.faulty = True
+        title = self.table.head.title(key) or next(item.title for item in items(self.about) if item.key == key)
+        self.faults.append(Fault(row.number, title, refusal, key, self.label))
+
+
+def read_list(about: str, table: Table, label: str, reader: CellParser, *titles: str) -> OrganizationList:
+    """Read the rows of a table; what is wrong within a row is noted."""
+    found = OrganizationList(about, table, label, tuple(filter(None, (*table.above, table.sheet.name, *titles))))
+    found.answers = reader.answers
+    complete_octobers(table, LIST_DAYS)
+    readers = dict(_readers(table.head.columns, reader))
+    found.rows = [_read_row(found, entry, readers) for entry in table.entries]
+    group = ""
+    for row in found.rows:
+        group = row.group = row.said.get("parent") or group
+    if about == "organization":
+        _add_heading_rows(found)
+    return found
+
+
+def _add_heading_rows(found: OrganizationList) -> None:
+    """Add lines that only name an organisation as such; those that follow are below it unless it is a branch."""
+    lines = {number: name for number, name in found.table.sections.items() if names_organization(name)}
+    found.rows += [ListRow(number, {"name": name}) for number, name in lines.items()]
+    found.rows.sort(key=lambda row: row.number)
+    above = ""
+    for row in found.rows:
+        row.section = above
+        if row.number in lines and not BRANCH.search(row.said["name"]):
+            above = row.said["name"]
+            row.section = ""
+
+
+def _read_row(found: OrganizationList, entry: Entry, readers: Mapping[str, Callable[[Any], Any]]) -> ListRow:
+    row = ListRow(entry.number, {}, entry.section)
+    for key, cell in entry.cells.items():
+        try:
+            value = readers[key](cell) if key in readers else None
+        except Refused as refusal:
+            found.refuse(row, key, refusal)
+        else:
+            if isinstance(value, KnownDay):
+                row.said |= {key: value.day, month_key(key): value.month_only}
+            elif value:
+                row.said[key] = value
+    return row
+
+
+def _read_name(reader: CellParser, cell: Any) -> str:
+    """Parse a name or a word, as long as the name of an organisation; spaces between Chinese characters are ignored."""
+    return SPACES.sub("", reader.branch(cell))
+
+
+def _read_phone(reader: CellParser, cell: Any) -> str:
+    """Parse a telephone number without the words beside it."""
+    number, _words = split_words("phone", cell_text(cell))
+    return reader.phone(number) if number else ""
+
+
+def _read_whole_number(reader: CellParser, cell: Any) -> IdNumber | None:
+    """Parse an identity number; a masked one says nothing."""
+    number = reader.id_number(cell)
+    return None if isinstance(number, MaskedNumber) else number
+
+
+def _read_day(reader: CellParser, key: str, cell: Any) -> KnownDay | None:
+    """Parse a day; in place of the last election, a cell may say that there has been none."""
+    return None if key == "elected_on" and NO_ELECTION.search(cell_text(cell)) else reader.day(key, cell)
+
+
+def _readers(columns: Iterable[str], reader: CellParser) -> Iterator[tuple[str, Callable[[Any], Any]]]:
+    for key in columns:
+        if key in LIST_DAYS:
+            yield key, partial(_read_day, reader, key)
+        elif key in PHONE_COLUMNS:
+            yield key, partial(_read_phone, reader)
+        elif key == "id_number":
+            yield key, partial(_read_whole_number, reader)
+        elif key == "code":
+            yield key, reader.code
+        elif key in PEOPLE_COLUMNS:
+            yield key, reader.branch  # one name or several, taken apart later
+        elif key not in ("members", "number", "faults"):
+            yield key, partial(_read_name, reader)

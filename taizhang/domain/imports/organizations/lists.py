@@ -1,0 +1,239 @@
+"""Read the workbooks of a district, each table as what it lists."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from datetime import date
+from hashlib import sha256
+from pathlib import Path, PurePath
+from typing import Any, NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Answers, Fault, Question, answers_of, file_key
+from taizhang.domain.imports.cells import CellParser, describe_reading
+from taizhang.domain.imports.loading import load_sheets, open_files
+from taizhang.domain.imports.organizations.divisions import DivisionList, read_division_tables
+from taizhang.domain.imports.organizations.listed import OrganizationList, read_list
+from taizhang.domain.imports.organizations.subjects import (
+    ask_about_secretaries,
+    find_subject_tables,
+    list_subjects,
+    recognise_tables,
+)
+from taizhang.domain.imports.organizations.words import settle_words
+from taizhang.domain.imports.rosters.roster import Roster, read_members
+from taizhang.domain.imports.table_questions import ask_about_tables
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.corrections import SKIP, make_key
+from taizhang.kernel.tables.sheets import Table
+
+DISTRICT_KINDS = {"organizations": "organization", "secretaries": "post", "district": ""}  # what a kind of import holds
+SKIP_FILE = "skip-file"  # the key of the question about a file that holds no sheets
+
+
+class SetAside(NamedTuple):
+    """Why one of several files is not read, and the key of the answer that leaves it out."""
+
+    refusal: Refused
+    key: str
+
+
+@dataclass(frozen=True, slots=True)
+class ReadFile:
+    """A file with the tables that were recognised in it, each with its subject."""
+
+    name: str  # empty for the only one
+    sheets: Sequence[Sheet]
+    tables: Sequence[tuple[str, Table]]
+
+    @property
+    def skip_key(self) -> str:
+        """The key of the correction that skips the sheet of its last table."""
+        return make_key("table", self.tables[-1][1].sheet) if self.tables else SKIP_FILE
+
+    def of(self, subject: str) -> list[Table]:
+        """Return the tables about a subject."""
+        return [table for about, table in self.tables if about == subject]
+
+    def label(self, tables: Sequence[Table]) -> str:
+        """Return the name of the file if there are several, and the sheet if its file has several."""
+        named = {table.sheet.name for table in tables}
+        sheet = min(named) if len(named) == 1 < len({table.sheet.name for _subject, table in self.tables}) else ""
+        return " · ".join(filter(None, (self.name, sheet)))
+
+
+@dataclass(slots=True)
+class DistrictFiles:
+    """What some files hold together, in the order in which it is written: organisations, members, posts."""
+
+    files: list[ReadFile] = field(default_factory=list)
+    divisions: list[tuple[str, DivisionList]] = field(default_factory=list)
+    organizations: list[OrganizationList] = field(default_factory=list)
+    rosters: list[tuple[str, Roster]] = field(default_factory=list)
+    posts: list[OrganizationList] = field(default_factory=list)
+    summary: tuple[str, ...] = ()  # what the files would do together
+    answers: Answers = field(default_factory=dict)
+    unlisted: list[OrganizationList] = field(default_factory=list)  # organisations that only a list of posts names
+    asked: list[Question] = field(default_factory=list)  # about lists of posts
+    about: str = ""  # the subject of all tables, where the kind of import says it
+    unreadable: dict[str, SetAside] = field(default_factory=dict)  # files of several, by name
+
+    def prefix(self, label: str) -> str:
+        """Return what stands before the keys of a roster's questions."""
+        return label if len(self.rosters) > 1 else ""
+
+    @property
+    def own(self) -> list[tuple[str, DivisionList | Roster]]:
+        """The official lists and rosters, which are read in their own ways."""
+        return [*self.divisions, *self.rosters]
+
+    @property
+    def rows(self) -> list[Any]:
+        """The rows of all tables."""
+        lists = [row for each in (*self.organizations, *self.posts) for row in each.rows]
+        return [*lists, *(row for _label, one in self.own for row in one.rows)]
+
+    @property
+    def faults(self) -> list[Fault]:
+        """All faults, with the file and sheet of each row where there are several."""
+        lists = (*self.organizations, *self.unlisted, *self.posts)
+        found = [fault for each in lists for fault in each.faults]
+        for label, one in self.own:
+            found += [replace(each, sheet=" · ".join(filter(None, (label, each.sheet)))) for each in one.faults]
+        return found
+
+    @property
+    def questions(self) -> list[Question]:
+        """What is unclear, each with the file that it is about."""
+        asked = [
+            (name, name, _ask_about_file(aside))
+            for name, aside in self.unreadable.items()
+            if self.answers.get(file_key(name, aside.key)) != SKIP
+        ]
+        for file in self.files:
+            for subject, table in file.tables:
+                asked += [(file.name, file.name, question) for question in ask_about_tables([table], subject)]
+        for listing in (*self.organizations, *self.posts):
+            asked += [(listing.prefix, listing.label, question) for question in listing.questions.values()]
+        for label, roster in self.rosters:
+            asked += [(self.prefix(label), label, question) for question in roster.questions]
+        keyed = (replace(question, key=file_key(prefix, question.key), file=file) for prefix, file, question in asked)
+        return [*self.asked, *{question.key: question for question in keyed}.values()]
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What the files would do, how each was read, and what was concluded from it."""
+        read = (note for file in self.files for note in _describe_file(file))
+        concluded = (remark for _label, roster in self.rosters for remark in roster.remarks)
+        unread = (gettext("%(file)s is not imported.") % {"file": name} for name in self.unreadable)
+        return tuple(dict.fromkeys((*self.summary, *unread, *read, *concluded)))
+
+    @property
+    def layout(self) -> str:
+        """A hash over the headings of all tables."""
+        titles = sorted("\n".join(table.head.titles) for file in self.files for _subject, table in file.tables)
+        return sha256("\n\n".join(titles).encode()).hexdigest()
+
+
+def read_district_kind(about: str, path: Path, today: date, fictional: bool, answers: Answers) -> DistrictFiles:
+    """Read what is stored as one import; `about` says what a single file is, when that need not be recognised."""
+    files = DistrictFiles(answers=answers, about=about)
+    reader = CellParser(today, fictional, answers)
+    with open_files(path, packed=not about) as opened:
+        for name, place in opened:
+            with _setting_aside(files, name, SKIP_FILE):
+                file = _recognise_file(name, place, answers, about)
+                with _setting_aside(files, name, file.skip_key):
+                    _read_lists(files, file, reader)
+    _read_rosters(files, reader)
+    if not files.files:
+        refusals = {name: aside.refusal for name, aside in files.unreadable.items()}
+        messages = " ".join(f"{name}: {refusal.sentence(gettext)}" for name, refusal in refusals.items())
+        code = next(iter(refusals.values())).code
+        raise Refused(N_("None of the files can be read. {messages}"), code=code, messages=messages)
+    return files
+
+
+@contextmanager
+def _setting_aside(files: DistrictFiles, name: str, key: str) -> Iterator[None]:
+    """Let a file that cannot be read leave the others alone; the only file, and a wrong answer, are refused."""
+    try:
+        yield
+    except Refused as refusal:
+        if not name or refusal.code == "imports.correction":
+            raise
+        files.unreadable[name] = SetAside(refusal, key)
+        files.files = [file for file in files.files if file.name != name]
+        files.divisions = [pair for pair in files.divisions if pair[0].partition(" · ")[0] != name]
+        files.organizations = [listing for listing in files.organizations if listing.prefix != name]
+        files.posts = [listing for listing in files.posts if listing.prefix != name]
+
+
+def _recognise_file(name: str, path: Path, answers: Answers, about: str) -> ReadFile:
+    """Return a file with the tables in it."""
+    sheets = load_sheets(path, answers, name)
+    if about:
+        return ReadFile(name, sheets, [(about, table) for table in find_subject_tables(sheets, about)])
+    return ReadFile(name, sheets, recognise_tables(sheets, answers_of(name, answers)))
+
+
+def _read_lists(files: DistrictFiles, file: ReadFile, reader: CellParser) -> None:
+    """Add the divisions, organisations and posts of a file."""
+    if official := file.of("division"):
+        files.divisions.append((file.label(official), read_division_tables(official, file.sheets, reader.today)))
+    own = replace(reader, answers={**reader.answers, **answers_of(file.name, reader.answers)})
+    for subject, table in file.tables:
+        if subject in ("organization", "post"):
+            listing = read_list(subject, table, file.label([table]), own, PurePath(file.name).stem)
+            listing.prefix = file.name
+            is_guessed = subject == "post" and not files.about
+            name = file.name or own.answers.get("file", "")
+            if is_guessed and (question := ask_about_secretaries(table, name, answers_of(file.name, reader.answers))):
+                listing.ask(question, listing.rows)
+            else:
+                settle_words(listing)
+            (files.organizations if subject == "organization" else files.posts).append(listing)
+    files.files.append(file)
+
+
+def _read_rosters(files: DistrictFiles, reader: CellParser) -> None:
+    """Add the members of all files. An answer holds for its own file; one that names none, for the only one asking."""
+    labelled = [(file.label(tables), file) for file in files.files if (tables := file.of("member"))]
+    plain = answers_of("", files.answers)
+    read = []
+    for label, file in labelled:
+        answers = {**(plain if len(labelled) == 1 else {}), **answers_of(label, files.answers)}
+        with _setting_aside(files, file.name, file.skip_key):
+            read.append((label, file, _read_roster(file, replace(reader, answers=answers))))
+    if len(read) < len(labelled):  # with fewer files, an answer that names none may hold
+        _read_rosters(files, reader)
+        return
+    asked = Counter(question.key for _label, _file, roster in read for question in roster.questions)
+    for label, file, roster in read:
+        keys = (question.key for question in roster.questions)
+        answers = {key: plain[key] for key in keys if key in plain and asked[key] == 1}
+        again = _read_roster(file, replace(reader, answers={**roster.answers, **answers})) if answers else roster
+        files.rosters.append((label, again))
+
+
+def _read_roster(file: ReadFile, reader: CellParser) -> Roster:
+    return read_members(file.of("member"), file.sheets, reader, PurePath(file.name).stem)
+
+
+def _ask_about_file(aside: SetAside) -> Question:
+    option = (SKIP, gettext("Import the other files without it"))
+    return Question(aside.key, aside.refusal.sentence(gettext), 0, (option,))
+
+
+def _describe_file(file: ReadFile) -> Iterator[str]:
+    """Yield how a file was recognised, and what was left out of it."""
+    if not file.tables:
+        return
+    subjects = dict.fromkeys(list_subjects()[subject] for subject, _table in file.tables)
+    if file.name:
+        yield gettext("%(file)s is read as %(subject)s.") % {"file": file.name, "subject": "、".join(subjects)}
+    for note in describe_reading([table for _subject, table in file.tables], file.sheets):
+        yield f"{file.name}: {note}" if file.name else note

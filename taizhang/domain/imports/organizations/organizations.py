@@ -1,0 +1,441 @@
+"""Creation of the organisations of a list: their parents, kinds, founding days and codes."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from django.db import transaction
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.core.row_log import watch
+from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, sort_parents_first
+from taizhang.domain.imports.finder.names import (
+    parse_category,
+    parse_kind,
+    parse_kind_word,
+    shorten_name,
+)
+from taizhang.domain.imports.finder.places import prove_places
+from taizhang.domain.imports.organizations.categories import find_category, find_stated_category
+from taizhang.domain.imports.organizations.elections import ELECTED_ON, says_later_election
+from taizhang.domain.imports.organizations.followers import settle_followers
+from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.imports.rosters.row_checks import says_day
+from taizhang.domain.orgs.actions.organizations import (
+    OrganizationBuilder,
+    OrganizationEntry,
+    code_taken_error,
+    update_description,
+    write_organizations,
+)
+from taizhang.domain.orgs.actions.placements import (
+    correct_founding_day,
+    reclassify_organization,
+    rename_organization,
+)
+from taizhang.domain.orgs.keepers import keeps_from_above
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Category, Kind
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.models.placement import UnitSituation
+from taizhang.kernel.errors import N_, Refused
+
+UNIT_ITEMS = ("unit_kind", "unit_situation", "unit_name", "unit_founding")
+SET_FROM_ABOVE = ("founded_on", "name", "category")
+
+
+@dataclass(eq=False, slots=True)
+class ListedOrganization:
+    """An organisation as a row lists it."""
+
+    list: OrganizationList
+    row: ListRow
+    one: KnownOrganization
+    before: dict[str, str] = field(default_factory=dict)  # what the row replaces in the register, by item
+    elected_on: date | None = None  # the last election that the register had
+
+
+@dataclass(slots=True)
+class CreationResult:
+    """What came of the lists: organisations founded, those of which something is corrected, and the others."""
+
+    added: list[ListedOrganization] = field(default_factory=list)
+    changed: list[ListedOrganization] = field(default_factory=list)
+    unchanged: list[ListedOrganization] = field(default_factory=list)
+
+    def add(self, more: "CreationResult") -> None:
+        """Take in what came of further lists."""
+        self.added = self.added + more.added
+        self.changed = self.changed + more.changed
+
+    def all(self) -> Iterable[ListedOrganization]:
+        """Return every organisation of the lists that exists now."""
+        return (*self.added, *self.changed, *self.unchanged)
+
+
+def create_listed_organizations(lists: Sequence[OrganizationList], directory: Directory, by: Actor) -> CreationResult:
+    """Found the organisations of lists that do not exist yet; what is wrong with a row is noted in its list."""
+    return _OrganizationCreator(directory, by).found(lists)
+
+
+class _OrganizationCreator:
+    """One founding of all lists together."""
+
+    def __init__(self, directory: Directory, by: Actor) -> None:
+        self.directory = directory
+        self.by = by
+        self.done = CreationResult()
+        self.fresh: dict[int, ListedOrganization] = {}  # by the identity of what is known
+        self._stated: dict[tuple[str, str], Any] = {}  # what the first row says, by code and item
+
+    @cached_property
+    def _described(self) -> dict[str, Any]:
+        """The last elections and the units, by the codes of organisations."""
+        return {
+            row["code"]: row for row in Organization.objects.values("code", "contact_name", ELECTED_ON, *UNIT_ITEMS)
+        }
+
+    @cached_property
+    def _short_names(self) -> dict[str, str]:
+        return dict(Placement.objects.on(self.by.on).values_list("organization__code", "short_name"))
+
+    def found(self, lists: Sequence[OrganizationList]) -> CreationResult:
+        """Found what is new, from the top down, and correct the days of what exists."""
+        new = [listed for each in lists for row in each.rows if (listed := self._recognised(each, row))]
+        for listed in new:
+            self.directory.add(listed.one, listed.row.said.get("short_name", ""))
+            self.fresh[id(listed.one)] = listed
+        for each in lists:
+            if not each.table.head.columns.keys() & {"parent", "organization"}:  # nor in a list of posts
+                prove_places(each.rows, each.table, ("parent",), lambda text: bool(self.directory.find(text)))
+        for listed in new:
+            self._attempt(listed, "parent", self._set_above)
+        settle_followers(lists, {listed.row: listed.one for listed in new}, self.directory.district)
+        for listed in new:
+            self.directory.enter_endings(listed.one)
+        _refuse_repeated(new)
+        places = self._places([listed.one for listed in new if not listed.row.faulty])
+        write_organizations(places, self.by)
+        return self.done
+
+    def _recognised(self, each: OrganizationList, row: ListRow) -> ListedOrganization | None:
+        """Return a row whose organisation does not exist yet; compare one that does at once."""
+        values = row.said
+        if not values.get("name"):
+            if not row.faulty:
+                each.refuse(row, "name", _nameless_error())
+            return None
+        organizations = self.directory.listed(values)
+        if not organizations:
+            return ListedOrganization(each, row, KnownOrganization(values["name"], values.get("code", "")))
+        listed = ListedOrganization(each, row, organizations[0])
+        if len(organizations) > 1:
+            each.refuse(row, "name", _ambiguous_error(values["name"], organizations))
+        else:
+            _drop_contradictions(listed, self._stated)
+            self._attempt(listed, "founded_on", self._compare)
+        return None
+
+    def _compare(self, listed: ListedOrganization) -> None:
+        """Correct what the register says otherwise: the days of founding and election, the category from today on."""
+        values = listed.row.said
+        organization = listed.one
+        if "founded_on" in values and not says_day(values, "founded_on", organization.founded_on):
+            listed.before["founded_on"] = str(organization.founded_on)
+        stored = self._described[organization.code]
+        category = _compare_unit(listed, stored)
+        if organization not in self.directory.find(values["name"]):  # the row names it by its code
+            listed.before["name"] = organization.name
+        if not keeps_from_above(self.directory.scope, organization.path):
+            _keep_own_place(listed)
+        listed.elected_on = stored[ELECTED_ON] if ELECTED_ON in values else None
+        if says_later_election(listed.row, listed.elected_on):
+            listed.before[ELECTED_ON] = str(listed.elected_on or "")
+        listed.row.unstored += _list_unstored(listed, self.directory, stored, self._short_names.get(stored["code"], ""))
+        if not listed.before:
+            self.done.unchanged.append(listed)
+            return
+        with transaction.atomic():  # a refusal here concerns this row alone
+            self._correct(listed, category)
+        self.done.changed.append(listed)
+
+    def _correct(self, listed: ListedOrganization, category: Category | None) -> None:
+        organization = Organization.objects.get(code=listed.one.code)
+        one = listed.one
+        given: Any = {"organization": organization, "because": gettext("Import of organisations"), "by": self.by}
+        if "founded_on" in listed.before:
+            correct_founding_day(on=listed.row.said["founded_on"], **given)
+        if facts := {key: listed.row.said[key] for key in (ELECTED_ON, *UNIT_ITEMS) if key in listed.before}:
+            watch(Organization.objects.filter(pk=organization.pk))  # for the undoing of the import
+            update_description(organization=organization, facts=facts, by=self.by)
+        if "name" in listed.before:
+            name = listed.row.said["name"]
+            short = listed.row.said.get("short_name") or shorten_name(name, self.directory.district)
+            rename_organization(name=name, short_name=short, on=self.by.on, **given)
+        if "category" in listed.before and one.kind and category:
+            reclassify_organization(kind=one.kind, category=category, on=self.by.on, **given)
+            one.category = category
+
+    def _attempt(self, listed: ListedOrganization, key: str, act: Any) -> None:
+        try:
+            act(listed)
+        except Refused as refusal:
+            listed.list.refuse(listed.row, key, refusal)
+
+    def _set_above(self, listed: ListedOrganization) -> None:
+        listed.one.above = _find_parent(listed, self.directory)
+
+    def _places(self, new: Sequence[KnownOrganization]) -> list[Placement]:
+        """Build the checked first places of new organisations, those above before those below."""
+        try:
+            ordered = sort_parents_first(new)
+        except Refused as refusal:
+            listed = next(self.fresh[id(one)] for one in new if one.name == refusal.values["name"])
+            listed.list.refuse(listed.row, "parent", refusal)
+            return []
+        codes = _Codes()
+        state = OrganizationBuilder.beginning(
+            {one.above.code for one in ordered if one.above and one.above.key}, self.by
+        )
+        places = []
+        for organization in ordered:
+            listed = self.fresh[id(organization)]
+            if listed.row.faulty:
+                continue
+            try:
+                places.append(state.place(_build_entry(listed, state, codes, self.directory)))
+            except Refused as refusal:
+                listed.list.refuse(listed.row, _column_of_error(refusal), refusal)
+            else:
+                organization.key = places[-1].organization_id
+                organization.path = places[-1].path
+                self.directory.by_code[organization.code] = organization
+                self.done.added.append(listed)
+        return places
+
+
+def _build_entry(
+    listed: ListedOrganization, state: OrganizationBuilder, codes: "_Codes", directory: Directory
+) -> OrganizationEntry:
+    """Describe a new organisation by its row, and give it a code if the row has none."""
+    values = listed.row.said
+    organization = listed.one
+    above = organization.above
+    if above is None or above.key is None:
+        raise _refused_parent_error(above.name if above else "")
+    organization.kind = _find_kind(values, organization, above)
+    organization.category = find_category(values, organization, above)
+    organization.code = codes.own(organization.code) if organization.code else codes.below(above.code)
+    standing = state.histories[above.code][0].starts_on
+    organization.founded_on = values.get("founded_on") or standing
+    described = {key: values[key] for key in ("contact_name", ELECTED_ON, *UNIT_ITEMS) if values.get(key)}
+    return OrganizationEntry(
+        code=organization.code,
+        name=organization.name,
+        short_name=values.get("short_name") or shorten_name(organization.name, directory.district),
+        kind=organization.kind,
+        category=organization.category,
+        founded_on=organization.founded_on or date.min,
+        parent=above.code,
+        described=described,
+    )
+
+
+def _keep_own_place(listed: ListedOrganization) -> None:
+    """Leave out what only the level above can change of the importing office's own organisation."""
+    for key in SET_FROM_ABOVE:
+        if listed.before.pop(key, None) is not None and key in listed.row.said:
+            listed.row.unstored.append(key)
+
+
+def _drop_contradictions(listed: ListedOrganization, stated: dict[tuple[str, str], Any]) -> None:
+    """Let the first of several rows about one organisation count where they differ."""
+    row = listed.row
+    for key in ("founded_on", "category", ELECTED_ON, *UNIT_ITEMS):
+        if row.said.get(key) and stated.setdefault((listed.one.code, key), row.said[key]) != row.said[key]:
+            del row.said[key]
+            row.unstored.append(key)
+
+
+def _list_unstored(
+    listed: ListedOrganization, directory: Directory, stored: dict[str, Any], short_name: str
+) -> list[str]:
+    """List the items that differ from the register, and that a list does not change in an existing organisation."""
+    values = listed.row.said
+    known = listed.one
+    word = values.get("kind", "")
+    above = known.above.kind if known.above else None
+    kind = parse_kind_word(word, known.name, above) if word and not parse_category(word) else None
+    parents = directory.find(values["parent"]) if values.get("parent") else []
+    agreements = {
+        "short_name": "name" in listed.before or values.get("short_name") == short_name,
+        "contact_name": values.get("contact_name") == stored["contact_name"],
+        "kind": kind in (None, known.kind) or (kind is Kind.BRANCH and known.kind in BRANCHES),
+        # A row without a code was recognised by its parent.
+        "parent": not (values.get("code") and known.above) or known in parents or known.above in parents,
+    }
+    return [key for key, agrees in agreements.items() if values.get(key) and not agrees]
+
+
+def _compare_unit(listed: ListedOrganization, stored: dict[str, Any]) -> Category | None:
+    """Note what a row changes of the unit and the category; return the category that it states.
+
+    A kind of unit that the register has already does not undo a category that was chosen since.
+    """
+    values = listed.row.said
+    known = listed.one.category
+    situations: dict[str, str] = dict(UnitSituation.choices)
+    for key in (key for key in UNIT_ITEMS if values.get(key) and values[key] != stored[key]):
+        listed.before[key] = situations.get(stored[key], stored[key])
+    category = find_stated_category(values, listed.one.kind) if "unit_kind" in listed.before else values.get("category")
+    if category and known and category is not known:
+        listed.before["category"] = str(known.label)
+    return category
+
+
+def _find_parent(listed: ListedOrganization, directory: Directory) -> KnownOrganization:
+    """Find the organisation above a new one: from its row, the heading line above it, or its own name."""
+    values = listed.row.said
+    organization = listed.one
+    line = listed.row.section
+    above: KnownOrganization | None = None
+    if values.get("parent") and organization not in directory.find(values["parent"]):  # a town stands in its own group
+        above = directory.one(values["parent"], directory.around(line, *listed.list.titles))
+    else:
+        by_name = directory.beginning(organization.name, without=organization)
+        by_line = next((each for each in directory.find(line) if each is not organization), None) if line else None
+        if by_line is not None:
+            above = by_name if by_name and by_name.stands_below(by_line) else by_line
+        elif parse_kind_word(values.get("kind", ""), organization.name, Kind.DISTRICT) in (Kind.STREET, Kind.UNIT):
+            above = by_name or directory.top
+        else:
+            above = by_name if by_name is not directory.top else None
+            above = above or next(iter(directory.find(listed.row.group)), None)
+    if above is None or above is organization:
+        raise Refused(
+            N_("The parent organisation of {name} is missing."),
+            N_("Enter it in the column “上级党组织”."),
+            code="imports.no-parent",
+            name=organization.name,
+        )
+    return above
+
+
+def _refuse_repeated(new: Sequence[ListedOrganization]) -> None:
+    """Refuse rows that name the same organisation under the same one above."""
+    alike = [(listed.one.name, id(listed.one.above)) for listed in new]
+    times = Counter(alike)
+    for listed, same in zip(new, alike, strict=True):
+        if times[same] > 1 and not listed.row.faulty:
+            listed.list.refuse(listed.row, "name", _repeated_error(listed.one.name, times[same]))
+
+
+class _Codes:
+    """Codes for organisations whose list has none: that of the one above, and a number."""
+
+    def __init__(self) -> None:
+        self._last: defaultdict[str, int] = defaultdict(int)
+        self._taken = set(Organization.objects.values_list("code", flat=True))
+        for code in self._taken:
+            stem, _hyphen, number = code.rpartition("-")
+            if number.isdecimal():
+                self._last[stem] = max(self._last[stem], int(number))
+
+    def own(self, code: str) -> str:
+        """Return the code that the list gives; refuse when another organisation has it."""
+        if code in self._taken:
+            raise code_taken_error(code)
+        self._taken.add(code)
+        return code
+
+    def below(self, above: str) -> str:
+        """Return the next code under another."""
+        self._last[above] += 1
+        code = f"{above}-{self._last[above]:02}"
+        return self.below(above) if code in self._taken else self.own(code)
+
+
+def _find_kind(values: dict[str, Any], organization: KnownOrganization, above: KnownOrganization) -> Kind:
+    """Find the kind by the name and the row; refuse when they contradict each other, or neither gives it."""
+    word = values.get("kind", "")
+    by_name = parse_kind(organization.name, above.kind)
+    by_word = None if not word or parse_category(word) else parse_kind_word(word, organization.name, above.kind)
+    if word and by_word is None and not parse_category(word):
+        raise _unknown_kind_error(word)
+    if by_name in BRANCHES and by_word in BRANCHES:
+        return by_word if by_name is Kind.BRANCH else by_name
+    if by_name and by_word and by_name is not by_word:
+        raise Refused(
+            N_("According to its name, {name} is: {first}. This cell says: {second}."),
+            N_("Correct the one that is wrong."),
+            code="imports.kinds-differ",
+            name=organization.name,
+            first=str(by_name.label),
+            second=str(by_word.label),
+        )
+    kind = by_name or by_word
+    if kind is None:
+        raise Refused(
+            N_("The name {name} does not show whether it is a committee, a general branch or a branch."),
+            N_("Enter it in the column “组织类别”."),
+            code="imports.no-kind",
+            name=organization.name,
+        )
+    return kind
+
+
+def _unknown_kind_error(word: str) -> Refused:
+    return Refused(
+        N_("“{text}” is not a kind of organisation."),
+        N_("Enter one of these: {words}."),
+        code="imports.organization-kind",
+        text=word[:20],
+        words=["党委", "党总支", "党支部", "联合党支部", "临时党支部"],
+    )
+
+
+def _column_of_error(refusal: Refused) -> str:
+    """Return the column that a refusal is about."""
+    if refusal.code in ("orgs.kind-under", "imports.no-kind", "imports.organization-kind", "imports.kinds-differ"):
+        return "kind"
+    if refusal.code in ("orgs.code", "orgs.code-taken"):
+        return "code"
+    return "founded_on" if refusal.code in ("orgs.day", "orgs.parent-younger") else "name"
+
+
+def _nameless_error() -> Refused:
+    return Refused(N_("The name is missing."), N_("Enter the full name of the organisation."), code="imports.nameless")
+
+
+def _ambiguous_error(name: str, organizations: Sequence[KnownOrganization]) -> Refused:
+    return Refused(
+        N_("{count} organisations are called “{name}”."),
+        N_("Enter its code: {codes}."),
+        code="imports.organization-ambiguous",
+        count=len(organizations),
+        name=name,
+        codes=[organization.code for organization in organizations[:5]],
+    )
+
+
+def _repeated_error(name: str, count: int) -> Refused:
+    return Refused(
+        N_("{name} appears {count} times under the same parent organisation."),
+        N_("Keep only one row. Delete or rename the others."),
+        code="imports.organization-twice",
+        name=name,
+        count=count,
+    )
+
+
+def _refused_parent_error(name: str) -> Refused:
+    return Refused(
+        N_("The row for its parent organisation, {name}, has an error and was not accepted."),
+        N_("Correct that row first."),
+        code="imports.above-refused",
+        name=name,
+    )

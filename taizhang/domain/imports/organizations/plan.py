@@ -1,0 +1,237 @@
+"""Preview and write what the workbooks of a district say, from organisations to posts."""
+
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.core.import_questions import answers_of, file_key
+from taizhang.domain.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
+from taizhang.domain.imports.changes import ImportSummary, write_divisions, write_people
+from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions
+from taizhang.domain.imports.organizations.elections import describe_elections
+from taizhang.domain.imports.organizations.lists import DistrictFiles
+from taizhang.domain.imports.organizations.organizations import (
+    CreationResult,
+    ListedOrganization,
+    create_listed_organizations,
+)
+from taizhang.domain.imports.organizations.posts import (
+    AppointmentResult,
+    appoint_nominees,
+    find_unlisted_organizations,
+    nominees_of_organizations,
+    nominees_of_posts,
+    settle_places,
+)
+from taizhang.domain.imports.rosters.belonging import BranchSettler
+from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.members import (
+    RosterPlan,
+    lacks_standing,
+    note_missing_members,
+    plan_settled_roster,
+)
+from taizhang.domain.imports.rosters.posts import write_roster_posts
+from taizhang.domain.orgs.actions.posts import open_missing_offices
+from taizhang.domain.orgs.signals import posts_listed
+from taizhang.kernel.errors import N_, Refused
+
+Step = Callable[[], None]
+SHOWN_NAMES = 20  # strangers whom a note names
+
+
+@dataclass(slots=True)
+class DistrictPlan:
+    """What the files do together, once it was tried or done."""
+
+    files: DistrictFiles
+    where: ImportScope
+    divisions: list[TreePlan] = field(default_factory=list)
+    organizations: CreationResult = field(default_factory=CreationResult)
+    rosters: list[RosterPlan] = field(default_factory=list)
+    posts: AppointmentResult = field(default_factory=AppointmentResult)
+    offices: int = 0
+    accounts: int = 0
+    roster_posts: int = 0
+
+    @property
+    def post_count(self) -> int:
+        """The number of new posts, from lists and from rosters."""
+        return len(self.posts.posts) + self.roster_posts
+
+    @property
+    def plans(self) -> list[TreePlan | RosterPlan]:
+        """What official lists and rosters do."""
+        return [*self.divisions, *self.rosters]
+
+    @property
+    def added(self) -> list[Any]:
+        """Organisations founded, people entered and posts given."""
+        rows = (row for plan in self.plans for row in plan.added)
+        return [*self.organizations.added, *rows, *self.posts.added]
+
+    @property
+    def changed(self) -> list[Any]:
+        """Organisations and people of whom something changes."""
+        return [
+            *self.organizations.changed,
+            *(row for plan in self.plans for row in plan.changed),
+            *self.posts.replaced,
+        ]
+
+    @property
+    def unchanged(self) -> list[Any]:
+        """What is in the register already."""
+        rows = (row for plan in self.plans for row in plan.unchanged)
+        return [*self.organizations.unchanged, *rows, *self.posts.unchanged]
+
+
+def plan_district(files: DistrictFiles, where: ImportScope, _by: Actor, _write: bool) -> DistrictPlan:
+    """Return a plan that is compared while it is written: what a later file says depends on what an earlier founds."""
+    return DistrictPlan(files, where)
+
+
+def write_district(planned: DistrictPlan, by: Actor, step: Step) -> ImportSummary:
+    """Do what the files say; answers what the audit trail keeps of it."""
+    about = _carry_out(planned, by, step)
+    planned.files.summary = tuple(_summary(planned))
+    counts = {"organizations": len(planned.organizations.added), "posts": planned.post_count}
+    return ImportSummary({**counts, "accounts": planned.accounts}, about)
+
+
+def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
+    files = planned.files
+    where = planned.where
+    directory = Directory(by.on, where)
+    if directory.is_empty:
+        raise Refused(
+            N_("This system has not been set up yet, so these organisations have no parent organisation."),
+            N_(
+                "Open the website first and follow the steps to enter the name of the top committee and its "
+                "administrators."
+            ),
+            code="imports.no-top",
+        )
+    for _label, official in files.divisions:
+        planned.divisions.append(plan_divisions(official, where, by.on))
+        write_divisions(planned.divisions[-1], by, step)
+    directory = Directory(by.on, where) if files.divisions else directory
+    planned.organizations = create_listed_organizations(files.organizations, directory, by)
+    _create_unlisted(planned, directory, by)
+    about: list[UUID] = []
+    for settler in _settle_rosters(files, BranchFinder(directory, by.on)):
+        planned.rosters.append(plan_settled_roster(settler, by.on, lock=True))
+        about += write_people(planned.rosters[-1], by, step).about
+    note_missing_members(planned.rosters, by.on)
+    _appoint(planned, by)
+    return about
+
+
+def _appoint(planned: DistrictPlan, by: Actor) -> None:
+    """Give the posts of the lists first: where a roster names another secretary, the list decides."""
+    files = planned.files
+    where = planned.where
+    nominees = [
+        *nominees_of_organizations(planned.organizations.all()),
+        *nominees_of_posts(files.posts, {question.file for question in files.asked}),
+    ]
+    planned.posts = appoint_nominees(nominees, where, by)
+    posts = planned.posts.posts
+    if posts:
+        planned.offices = len(open_missing_offices(posts, by))
+        answers = posts_listed.send(sender=DistrictPlan, posts=posts, by=by)
+        planned.accounts = sum(int(count or 0) for _receiver, count in answers)
+    for roster in planned.rosters:
+        post_count, account_count = write_roster_posts(roster, by)
+        planned.roster_posts += post_count
+        planned.accounts += account_count
+
+
+def _settle_rosters(files: DistrictFiles, branches: BranchFinder) -> list[BranchSettler]:
+    """Find the branches of all rosters. An answer that names no file is one as long as no other file asks."""
+    plain = answers_of("", files.answers)
+    several = len(files.rosters) > 1
+    settlers = [BranchSettler(roster, branches) for _label, roster in files.rosters]
+    for settler in settlers:
+        settler.use(settler.roster.answers)
+    asking = [settler for settler in settlers if settler.open]
+    if several and len(asking) == 1:
+        asking[0].use(plain)
+    unsaid = [roster for _label, roster in files.rosters if lacks_standing(roster)]
+    if several and len(unsaid) == 1:
+        unsaid[0].answers = {**plain, **unsaid[0].answers}
+    return settlers
+
+
+def _create_unlisted(planned: DistrictPlan, directory: Directory, by: Actor) -> None:
+    """Found the organisations that only lists of posts name, once it is answered that they are new."""
+    files = planned.files
+    settle_places(files.posts, directory)
+    lists = [unlisted for post in files.posts if (unlisted := find_unlisted_organizations(post)).rows]
+    files.asked = []
+    files.unlisted = []
+    for each in lists:
+        key = file_key(each.label if len(lists) > 1 else "", ARE_NEW)
+        answer = files.answers.get(key, "")
+        if not answer:
+            question = ask_new_organizations([row.said["name"] for row in each.rows])
+            files.asked.append(replace(question, key=key, file=each.label))
+        elif answer == FOUND:
+            files.unlisted.append(each)
+    planned.organizations.add(create_listed_organizations(files.unlisted, directory, by))
+    if files.unlisted:
+        settle_places(files.posts, directory)
+
+
+def _summary(planned: DistrictPlan) -> Iterator[str]:
+    """Yield what the files would do, and the people they name who are not in the register."""
+    yield from _describe_founded(planned.organizations.added)
+    yield from describe_elections((listed.row, listed.elected_on) for listed in planned.organizations.all())
+    if any(not question.usual for question in planned.files.questions):
+        return  # who becomes a member depends on the answers, and who gets a post on that
+    members = sum(len(roster.added) for roster in planned.rosters)
+    additions = (
+        (gettext("members ({count})"), members),
+        (gettext("posts ({count})"), planned.post_count),
+        (gettext("offices ({count})"), planned.offices),
+        (gettext("accounts ({count})"), planned.accounts),
+    )
+    if added := [text.format(count=count) for text, count in additions if count]:
+        yield gettext("This adds {additions}.").format(additions=gettext(", ").join(added))
+    if planned.files.posts:
+        yield _describe_posts(planned.posts)
+    if strangers := planned.posts.strangers:
+        names = name_some([f"{each.name}（{each.at.name}）" for each in strangers], SHOWN_NAMES)
+        text = gettext(
+            "%(count)s people listed for a post are not yet members of that organisation and have not been "
+            "given the post: %(names)s. Upload this list again once they are in the register."
+        )
+        yield text % {"count": len(strangers), "names": names}
+
+
+def _describe_founded(founded: Sequence[ListedOrganization]) -> Iterator[str]:
+    """Count the new organisations by their kinds, and by the categories that are decided."""
+    kinds = Counter(listed.one.kind for listed in founded)
+    categories = Counter(listed.one.category for listed in founded if not listed.row.waits_for)
+    if kinds:
+        yield gettext("New organisations: %(kinds)s.") % {"kinds": _join_counts(kinds)}
+    if categories:
+        yield gettext("Their categories: %(categories)s.") % {"categories": _join_counts(categories)}
+
+
+def _join_counts(counts: Counter[Any]) -> str:
+    return "、".join(f"{choice.label} {count}" for choice, count in counts.items())
+
+
+def _describe_posts(posts: AppointmentResult) -> str:
+    """Say how many of the people listed for a post get it; with none, that nothing comes of the list."""
+    text = gettext("Of %(listed)s people listed for a post, %(new)s are appointed and %(held)s hold it already.")
+    new = len(posts.posts)
+    held = len(posts.unchanged)
+    return text % {"listed": new + held + len(posts.strangers), "new": new, "held": held}

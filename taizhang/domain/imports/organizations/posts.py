@@ -1,0 +1,323 @@
+"""Appoint the people whom lists name for posts."""
+
+import re
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import chain
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, require_one
+from taizhang.domain.imports.finder.places import fill_down, prove_places
+from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.imports.rosters.row_checks import says_day
+from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, release_holder, write_posts
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.kind_rules import KIND_RULES, OFFICE_POSTS
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.plain_detail import month_key
+from taizhang.domain.orgs.post_starts import DAY, MONTH
+from taizhang.domain.orgs.secrets import blind_index
+from taizhang.domain.orgs.signals import tenures_ended
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.names import normal_name
+
+PLACES = ("organization", "above")  # where a row says that a post is, from the closest
+NAME_SEPARATORS = re.compile(r"[、,，;；/\n]+")  # names in one cell
+COLUMNS = (("secretary", PostKind.SECRETARY), ("deputy", PostKind.DEPUTY_SECRETARY))
+OFFICE_NAME = re.compile(r"(组织部|组织办|党建办|党建工作办|党建和组织工作办)(?:公室)?(?:.{1,6}[股科室])?$")
+DEPARTMENT = "组织部"  # the office of the committee at the top
+
+
+@dataclass(eq=False, slots=True)
+class Nominee:
+    """A person whom a row names for a post."""
+
+    list: OrganizationList
+    row: ListRow
+    key: str  # the item that names the person
+    name: str
+    at: KnownOrganization
+    kind: PostKind
+    phone: str = ""
+    before: str = ""  # the secretary whom the person follows
+
+
+@dataclass(slots=True)
+class AppointmentResult:
+    """What came of the lists: new posts, those held already, and people whom the register does not know there."""
+
+    added: list[tuple[Nominee, Post]] = field(default_factory=list)
+    replaced: list[tuple[Nominee, Post]] = field(default_factory=list)  # in the place of another secretary
+    unchanged: list[Nominee] = field(default_factory=list)
+    strangers: list[Nominee] = field(default_factory=list)
+
+    @property
+    def posts(self) -> list[Post]:
+        """The new posts."""
+        return [post for _nominee, post in (*self.added, *self.replaced)]
+
+
+def nominees_of_organizations(listed: Iterable[Any]) -> Iterator[Nominee]:
+    """Yield the people named in a list of organisations."""
+    for each in listed:
+        values = each.row.said
+        source = (each.list, each.row)
+        for key, kind in COLUMNS:
+            for name in _split_names(values.get(key, "")):
+                phone = values.get("secretary_phone", "") if kind is PostKind.SECRETARY else ""
+                yield Nominee(*source, key, name, each.one, kind, phone)
+        for name in _split_names(values.get("commissioners", "")):
+            yield Nominee(*source, "commissioners", name, each.one, PostKind.COMMISSIONER)
+        if _has_office(each.one):
+            for name in _split_names(values.get("contact_name", "")):
+                yield Nominee(*source, "contact_name", name, each.one, PostKind.OFFICE_STAFF)
+
+
+def settle_places(lists: Sequence[OrganizationList], directory: Directory) -> None:
+    """Find the organisation of each row of lists of posts: by its own cell, the line above it, or the titles."""
+    for each in lists:
+        prove_places(each.rows, each.table, PLACES, lambda text: bool(directory.find(text)))
+        fill_down(each.rows, "above")
+        for row in each.rows:
+            places = [row.said[key] for key in PLACES if key in row.said] or list(filter(None, [row.section]))
+            near = directory.around(*places[1:], row.section, *each.titles)
+            row.named = places[0] if places else ""
+            row.may_be = directory.find(row.named, near) if places else near[:1]
+        _settle_offices(each, directory)
+
+
+def _settle_offices(listing: OrganizationList, directory: Directory) -> None:
+    """Place staff at the committee whose office a row names; ask where it names an organisation without one."""
+    unclear = defaultdict[KnownOrganization, list[ListRow]](list)
+    for row in (row for row in listing.rows if row.post in OFFICE_POSTS):
+        if office := OFFICE_NAME.search(row.named):
+            top = [directory.top] if directory.top and office[1] == DEPARTMENT else []
+            row.home = row.may_be
+            row.may_be = top or directory.find(row.named[: office.start()]) or row.may_be
+        if len(row.may_be) == 1 and not _has_office(row.may_be[0]):
+            unclear[row.may_be[0]].append(row)
+    for named, rows in unclear.items():
+        offices = {one.code: one for one in named.all_above() if _has_office(one) and one.code in directory.by_code}
+        key = f"office:{named.name}"
+        if listing.answers.get(key) in offices:
+            for row in rows:
+                row.home = row.may_be
+                row.may_be = [offices[listing.answers[key]]]
+        elif offices:
+            text = gettext("%(name)s has no Party-building office. In whose office do these people work?")
+            options = tuple((code, one.name) for code, one in offices.items())
+            names = name_some([row.said.get("name", "") for row in rows])
+            listing.ask(Question(key, text % {"name": named.name}, len(rows), options, example=names), rows)
+
+
+def _has_office(organization: KnownOrganization) -> bool:
+    return organization.kind is not None and KIND_RULES[organization.kind].reviews
+
+
+def find_unlisted_organizations(each: OrganizationList) -> OrganizationList:
+    """Return the organisations that a list of posts names and the register lacks, as a list of organisations."""
+    rows = {row.named: row for row in each.rows if row.post and row.named and not row.may_be}
+    list_rows = [
+        ListRow(row.number, {"name": _organization_of(named), "parent": row.said.get("above", "")}, row.section)
+        for named, row in rows.items()
+    ]
+    return OrganizationList("organization", each.table, each.label, each.titles, list_rows)
+
+
+def _organization_of(place: str) -> str:
+    """Return the name of the organisation of a village that a list names alone: its branch."""
+    return f"{place}党支部" if place.endswith("村") else place
+
+
+def nominees_of_posts(lists: Sequence[OrganizationList], waiting: Container[str]) -> Iterator[Nominee]:
+    """Yield the people of lists of posts; rows with an unknown organisation are refused, or wait for an answer."""
+    for each in lists:
+        for row in each.rows:
+            if row.post is None or row.faulty or row.waits_for or (not row.may_be and each.label in waiting):
+                continue
+            try:
+                yield _nominee(each, row, row.post)
+            except Refused as refusal:
+                each.refuse(row, "organization", refusal)
+
+
+def appoint_nominees(nominees: Sequence[Nominee], where: ImportScope, by: Actor) -> AppointmentResult:
+    """Appoint people to posts in a fixed number of queries; what cannot be is noted in the list that says it."""
+    result = AppointmentResult()
+    people = _People(nominees, where, by.on)
+    matched = [(nominee, found) for nominee in nominees if (found := _match_member(nominee, people, result))]
+    entries = _build_entries(matched)
+    appointing = AppointmentChecker([entry for entry in entries if entry], by)
+    listed = {(entry.person.pk, entry.organization.pk) for entry in entries if entry}
+    outgoing = []
+    for (nominee, _member), entry in zip(matched, entries, strict=True):
+        if entry is None or _holds(appointing.held.get(entry.organization.pk, ()), entry):
+            result.unchanged.append(nominee)
+            continue
+        before = _find_replaced(appointing, entry, listed)
+        if before:
+            entry = _release(before, nominee, entry, by)
+            nominee.before = before.person.name
+            appointing.held[entry.organization.pk].remove(before)
+            outgoing.append(before.person_id)
+        elif "starts_on" not in nominee.row.said:
+            entry = _after_earlier_terms(entry, appointing.held.get(entry.organization.pk, ()), by.on)
+        try:
+            post = appointing.post(entry)
+        except Refused as refusal:
+            nominee.list.refuse(nominee.row, nominee.key, refusal)
+            continue
+        (result.replaced if before else result.added).append((nominee, post))
+    _note_unstored(matched, [*chain.from_iterable(appointing.held.values()), *result.posts])
+    write_posts(result.posts, by, dict(_list_stated_starts(result)))
+    if outgoing:
+        tenures_ended.send(sender=Post, people=outgoing, by=by)
+    return result
+
+
+def _list_stated_starts(result: AppointmentResult) -> Iterator[tuple[Post, str]]:
+    """Yield the new posts that begin when their rows say, each with the precision of that date."""
+    for nominee, post in (*result.added, *result.replaced):
+        said = nominee.row.said
+        if "starts_on" in said and says_day(said, "starts_on", post.starts_on):
+            yield post, MONTH if said.get(month_key("starts_on")) else DAY
+
+
+def _note_unstored(matched: Iterable[tuple[Nominee, dict[str, Any]]], posts: Iterable[Post]) -> None:
+    """Note in each row the day that its post does not have, and the numbers that its person does not have."""
+    starts = {(post.person_id, post.organization_id, post.kind): post.starts_on for post in posts if not post.ends_on}
+    for nominee, member in matched:
+        row = nominee.row
+        start = starts.get((member["person_id"], nominee.at.key, nominee.kind)) if nominee.at.key else None
+        if start and "starts_on" in row.said and not says_day(row.said, "starts_on", start):
+            row.unstored.append("starts_on")
+        if nominee.phone and blind_index(nominee.phone) != member["person__phone_index"]:
+            row.unstored.append("phone" if nominee.list.about == "post" else "secretary_phone")
+        if "id_number" in row.said and blind_index(row.said["id_number"].number) != member["person__id_index"]:
+            row.unstored.append("id_number")
+
+
+def _find_replaced(appointing: AppointmentChecker, entry: PostEntry, listed: Container[Any]) -> Post | None:
+    """Return the post of a secretary in whose place a list names another one, unless it names both."""
+    held = appointing.held.get(entry.organization.pk, ()) if entry.kind is PostKind.SECRETARY else ()
+    current = next((post for post in held if post.kind == entry.kind and post.ends_on is None), None)
+    return None if current is None or (current.person_id, entry.organization.pk) in listed else current
+
+
+def _release(post: Post, nominee: Nominee, entry: PostEntry, by: Actor) -> PostEntry:
+    """End a post for the next holder, who begins on the day that the list says, else today."""
+    said = nominee.row.said.get("starts_on")
+    since = said if said and said > post.starts_on else by.on
+    release_holder(post, since, by)
+    return replace(entry, starts_on=since)
+
+
+def _after_earlier_terms(entry: PostEntry, posts: Iterable[Post], today: date) -> PostEntry:
+    """Let a post without a stated day begin today if it was held before, and not before that term is over."""
+    same = (post for post in posts if post.kind == entry.kind)
+    earlier = (post for post in same if entry.kind is PostKind.SECRETARY or post.person_id == entry.person.pk)
+    free_from = [post.ends_on + ONE_DAY for post in earlier if post.ends_on is not None]
+    return replace(entry, starts_on=max(entry.starts_on, today, *free_from)) if free_from else entry
+
+
+def _split_names(text: str) -> list[str]:
+    """Split the names of a cell at separators or spaces, but not at the space that aligns a name of two characters."""
+    names: list[str] = []
+    for part in NAME_SEPARATORS.split(text):
+        words = part.split()
+        names += words if len(words) > 1 and all(len(word) > 1 for word in words) else [part]
+    return [normal_name(name) for name in names if name.strip()]
+
+
+def _nominee(each: OrganizationList, row: ListRow, post: PostKind) -> Nominee:
+    if not row.named and not row.may_be:
+        raise Refused(
+            N_("The list does not say which organisation this post is in."),
+            N_("Enter its name in a column “党组织”, or in the title."),
+            code="imports.post-nowhere",
+        )
+    at = require_one(row.named, row.may_be)
+    values = row.said
+    name = normal_name(values.get("name", ""))
+    phone = values.get("phone", "")
+    return Nominee(each, row, "name", name, at, post, phone)
+
+
+class _People:
+    """The formal members whom lists name, by name; one query."""
+
+    def __init__(self, nominees: Sequence[Nominee], where: ImportScope, today: date) -> None:
+        self.by_name: defaultdict[str, list[dict[str, Any]]] = defaultdict(list)
+        names = {nominee.name for nominee in nominees}
+        rows = Membership.objects.on(today).filter(person__name__in=names, standing=Standing.FORMAL).placed(today)
+        fields = ("person_id", "person__name", "person__phone_index", "person__id_index", "org_path", "starts_on")
+        for row in rows.values(*fields):
+            if where.covers(row["org_path"]):
+                self.by_name[row["person__name"]].append(row)
+
+    def find(self, nominee: Nominee) -> list[dict[str, Any]]:
+        """Find who a nominee may be: by identity or telephone number wherever they belong, else below the place."""
+        found = self.by_name.get(nominee.name, [])
+        number = nominee.row.said.get("id_number")
+        proofs = (
+            ("person__id_index", blind_index(number.number) if number else ""),
+            ("person__phone_index", blind_index(nominee.phone) if nominee.phone else ""),
+        )
+        for column, index in proofs:
+            if index and (same := [row for row in found if row[column] == index]):
+                return same
+        paths = tuple(organization.path for organization in nominee.row.home or [nominee.at])
+        return [row for row in found if row["org_path"].startswith(paths)]
+
+
+def _match_member(nominee: Nominee, people: _People, result: AppointmentResult) -> dict[str, Any] | None:
+    """Return the member whom a row means; collect unknown people, refuse a name that several members have."""
+    found = people.find(nominee)
+    if not found:
+        result.strangers.append(nominee)
+    elif len(found) > 1:
+        refusal = Refused(
+            N_("{count} members of this organisation are called {name}."),
+            N_("Add the person's mobile number or identity number."),
+            code="imports.namesakes",
+            count=len(found),
+            name=nominee.name,
+        )
+        nominee.list.refuse(nominee.row, nominee.key, refusal)
+    return found[0] if len(found) == 1 else None
+
+
+def _build_entries(matched: Sequence[tuple[Nominee, dict[str, Any]]]) -> list[PostEntry | None]:
+    """Build the entry for each post; None for one that the same lists name twice."""
+    people = Person.objects.in_bulk({member["person_id"] for _nominee, member in matched})
+    keys = {nominee.at.key for nominee, _member in matched if nominee.at.key}
+    organizations: dict[UUID, Organization] = Organization.objects.in_bulk(keys)
+    first: dict[UUID, date] = {}
+    for placed, day in Placement.objects.filter(organization__in=keys).values_list("organization_id", "starts_on"):
+        first[placed] = min(day, first.get(placed, day))
+    entries: list[PostEntry | None] = []
+    seen = set()
+    for nominee, member in matched:
+        key = nominee.at.key
+        if key is None or (member["person_id"], key, nominee.kind) in seen:
+            entries.append(None)
+            continue
+        seen.add((member["person_id"], key, nominee.kind))
+        since = max(nominee.row.said.get("starts_on", first[key]), first[key], member["starts_on"])
+        entries.append(PostEntry(people[member["person_id"]], organizations[key], nominee.kind, since))
+    return entries
+
+
+def _holds(posts: Iterable[Post], entry: PostEntry) -> bool:
+    """Check whether the person holds the post already."""
+    return any(post.person_id == entry.person.pk and post.kind == entry.kind and post.ends_on is None for post in posts)

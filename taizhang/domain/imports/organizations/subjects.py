@@ -1,0 +1,201 @@
+"""Recognise what each table of a sheet lists, unless the user has said so: members, organisations, posts, divisions."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
+from taizhang.domain.imports.organizations.divisions import find_division_tables
+from taizhang.domain.imports.organizations.words import parse_post
+from taizhang.domain.imports.rosters.roster import ENTRY_COLUMNS, MEMBER_COLUMNS, NAME_COLUMN, PLACE_COLUMNS
+from taizhang.domain.orgs.details import list_headings
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.cells import Sheet, readable_text
+from taizhang.kernel.tables.heads import Head, find_known_head
+from taizhang.kernel.tables.sheets import Table, find_tables
+from taizhang.kernel.tables.vocabulary import Headings, items
+
+DIVISION = re.compile(r"\d{6}(\d{3}){0,2}")  # a statistical code: a district, a street, a community
+OF_PARTY = re.compile(r"党|中共|支部|总支|工委")
+OF_SECRETARIES = re.compile(r"书记(?:花?名[册单]|一览|信息|基本|情况|通讯录|台账)")
+ORGANIZATION_COLUMNS = {"parent", "kind", "founded_on", "code", "short_name", "elected_on", "unit_kind"}
+POST_COLUMNS = {"organization", "phone", "kind"}
+MEMBERSHIP_COLUMNS = (
+    "registration",
+    "starts_on",
+    "ended_on",
+    "lost",
+    "lost_contact_on",
+    "floating",
+    "floating_to",
+    "group",
+)
+SECRETARY = re.compile(r"书记|支书")
+OF_MEETINGS = re.compile(r"会议|活动|主持|召开|议题|主题|参会|实到|三会一课|组织生活")
+LIST_OF_MEETINGS = "imports.meetings"  # the code of the refusal of such a file
+NAME = ("name",)
+MOST_NOTES = 5  # rows below a table that make no other one
+SUBJECT_KEY = re.compile(r"subject:(?:(.*)!)?[A-Z]{1,3}([0-9]{1,7})", re.DOTALL)
+
+Recognised = tuple[str, Table]  # a subject and a table
+
+
+def list_subjects() -> dict[str, str]:
+    """List what a table can be, with the labels."""
+    return {
+        "member": gettext("a roster of members"),
+        "organization": gettext("a list of organisations"),
+        "post": gettext("a list of people with their posts"),
+        "division": gettext("an official list of divisions"),
+    }
+
+
+def find_subject_tables(sheets: Sequence[Sheet], subject: str) -> list[Table]:
+    """Find the tables that can be read as lists of a subject."""
+    if subject == "division":
+        return find_division_tables(sheets)
+    return find_tables(sheets, list_headings(subject), NAME_COLUMN, ENTRY_COLUMNS if subject == "member" else NAME)
+
+
+def recognise_tables(sheets: Sequence[Sheet], answers: Answers) -> list[Recognised]:
+    """Return the tables of a file in their order, each with its subject."""
+    by_sheet: dict[str, list[Recognised]] = {sheet.name: [] for sheet in sheets}
+    meetings = list(_find_meeting_heads(sheets))
+    for subject, table in _guess_subjects(sheets):
+        if any(name == table.sheet.name and head.last + 1 in table.roles for name, head in meetings):
+            continue
+        if not any(_are_same(table, other) for _subject, other in by_sheet[table.sheet.name]):
+            by_sheet[table.sheet.name].append((subject, table))
+    found = [pair for pairs in by_sheet.values() for pair in pairs]
+    for key, subject in answers.items():
+        if key.startswith("subject:") and subject:
+            found = _follow_answer(sheets, found, key, subject)
+    if meetings and not found:
+        raise Refused(
+            N_("This is a list of meetings."),
+            N_("Import it by itself, once the organisations and members have been imported."),
+            code=LIST_OF_MEETINGS,
+        )
+    places = {name: place for place, name in enumerate(by_sheet)}
+    return sorted(found, key=lambda pair: (places[pair[1].sheet.name], pair[1].head.first, pair[1].span.start))
+
+
+def ask_about_secretaries(table: Table, file: str, answers: Answers) -> Question | None:
+    """Ask what a supposed list of posts is, if most of its people would become secretaries without a word of that."""
+    unnamed = sum("kind" not in entry.cells for entry in table.entries)
+    is_titled = SECRETARY.search(" ".join((file, table.sheet.name, *table.above, *table.head.titles)))
+    references = filter(None, (SUBJECT_KEY.fullmatch(key) for key, answer in answers.items() if answer))
+    is_answered = any(match[1] in (None, table.sheet.name) and int(match[2]) in table.roles for match in references)
+    if 2 * unnamed <= len(table.entries) or is_titled or is_answered or _has(table, "starts_on"):
+        return None
+    text = gettext("The table names no post for %(count)s people. What does it list?") % {"count": unnamed}
+    options = (("member", list_subjects()["member"]), ("post", gettext("Secretaries: appoint these people")))
+    return Question(f"subject:{table.table_key.partition(':')[2]}", text, unnamed, options)
+
+
+def _follow_answer(sheets: Sequence[Sheet], found: list[Recognised], key: str, subject: str) -> list[Recognised]:
+    """Read the table that an answer names as another subject."""
+    reference = SUBJECT_KEY.fullmatch(key)
+    names = [sheet.name for sheet in sheets]
+    if subject not in list_subjects() or not reference or (reference[1] or names[0]) not in names:
+        raise Refused(
+            N_("“{key}” does not name a table, or “{value}” is no kind of list."),
+            N_("Name the first heading cell and one of these kinds, as in subject:Sheet1!A3=member: {allowed}."),
+            code="imports.correction",
+            key=key,
+            value=subject,
+            allowed=list(list_subjects()),
+        )
+
+    def is_named(table: Table) -> bool:
+        return table.sheet.name == (reference[1] or names[0]) and int(reference[2]) in table.roles
+
+    kept = [pair for pair in found if not is_named(pair[1])]
+    chosen = [(subject, table) for table in find_subject_tables(sheets, subject) if is_named(table)]
+    if len(kept) < len(found) and not chosen:
+        raise Refused(
+            N_("This table cannot be read as {subject}, because no column of names or codes was recognised."),
+            N_("Choose the meaning of that column first."),
+            code="imports.correction",
+            subject=list_subjects()[subject],
+        )
+    return kept + chosen
+
+
+def _are_same(table: Table, other: Table) -> bool:
+    """Check whether two readings share a heading cell; one subject may take more rows as headings than another."""
+    heads = (table.head, other.head)
+    spans = (table.span, other.span)
+    share_row = max(head.first for head in heads) <= min(max(head.first, head.last) for head in heads)
+    share_column = max(span.start for span in spans) < min(span.stop for span in spans)
+    return table.sheet.name == other.sheet.name and share_row and share_column
+
+
+def _find_meeting_heads(sheets: Sequence[Sheet]) -> Iterator[tuple[str, Head]]:
+    """Yield the sheets that list meetings, with their headings. Their branches would pass for new organisations."""
+    headings = Headings(items("meeting"))
+    for sheet in (sheet for sheet in sheets if not sheet.hidden):
+        head = find_known_head(sheet, headings)
+        has_days = head is not None and not head.columns.keys().isdisjoint(("held_on", "starts_at"))
+        if head and has_days and any(OF_MEETINGS.search(head.title(key)) for key in head.columns):
+            yield sheet.name, head
+
+
+def _guess_subjects(sheets: Sequence[Sheet]) -> Iterator[Recognised]:
+    """Yield the tables of a file as what they may be, the surest first."""
+    yield from (("division", table) for table in _find_official_lists(sheets))
+    people = find_subject_tables(sheets, "member")
+    sure = [table for table in people if "id_number" in table.head.columns and _has(table, *MEMBER_COLUMNS)]
+    yield from (("member", table) for table in sure)
+    unsure = {table.sheet.name for table in people if _is_followed(table) or all(table is not one for one in sure)}
+    read = {table.sheet.name for table in sure} - unsure
+    rest = [sheet for sheet in sheets if sheet.name not in read]  # a long roster is read once
+    posts = find_subject_tables(rest, "post")
+    yield from (("member", table) for table in people if _is_roster(table, posts))
+    organizations = find_subject_tables(rest, "organization")
+    yield from (("organization", table) for table in organizations if _has(table, *ORGANIZATION_COLUMNS))
+    yield from (("post", table) for table in posts if _has(table, *POST_COLUMNS))
+    yield from (("member", table) for table in people if table.sheet.corrections)  # the user is at work on it
+
+
+def _has(table: Table, *keys: str) -> bool:
+    return any(key in table.head.columns for key in keys)
+
+
+def _is_roster(table: Table, post_tables: Sequence[Table]) -> bool:
+    """Check whether a list of people is one of members: in a list of posts most people hold one."""
+    if not (
+        _has(table, *MEMBER_COLUMNS, *MEMBERSHIP_COLUMNS) or (_has(table, "id_number") and _has(table, *PLACE_COLUMNS))
+    ):
+        return False
+    if OF_SECRETARIES.search(" ".join((*table.above, table.sheet.name))):
+        return False
+    entries = next((other.entries for other in post_tables if _are_same(table, other)), [])
+    words = [readable_text(entry.cells.get("kind", "")) for entry in entries]
+    posts = {word for word in set(words) if parse_post(word) not in (None, LEAVE_EMPTY)}
+    is_filled = bool(posts) and all(word and parse_post(word) != LEAVE_EMPTY for word in set(words))
+    return not (is_filled and 2 * sum(word in posts for word in words) >= len(words))
+
+
+def _is_followed(table: Table) -> bool:
+    """Return whether more than a few notes stand below the last entry."""
+    last = table.entries[-1].number if table.entries else 0
+    return sum(number > last for number in table.left_out) > MOST_NOTES
+
+
+def _find_official_lists(sheets: Sequence[Sheet]) -> Iterator[Table]:
+    """Yield the official lists of divisions: each row has a statistical code, and none is about the Party."""
+    for table in find_subject_tables(sheets, "division"):
+        codes = [readable_text(entry.cells.get("code", "")) for entry in table.entries]
+        is_official = codes and all(map(DIVISION.fullmatch, codes))
+        if is_official and not _lists_organizations(table):
+            yield table
+
+
+def _lists_organizations(table: Table) -> bool:
+    """Check for a column of secretaries, or for one of parents unless it has the codes above plain places."""
+    names = (readable_text(entry.cells.get("name", "")) for entry in table.entries)
+    has_places = _has(table, "parent_code") and not any(map(OF_PARTY.search, names))
+    telling = ("secretary",) if has_places else ("parent", "secretary")
+    return bool(find_tables([table.original], items("organization"), (telling,), NAME))

@@ -1,0 +1,111 @@
+"""Interpret the words for categories and posts in a list, and ask about those that are unknown."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY
+from taizhang.domain.imports.cells import ask_word, shorten_cell, word_key
+from taizhang.domain.imports.finder.names import parse_category
+from taizhang.domain.imports.finder.places import unread_columns
+from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
+from taizhang.domain.imports.rosters.post_words import POST_SEPARATORS, find_post
+from taizhang.domain.imports.telling_words import AS_WRITTEN, ask_about_telling_rows, find_telling_rows
+from taizhang.domain.orgs.kinds import Category, PostKind
+from taizhang.domain.orgs.models.placement import UnitSituation
+from taizhang.kernel.tables.cells import readable_text
+from taizhang.kernel.tables.corrections import make_key
+from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
+
+MOST_QUESTIONS = 20  # of one column at a time
+
+Parse = Callable[[str], str | None]  # returns a value, LEAVE_EMPTY for a word that means none, or None if unknown
+
+
+def settle_words(listing: OrganizationList) -> None:
+    """Give the rows of a list their posts, or their categories and the situations of their units."""
+    _ask_about_remarks(listing)
+    if listing.about == "post":
+        _settle_posts(listing)
+    else:
+        _settle_categories(listing)
+
+
+def _ask_about_remarks(listing: OrganizationList) -> None:
+    """Ask about rows whose left-out columns say that an organisation or a tenure has ended."""
+    table = listing.table
+    columns = [column for column, _title in unread_columns(table)]
+    telling = find_telling_rows(table, columns, row_words(f"{listing.about}_remarks"))
+    key = make_key("remarks", table.sheet, table.head.first + 1, table.span.start)
+    if telling and listing.answers.get(key) != AS_WRITTEN:
+        listing.ask(ask_about_telling_rows(key, telling), (row for row in listing.rows if row.number in telling))
+
+
+def _settle_categories(listing: OrganizationList) -> None:
+    by_name = gettext("It does not say: go by the name and the parent organisation")
+    categories = {**{category.value: str(category.label) for category in Category}, LEAVE_EMPTY: by_name}
+    for row, value in _interpret(listing, listing.rows, "category", parse_category, categories).items():
+        row.said["category"] = None if value == LEAVE_EMPTY else Category(value)
+    for row in (row for row in listing.rows if not isinstance(row.said.get("category"), Category)):
+        row.said["category"] = _find_category_among_kinds(listing, row)
+    undecided = [row for row in listing.rows if not row.said["category"]]
+    for row, value in _interpret(listing, undecided, "unit_kind", _parse_unit_kind, categories).items():
+        row.said["unit_category"] = None if value == LEAVE_EMPTY else Category(value)
+    situations = {**dict(UnitSituation.choices), LEAVE_EMPTY: gettext("Nothing: treat it as blank")}
+    values = _interpret(listing, listing.rows, "unit_situation", _parse_situation, situations)
+    for row in listing.rows:
+        row.said["unit_situation"] = "" if values.get(row, LEAVE_EMPTY) == LEAVE_EMPTY else values[row]
+
+
+def parse_post(text: str) -> str | None:
+    """Return the first post in the Party that a cell names: 党支部书记、村委会主任."""
+    words = [word for word in POST_SEPARATORS.split(plain_word(text)) if word in choices("post")]
+    word = next((word for word in words if choices("post")[word]), None)
+    if word is None:
+        return LEAVE_EMPTY if words else None
+    return find_post(word)
+
+
+def _settle_posts(listing: OrganizationList) -> None:
+    """Give each row its post; a list of secretaries names none."""
+    posts = {kind.value: str(kind.label) for kind in PostKind}
+    posts[LEAVE_EMPTY] = gettext("No post that this system records")
+    values = _interpret(listing, listing.rows, "kind", parse_post, posts)
+    for row in listing.rows:
+        value = values.get(row, LEAVE_EMPTY) if "kind" in row.said else PostKind.SECRETARY
+        row.post = None if value == LEAVE_EMPTY else PostKind(value)
+
+
+def _interpret(
+    listing: OrganizationList, rows: Iterable[ListRow], key: str, parse: Parse, options: dict[str, str]
+) -> dict[ListRow, str]:
+    """Return what the words of an item mean, by the vocabulary or an answer; rows with other words wait."""
+    by_word = defaultdict[str, list[ListRow]](list)
+    for row in (row for row in rows if key in row.said):
+        by_word[row.said[key]].append(row)
+    values = dict[ListRow, str]()
+    questions = 0
+    for text, same in by_word.items():
+        word = shorten_cell(text)
+        value = parse(text) or listing.answers.get(word_key(key, word), "")
+        if value in options:
+            values |= dict.fromkeys(same, value)
+        elif (questions := questions + 1) <= MOST_QUESTIONS:
+            listing.ask(ask_word(key, listing.table.head.title(key), word, len(same), options.items()), same)
+    return values
+
+
+def _find_category_among_kinds(listing: OrganizationList, row: ListRow) -> Category | None:
+    """Find a category in the columns of the kind: our own list has 组织类型 and 类别."""
+    cells = listing.table.sheet.rows[row.number - 1]
+    others = (readable_text(cells[column]) for column in listing.table.head.columns.get("kind", ())[1:])
+    return next(filter(None, map(parse_category, (row.said.get("kind", ""), *others))), None)
+
+
+def _parse_unit_kind(text: str) -> str | None:
+    return LEAVE_EMPTY if plain_word(text) in choices("open_unit_kind") else parse_category(text)
+
+
+def _parse_situation(text: str) -> str | None:
+    return choices("unit_situation").get(plain_word(text))

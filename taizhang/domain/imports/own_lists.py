@@ -1,0 +1,37 @@
+"""Refuse lists that this system exported and does not import: their facts are changed elsewhere."""
+
+from pathlib import Path
+
+from taizhang.domain.imports.loading import open_files
+from taizhang.domain.imports.storage import PACKED
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.origins import Origin, read_origin
+
+OF_DISTRICTS = frozenset({PACKED, "people", "organizations", "secretaries", "divisions"})
+
+
+def find_own_lists(path: Path, kind: str) -> dict[str, Refused]:
+    """Return the refusals of our lists that a kind of import does not take back, by file; an only file has no name."""
+    with open_files(path, packed=kind == PACKED) as files:
+        origins = {name: read_origin(place) for name, place in files}
+    return {
+        name: _not_taken(origin) for name, origin in origins.items() if origin and not _is_taken(origin.taken_by, kind)
+    }
+
+
+def _is_taken(taken_by: str, kind: str) -> bool:
+    """Return whether a kind of import takes a list back that says by which one it is taken."""
+    return taken_by == kind or (PACKED in (taken_by, kind) and {taken_by, kind} <= OF_DISTRICTS)
+
+
+def _not_taken(origin: Origin) -> Refused:
+    """Say what the list is, and where its facts are changed."""
+    return Refused(
+        N_("This file is the list “{name}”, exported from this system. It cannot be imported here."),
+        N_("Change the facts on their own page: {page}.")
+        if origin.page
+        else N_("Change the facts on their own pages."),
+        code="imports.own-list",
+        name=origin.name,
+        page=origin.page,
+    )

@@ -1,0 +1,175 @@
+"""Tell programs what an import makes of each table: what each column became, and old and new values."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.domain.imports.masking import mask_text
+from taizhang.domain.imports.omissions import describe_chosen_rows
+from taizhang.domain.imports.recording import protect_column
+from taizhang.domain.imports.table_views import (
+    ADDED,
+    CHANGED,
+    GONE,
+    UNCHANGED,
+    CellNote,
+    ColumnView,
+    Protection,
+    TableView,
+)
+from taizhang.kernel.tables.cells import readable_text, shown_text
+
+MOST_SHOWN = {ADDED: 50, CHANGED: 300, UNCHANGED: 50}  # rows; nothing should change unseen
+
+
+@dataclass(frozen=True, slots=True)
+class PreviewColumn:
+    """A column as the file heads it, and what it became: “金额，万元”, “文字”, or empty when it is not read."""
+
+    title: str
+    meaning: str = ""
+    unit: str = ""  # of its numbers: 万元, %
+
+
+@dataclass(frozen=True, slots=True)
+class PreviewCell:
+    """A cell as it will stand; `before` is the value that it replaces, None where nothing changes."""
+
+    text: str
+    before: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PreviewRow:
+    """A row of the file, or an entry that the file lacks (`gone`, number 0)."""
+
+    number: int  # as the sheet counts, from 1
+    state: str  # ADDED, CHANGED, UNCHANGED or GONE
+    cells: tuple[PreviewCell, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class SumCheck:
+    """A total that the sheet states, beside what was read."""
+
+    title: str  # of the column
+    stated: str
+    read: str
+    agrees: bool
+    row: int = 0
+    whole: bool = False  # whether it covers all rows of its table
+
+
+@dataclass(frozen=True, slots=True)
+class PreviewTable:
+    """A table of a file. `rows` holds the first of each state; `counts` has all."""
+
+    label: str  # file and sheet, where there are several
+    columns: tuple[PreviewColumn, ...]
+    rows: tuple[PreviewRow, ...]
+    counts: dict[str, int]
+    sums: tuple[SumCheck, ...] = ()
+    left_out: tuple[str, ...] = ()  # sentences: hidden rows, notes, a second table
+
+
+def summarize_view(view: TableView, unread: Protection = Protection.USUAL) -> PreviewTable:
+    """Return a table with the first rows of each state, its sums, and what was left out of it."""
+    table = view.table
+    titled = (column for column in table.span if view.title(column) and column not in table.original.hidden_columns)
+    shown = {column: protect_column(view, column, unread) for column in sorted({*titled, *view.columns})}
+    columns = [_summarize_column(view, column) for column in shown]
+    if view.owners:
+        columns.append(PreviewColumn(gettext("whose entry it is"), gettext("whose entry it is")))
+    states = Counter(view.states.values())
+    return PreviewTable(
+        label=view.label,
+        columns=tuple(columns),
+        rows=(*(_summarize_row(view, number, shown) for number in _list_first_rows(view)), *_list_gone(view, shown)),
+        counts={**{state: states[state] for state in MOST_SHOWN}, GONE: view.missing_count},
+        sums=tuple(_summarize_totals(view, shown)),
+        left_out=tuple(dict.fromkeys((*view.remarks, *describe_chosen_rows(view)))),
+    )
+
+
+def _summarize_column(view: TableView, column: int) -> PreviewColumn:
+    about = view.columns.get(column)
+    title = mask_text(view.title(column))
+    if about is None:
+        return PreviewColumn(title)
+    return PreviewColumn(title, _describe_column(view, about) or title, about.unit.value if about.unit else "")
+
+
+def _describe_column(view: TableView, about: ColumnView) -> str:
+    return about.described or dict(view.meanings).get(about.meaning) or (about.type.label if about.type else "")
+
+
+def _list_first_rows(view: TableView) -> Iterator[int]:
+    seen = Counter[str]()
+    for number, state in sorted(view.states.items()):
+        seen[state] += 1
+        if seen[state] <= MOST_SHOWN.get(state, 0):
+            yield number
+
+
+def _summarize_row(view: TableView, number: int, shown: Mapping[int, Protection]) -> PreviewRow:
+    written = dict(enumerate(view.table.sheet.rows[number - 1]))
+    notes = view.notes.get(number, {})
+    cells = [_summarize_cell(written.get(column), notes.get(column, CellNote()), shown[column]) for column in shown]
+    owner = [PreviewCell(view.owners.get(number, ""))] if view.owners else []
+    return PreviewRow(number, view.states[number], (*cells, *owner))
+
+
+def _summarize_cell(cell: Any, note: CellNote, protection: Protection) -> PreviewCell:
+    text = mask_text(note.read_as or readable_text(cell) or shown_text(cell), protection)
+    return PreviewCell(text, None if note.before is None else mask_text(note.before, protection))
+
+
+def _list_gone(view: TableView, shown: Mapping[int, Protection]) -> Iterator[PreviewRow]:
+    owner = [PreviewCell("")] if view.owners else []
+    for texts in view.missing:
+        cells = (PreviewCell(mask_text(texts.get(column, ""), shown[column])) for column in shown)
+        yield PreviewRow(0, GONE, (*cells, *owner))
+
+
+def _summarize_totals(view: TableView, shown: Mapping[int, Protection]) -> Iterator[SumCheck]:
+    for total in view.table.totals:
+        if (column := view.find_column(total.key)) is not None:
+            stated, read = (mask_text(f"{number:f}", shown[column]) for number in (total.stated, total.read))
+            yield SumCheck(view.title(column), stated, read, total.agrees, total.row, total.is_whole)
+
+
+def summarize_tables(tables: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:
+    """Return the tables of a preview for programs, with what changes, what was left out and the sums on their own."""
+    changes = [
+        {
+            "sheet": table["label"],
+            "row": row["number"],
+            "column": column["title"],
+            "before": cell["before"],
+            "now": cell["text"],
+        }
+        for table in tables
+        for row in table["rows"]
+        for column, cell in zip(table["columns"], row["cells"], strict=False)
+        if cell["before"] is not None
+    ]
+    left_out = [{"sheet": table["label"], "message": words} for table in tables for words in table["left_out"]]
+    return {"tables": list(tables), "changes": changes, "left_out": left_out, "sums": list_sums(tables)}
+
+
+def list_sums(tables: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """List the totals of all tables. Where several tables have rows, no total is that of the whole import."""
+    is_single = sum(bool(table["rows"]) for table in tables) <= 1
+    return [
+        {"sheet": table["label"], **total, "whole": is_single and total.get("whole", False)}
+        for table in tables
+        for total in table["sums"]
+    ]
+
+
+def states_grand_totals(sums: Sequence[Mapping[str, Any]]) -> bool:
+    """Check whether the file states the sum of all imported rows for each column that has totals."""
+    return {total["title"] for total in sums} == {total["title"] for total in sums if total["whole"]}

@@ -1,0 +1,105 @@
+"""Build the preview of a file: the numbers, faults and questions of its run, and how each table is read."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from typing import Any
+
+from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers, Fault
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.answers import AnswerMemory, note_unused, refuse_unfit
+from taizhang.domain.imports.cells import describe_reading
+from taizhang.domain.imports.examining import Examination, Examiner
+from taizhang.domain.imports.omissions import offer_leaving_cells
+from taizhang.domain.imports.preview import PreviewTable, summarize_view
+from taizhang.domain.imports.recording import Record, record_views
+from taizhang.domain.imports.rules import group_by_file
+from taizhang.domain.imports.table_views import TableView
+from taizhang.domain.imports.writing import COUNTED
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.kernel.identity import mask_numbers
+
+
+@dataclass(slots=True)
+class Preview:
+    """What a file would do: the run with its numbers and refused rows, its tables, notes, and the file as read."""
+
+    run: ImportRun
+    notes: tuple[str, ...]
+    reading: Any
+    tables: tuple[PreviewTable, ...] = ()
+    answered: tuple[dict[str, Any], ...] = ()  # questions that need no answer any more, which can be changed
+    taken: Answers = field(default_factory=dict)  # the answers that came from the last file of this layout
+    sheets: list[Record] = field(default_factory=list)  # how each table is read, also those that are skipped
+    drawn: tuple[str, ...] = ()  # the page leaves out notes that end like these
+    omissions: Sequence[str] = ()  # those of the notes that name rows and cells which are not stored
+    wrong_cells: Sequence[str] = ()  # the corrections that leave them out
+    left_out: int = 0  # rows
+
+    def remembered(self) -> dict[str, Any]:
+        """Return what the page of the run shows besides its numbers."""
+        return {
+            "notes": self.notes,
+            "tables": [asdict(table) for table in self.tables],
+            "answered": self.answered,
+            "taken": self.taken,
+            "sheets": self.sheets,
+            "drawn": self.drawn,
+            "omissions": self.omissions,
+            "wrong_cells": self.wrong_cells,
+            "left_out": self.left_out,
+            "outline": getattr(self.reading, "outline", {}),
+        }
+
+
+def recall_run(run: ImportRun, earlier: ImportRun | None, by: Actor) -> AnswerMemory:
+    """Return the memory of a run, with what an earlier reading of its file has asked and taken over."""
+    if earlier is None:
+        return AnswerMemory(run, by)
+    stored = storage.remembered(earlier)
+    return AnswerMemory(run, by, [*earlier.questions, *stored.get("answered", ())], stored.get("taken"))
+
+
+def build_preview(examiner: Examiner, memory: AnswerMemory, new: Answers) -> Preview:
+    """Return the whole preview of a file; refuse `new` answers that do not fit it."""
+    examination = examiner.try_out(memory, examiner.read_first(memory))
+    findings = examination.findings
+    refuse_unfit(new, findings, memory.known)
+    with limit_analysis(examiner.path):
+        result = describe_run(examiner, examination, memory)
+        asked = {question["key"] for question in result.run.open_questions}
+        result.sheets = record_views(findings.views, asked, examiner.kind.unread)
+        result.wrong_cells = offer_leaving_cells(findings.views, findings.faults)
+        result.drawn = tuple(_list_drawn_notes(findings.views))
+    return result
+
+
+def _list_drawn_notes(views: Iterable[TableView]) -> Iterator[str]:
+    """Yield the sentences about what is left out, which the drawn sheets show by themselves."""
+    for own in group_by_file(views).values():
+        sheets = {view.table.sheet.name: view.table.sheet for view in own}
+        yield from describe_reading([view.table for view in own if not view.table.skipped], list(sheets.values()))
+        yield from (remark for view in own for remark in view.remarks)
+
+
+def describe_run(examiner: Examiner, examination: Examination, memory: AnswerMemory) -> Preview:
+    """Set the numbers of a run by what was written, and return its preview."""
+    run = examiner.run
+    written = examination.written
+    findings = examination.findings
+    run.rows = len(written.reading.rows)
+    run.added, run.changed, run.unchanged = (written.counts[key] for key in COUNTED)
+    run.refused = describe_faults(findings.faults)
+    run.questions, answered = memory.sort_questions(findings.questions)
+    tables = tuple(summarize_view(view, examiner.kind.unread) for view in findings.views if not view.table.skipped)
+    unused = () if examiner.kind.private else note_unused(run.answers, memory.known, findings.questions)
+    notes = (*examination.notes, *unused)
+    preview = Preview(run, notes, written.reading, tables, tuple(answered), memory.taken)
+    return replace(preview, omissions=findings.omissions, left_out=findings.left_out)
+
+
+def describe_faults(faults: Iterable[Fault]) -> list[dict[str, Any]]:
+    """Return the faults of a file by row, with personal numbers masked: [{row, column, message}]."""
+    spoken = (fault.spoken() for fault in sorted(faults, key=lambda fault: fault.row))
+    return [{**fault, "message": mask_numbers(str(fault["message"]))} for fault in spoken]

@@ -1,0 +1,179 @@
+"""Record how each table of a waiting file is read, as plain data from which its page is drawn.
+
+The record holds no cell of the file, and its other texts are masked.
+"""
+
+from collections.abc import Collection, Iterable, Iterator
+from typing import Any
+
+from taizhang.core.import_questions import file_key
+from taizhang.domain.imports.masking import find_protection, mask_text
+from taizhang.domain.imports.rules import HEADINGS, name_rows
+from taizhang.domain.imports.table_views import STORE, CellNote, Choice, Protection, TableView
+from taizhang.kernel.tables.cells import is_empty, readable_text
+from taizhang.kernel.tables.corrections import CONTINUES, IMPORT, LEFT_OUT, NO, SKIP, YES, Role, name_column
+from taizhang.kernel.tables.head_rows import LONGEST_HEADING
+from taizhang.kernel.tables.table import Table
+
+WAITING = "waiting"  # the state of a row that an open question is about
+SOUGHT_ROWS = 10  # in which the headings of a sheet may stand where none were recognised
+
+Record = dict[str, Any]
+
+
+def record_views(
+    views: Iterable[TableView], asked: Collection[str] = (), unread: Protection = Protection.USUAL
+) -> list[Record]:
+    """Return a record for each table; `asked` has the keys of the open questions."""
+    return [_record_table(part, asked, unread) for view in views for part in _split_joined(view)]
+
+
+def protect_column(view: TableView, column: int, unread: Protection) -> Protection:
+    """Return how a column is masked; one that is not stored is judged by its heading."""
+    if column in view.columns:
+        return view.columns[column].protection
+    if view.title(column):
+        return find_protection([view.title(column)], unread)
+    cells = (row[column] for row in view.table.original.rows[:SOUGHT_ROWS] if column < len(row))
+    return find_protection((cell for cell in cells if isinstance(cell, str) and len(cell) < LONGEST_HEADING), unread)
+
+
+def _split_joined(view: TableView) -> Iterator[TableView]:
+    """Yield a table that was joined from several as the tables that the file has."""
+    table = view.table
+    yield view
+    for part in table.parts:
+        columns = {wide: own for wide, (source, own) in table.joined.items() if source is part}
+        numbers = _match_rows(table, part)
+        yield TableView(
+            part,
+            {own: view.columns[wide] for wide, own in columns.items() if wide in view.columns},
+            {own: view.states[number] for number, own in numbers.items() if number in view.states},
+            {
+                numbers[number]: {columns[wide]: note for wide, note in notes.items() if wide in columns}
+                for number, notes in view.notes.items()
+                if number in numbers
+            },
+            meanings=view.meanings,
+            file=view.file,
+            label=part.sheet.name,
+        )
+
+
+def _match_rows(table: Table, part: Table) -> dict[int, int]:
+    """Return for the rows of a table those that continue them, which have the same first cell."""
+
+    def name_data_rows(one: Table) -> dict[str, int]:
+        numbers = (number for number, role in one.roles.items() if role is Role.DATA)
+        return {readable_text(one.sheet.rows[number - 1][one.span[0]]): number for number in numbers}
+
+    continued = name_data_rows(part)
+    return {number: continued[name] for name, number in name_data_rows(table).items() if name in continued}
+
+
+def _record_table(view: TableView, asked: Collection[str], unread: Protection) -> Record:
+    table = view.table
+    numbers = [column for column in table.span if column not in table.joined and _is_used(view, column)]
+    protections = {column: protect_column(view, column, unread) for column in numbers}
+    return {
+        "file": view.file,
+        "sheet": table.original.name,
+        "label": view.label,
+        "key": file_key(view.file, table.table_key),
+        "status": SKIP if table.skipped else CONTINUES if table.continues else IMPORT,
+        "subject": _record_choice("subject", view.subject_key, view.subject) if view.subject else None,
+        "headed": table.head.last + 1,
+        "unread": unread,
+        "rows": _record_rows(view, asked),
+        "columns": [_record_column(view, column, protections[column], asked) for column in numbers],
+        "notes": {
+            number: {
+                column: _record_note(note, protections[column]) for column, note in row.items() if column in protections
+            }
+            for number, row in view.notes.items()
+        },
+        "owners": dict(view.owners),
+        "totals": list(_record_totals(view, protections)),
+        "missing": [
+            {column: mask_text(texts.get(column, ""), protection) for column, protection in protections.items()}
+            for texts in view.missing
+        ],
+        "missing_count": view.missing_count,
+        "missing_links": list(view.missing_links),
+    }
+
+
+def _is_used(view: TableView, column: int) -> bool:
+    """Return whether a column is stored or has something to see."""
+    rows = (view.table.original.rows[number - 1] for number in view.table.roles)
+    return column in view.columns or any(column < len(row) and not is_empty(row[column]) for row in rows)
+
+
+def _record_rows(view: TableView, asked: Collection[str]) -> list[Record]:
+    """Return the stretches of rows that have the same role and state."""
+    stretches: list[Record] = []
+    for number, role in sorted(view.table.roles.items()):
+        state = WAITING if view.asked.get(number) in asked else view.states.get(number, "")
+        before = stretches[-1] if stretches else None
+        if before and (before["last"] + 1, before["role"], before["state"]) == (number, role, state):
+            before["last"] = number
+        else:
+            stretches.append({"first": number, "last": number, "role": str(role), "state": state})
+    for stretch in stretches:
+        key = name_rows(view.table.row_key(stretch["first"]), stretch["first"], stretch["last"])
+        stretch["key"] = file_key(view.file, key)
+    return stretches
+
+
+def _record_column(view: TableView, column: int, protection: Protection, asked: Collection[str]) -> Record:
+    about = view.columns.get(column)
+    choices = [
+        _record_choice(name, view.answer_key(name, column), choice) for name, choice in _list_choices(view, column)
+    ]
+    keys = (*(about.asked if about else ()), *(choice["key"] for choice in choices))
+    if view.title(column) and view.table.skipped and not view.table.choice("meaning", column):
+        keys = (*keys, file_key(view.file, HEADINGS))
+    shared = view.table.head.columns.get(view.table.meaning(column), (column,))
+    return {
+        "number": column,
+        "letter": name_column(column),
+        "title": mask_text(view.title(column)),
+        "stored": about is not None,
+        "behind": shared[: shared.index(column)],  # its cell is read only where these columns are empty
+        "protection": protection,
+        "undecided": any(choice["undecided"] for choice in choices) or any(key in asked for key in keys),
+        "choices": choices,
+    }
+
+
+def _list_choices(view: TableView, column: int) -> Iterator[tuple[str, Choice]]:
+    """Yield what can be said about a column. The page has the words for leaving it out, storing it, yes and no."""
+    about = view.columns.get(column)
+    meanings = (*(view.meanings or ((STORE, ""),)), (LEFT_OUT, ""))
+    if about is None:
+        chosen = view.table.choice("meaning", column) if view.table.skipped else ""
+        yield "meaning", Choice(chosen or LEFT_OUT, meanings[-1:] if column in view.barred else meanings)
+        return
+    yield "meaning", Choice(about.meaning or STORE, meanings)
+    yield from ((name, choice) for name, choice in (("type", about.type), ("unit", about.unit)) if choice is not None)
+    if about.key is not None:
+        yield "key", Choice(YES if about.key else NO, ((YES, ""), (NO, "")))
+
+
+def _record_choice(name: str, key: str, choice: Choice) -> Record:
+    return {"name": name, "key": key, "value": choice.value, "options": choice.options, "undecided": choice.undecided}
+
+
+def _record_note(note: CellNote, protection: Protection) -> Record:
+    before = None if note.before is None else mask_text(note.before, protection)
+    read_as = mask_text(note.read_as, protection)
+    remark = mask_text(note.remark)
+    return {"before": before, "read_as": read_as, "remark": remark, "misfit": note.misfit}
+
+
+def _record_totals(view: TableView, protections: dict[int, Protection]) -> Iterator[Record]:
+    for total in view.table.totals:
+        column = view.find_column(total.key)
+        if column is not None and column in protections:
+            read = mask_text(f"{total.read:,f}", protections[column])
+            yield {"row": total.row, "column": column, "read": read, "agrees": total.agrees}

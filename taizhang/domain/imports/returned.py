@@ -1,0 +1,210 @@
+"""Join a sheet of corrections that comes back with the rest of the file that it corrects."""
+
+import io
+import re
+from bisect import bisect_right
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from difflib import SequenceMatcher
+from pathlib import Path
+from typing import Any
+
+from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers, answers_of, file_key, split_key
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.rosters.roster import ERROR_TITLE
+from taizhang.domain.imports.storage import PACKED
+from taizhang.domain.imports.workbooks import NUMBER_TITLE, SentSheet, list_sent_sheets, write_sheets
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.kernel.origins import read_origin
+from taizhang.kernel.tables.cells import Merged, Sheet, is_blank, readable_text
+from taizhang.kernel.tables.corrections import is_correction, make_key
+from taizhang.kernel.tables.files import read_sheets
+
+PAGE = re.compile(r"/imports/([0-9a-f-]{36})/")
+
+
+@dataclass(frozen=True, slots=True)
+class Returned:
+    """The run that a sent workbook corrects, its corrected sheets by name, and what was sent besides."""
+
+    run: ImportRun
+    sheets: dict[str, Sheet] = field(default_factory=dict)
+    others: tuple[tuple[str, bytes], ...] = ()
+
+
+def find_returned(run: ImportRun, by: Actor, alone: Collection[str] = ()) -> Returned | None:
+    """Return what the stored file of a run corrects; None when that is nothing of the same person that still waits.
+
+    The kinds that stand `alone` correct only their own runs, and are corrected only by them.
+    """
+    waiting = ImportRun.objects.filter(state=ImportState.PREVIEWED, offered_by_id=by.person_id)
+    waiting = waiting.filter(kind=run.kind) if run.kind in alone else waiting.exclude(kind__in=alone)
+    returned: Returned | None = None
+    others = []
+    with _open_files(run) as files:
+        for name, path in files:
+            origin = read_origin(path)
+            page = PAGE.fullmatch(origin.page) if origin else None
+            earlier = waiting.filter(pk=page[1]).first() if page else None
+            if earlier is None or (returned and returned.run != earlier):
+                others.append((name, path.read_bytes()))
+            else:
+                returned = returned or Returned(earlier)
+                returned.sheets.update((sheet.name, sheet) for sheet in read_sheets(path))
+    return replace(returned, others=tuple(others)) if returned else None
+
+
+def join_returned(run: ImportRun, returned: Returned) -> None:
+    """Put corrected rows into the file that they were sent with, and let a run go on with it.
+
+    Rows that were sound and are missing in the corrections are not lost. Answers hold on, and corrections follow their
+    rows and columns.
+    """
+    earlier = returned.run
+    sent = list_sent_sheets(returned.run)
+    answers = {key: value for key, value in earlier.answers.items() if not is_correction(split_key(key)[1])}
+    files = []
+    with _open_files(earlier) as stored:
+        for name, path in stored:
+            file = name if len(stored) > 1 else ""
+            own = [(one, returned.sheets[one.name]) for one in sent if one.file == file and one.name in returned.sheets]
+            with limit_analysis(path):
+                content, corrections = _join_file(path, answers_of(file, earlier.answers), own)
+            files.append((name, content))
+            prefix = name if len(stored) + len(returned.others) > 1 else ""
+            answers |= {file_key(prefix, key): value for key, value in corrections.items()}
+    files += returned.others
+    packed = earlier.kind == PACKED or len(files) > 1
+    joined = storage.pack_files([(name, io.BytesIO(content)) for name, content in files]) if packed else None
+    storage.forget(run)
+    run.stored = run.sha256 = storage.keep(joined or io.BytesIO(files[0][1]))
+    run.kind = PACKED if packed else earlier.kind
+    run.file_name = earlier.file_name
+    run.layout = earlier.layout
+    run.answers = {**answers, **run.answers}
+
+
+@contextmanager
+def _open_files(run: ImportRun) -> Iterator[Sequence[tuple[str, Path]]]:
+    """Yield the files that are stored as one import."""
+    if run.kind == PACKED:
+        with storage.unpack_files(storage.stored(run)) as files:
+            yield files
+    else:
+        yield [(run.file_name, storage.stored(run))]
+
+
+def _join_file(path: Path, answers: Answers, own: Sequence[tuple[SentSheet, Sheet]]) -> tuple[bytes, dict[str, str]]:
+    """Return a file with the sheets that came back, and the corrections of how it is read."""
+    corrections = {key: value for key, value in answers.items() if is_correction(key)}
+    if not own:
+        return path.read_bytes(), corrections
+    joined = {}
+    for sent, corrected in own:
+        sheet, numbers = _join_sheet(sent, corrected)
+        joined[sheet.name] = sheet
+        for correction in sent.sheet.corrections:
+            del corrections[correction.key]
+        corrections |= _move_corrections(sent, sheet, numbers)
+    content = io.BytesIO()
+    write_sheets(content, [joined.get(sheet.name, sheet) for sheet in load_sheets(path, {})])
+    return content.getvalue(), corrections
+
+
+def _join_sheet(sent: SentSheet, corrected: Sheet) -> tuple[Sheet, dict[int, int]]:
+    """Return a corrected sheet without our own columns, and with the sound rows that it lacks.
+
+    With it come the new numbers of its rows by the old ones.
+    """
+    place, numbers = _find_numbers(corrected)
+    own = {column for row in corrected.rows for column, cell in enumerate(row) if cell in (ERROR_TITLE, NUMBER_TITLE)}
+    there = {*numbers.values(), *sent.faults}
+    missing = [number for number in reversed(sent.entries) if number not in there and place is not None]
+    rows = list[list[Any]]()
+    moved = dict[int, int]()
+    renumbered = dict[int, int]()
+    for row, cells in enumerate(corrected.rows):
+        while missing and numbers.get(row, 0) > missing[-1]:
+            rows.append(_fill_row(sent.sheet, missing[-1]))
+            renumbered[missing.pop()] = len(rows)
+        moved[row] = len(rows)
+        rows.append([cell for column, cell in enumerate(cells) if column not in own])
+        renumbered[max(sent.headed, 1) if NUMBER_TITLE in cells else numbers.get(row, 0)] = len(rows)
+    for number in reversed(missing):
+        rows.append(_fill_row(sent.sheet, number))
+        renumbered[number] = len(rows)
+    renumbered.pop(0, None)
+    sheet = Sheet(
+        sent.sheet.name,
+        rows,
+        hidden=sent.sheet.hidden,
+        hidden_rows=frozenset(moved[number - 1] + 1 for number in corrected.hidden_rows if number - 1 in moved),
+        merged=tuple(_move(corrected.merged, moved)),
+        hidden_columns=frozenset(corrected.hidden_columns - own),
+    )
+    return sheet, renumbered
+
+
+def _move_corrections(sent: SentSheet, joined: Sheet, numbers: Mapping[int, int]) -> Iterator[tuple[str, str]]:
+    """Yield the corrections of a sheet for the places that its rows and columns have now; it is turned already."""
+    columns = _match_columns(sent, joined, numbers)
+    known = sorted(numbers)
+    for correction in sent.sheet.corrections:
+        name = correction.name
+        row = correction.rows.start
+        if name == "row":
+            moved = (numbers[number] for number in correction.rows if number in numbers)
+            yield from ((make_key(name, joined, number), correction.value) for number in moved)
+        elif name == "cell" and not _is_still_empty(joined, numbers.get(row), columns.get(correction.column)):
+            continue
+        elif correction.column in columns and known:
+            nearest = known[max(bisect_right(known, row) - 1, 0)]
+            row = min(max(row + numbers[nearest] - nearest, 1), len(joined.rows)) if row else 0
+            yield make_key(name, joined, row, columns[correction.column]), correction.value
+        elif name == "table" and correction.column is None:
+            yield correction.key, correction.value
+
+
+def _is_still_empty(sheet: Sheet, number: int | None, column: int | None) -> bool:
+    """Return whether a cell that was left out has come back without a new value."""
+    return number is not None and column is not None and is_blank(sheet.rows[number - 1][column : column + 1])
+
+
+def _match_columns(sent: SentSheet, joined: Sheet, numbers: Mapping[int, int]) -> dict[int | None, int]:
+    """Return the new places of columns by the old ones, as their headings show them."""
+    headed = max(sent.headed, 1)
+    if headed not in numbers:
+        return {}
+    before = [readable_text(cell) for cell in sent.sheet.rows[headed - 1]]
+    now = [readable_text(cell) for cell in joined.rows[numbers[headed] - 1]]
+    blocks = SequenceMatcher(None, before, now, autojunk=False).get_matching_blocks()
+    return {block.a + step: block.b + step for block in blocks for step in range(block.size)}
+
+
+def _find_numbers(sheet: Sheet) -> tuple[int | None, dict[int, int]]:
+    """Return the column with the numbers that rows had in the first file, and these numbers by row."""
+    place = next((row.index(NUMBER_TITLE) for row in sheet.rows if NUMBER_TITLE in row), None)
+    if place is None:
+        return None, {}
+    texts = {row: readable_text(cells[place]) for row, cells in enumerate(sheet.rows) if len(cells) > place}
+    return place, {row: int(text) for row, text in texts.items() if text.isdecimal()}
+
+
+def _fill_row(sheet: Sheet, number: int) -> list[Any]:
+    """Return a row with what stands in the merged cells that it is part of."""
+    cells = list(sheet.rows[number - 1])
+    for merged in sheet.merged:
+        if merged.top < number - 1 <= merged.bottom and merged.left < len(cells):
+            cells[merged.left] = sheet.rows[merged.top][merged.left]
+    return cells
+
+
+def _move(merged: Collection[Merged], moved: dict[int, int]) -> Iterator[Merged]:
+    for each in merged:
+        if each.top in moved and each.bottom in moved:
+            yield replace(each, top=moved[each.top], bottom=moved[each.bottom])

@@ -1,0 +1,1 @@
+"""Import rosters: the members of branches, as their offices list them. Begin with `members.py`."""

@@ -1,0 +1,1 @@
+"""Export the items of the national record."""

@@ -1,0 +1,72 @@
+"""Check the schooling and occupation of a roster against the national code lists, and ask about unknown words."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
+from taizhang.domain.imports.cells import ask_word, shorten_cell, word_key
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.code_lists import CodeList, load_code_list
+from taizhang.kernel.tables.cells import readable_text
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.vocabulary import says_nothing
+
+KEEP = "keep"  # the answer that a word is stored as it is written
+MOST_QUESTIONS = 20  # for one column; rarer words are stored as they are written
+ROWS_WITH_ONE_OCCUPATION = 3  # fewer rows name a workplace or a title, not a kind of occupation
+
+
+def choose_highest_schooling(table: Table) -> None:
+    """Let the highest level count where several columns name one: 全日制学历, 在职学历. An unknown word is kept."""
+    columns = table.head.columns.get("education", ())
+    schooling = load_code_list("schooling")
+    ranks: dict[str | None, int] = {group.code: rank for rank, group in enumerate(schooling.groups)}  # highest first
+    find_rank = cache(lambda text: ranks.get(schooling.classify(text), len(ranks)))
+    for entry in table.entries if len(columns) > 1 else ():
+        first = readable_text(entry.cells.get("education", ""))
+        row = table.sheet.rows[entry.number - 1]
+        if find_rank(first) < len(ranks):
+            others = (readable_text(row[column]) for column in columns if column < len(row))
+            entry.cells["education"] = min(first, *others, key=find_rank)
+
+
+def ask_schooling(rows: Sequence[RosterRow], answers: Answers, title: str) -> Iterator[Question]:
+    """Apply the answers about schooling, and yield a question for each word that is still unknown."""
+    schooling = load_code_list("schooling")
+    options = [(item, item) for group in schooling.groups for item in group.items]
+    for word, count in _settle_words(rows, "education", schooling, answers).most_common(MOST_QUESTIONS):
+        yield ask_word("education", title, word, count, [*options, _keep_option()])
+
+
+def ask_occupations(rows: Sequence[RosterRow], answers: Answers, title: str) -> Iterator[Question]:
+    """Do the same for occupations. Offices also write titles there, so these questions stop nothing."""
+    occupations = load_code_list("occupation")
+    options = [(group.name, group.name) for group in occupations.groups]
+    for word, count in _settle_words(rows, "job", occupations, answers).most_common(MOST_QUESTIONS):
+        if count >= ROWS_WITH_ONE_OCCUPATION:
+            yield replace(ask_word("job", title, word, count, [_keep_option(), *options]), usual=KEEP)
+
+
+def _keep_option() -> tuple[str, str]:
+    return KEEP, gettext("Store it as written; the annual return will not classify it")
+
+
+def _settle_words(rows: Sequence[RosterRow], key: str, code_list: CodeList, answers: Answers) -> Counter[str]:
+    """Replace the words of an item that have an answer; count the rows of the other unknown words."""
+    texts = {row.said[key] for row in rows if key in row.said}
+    unknown = {text for text in texts if code_list.classify(text) is None}
+    unanswered = Counter[str]()
+    for row in (row for row in rows if row.said.get(key) in unknown):
+        word = shorten_cell(row.said[key])
+        answer = answers.get(word_key(key, word), "")
+        if answer == LEAVE_EMPTY or says_nothing(word):
+            del row.said[key]
+        elif code_list.classify(answer):
+            row.said[key] = answer
+        elif answer != KEEP:
+            unanswered[word] += 1
+    return unanswered

@@ -1,0 +1,29 @@
+"""Find the unlikely days that a roster would store."""
+
+from collections.abc import Collection, Iterator, Mapping
+from datetime import date
+from typing import Any
+
+from taizhang.core.doubts import Doubt
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.doubts import find_day_doubts
+
+
+def find_entering_doubts(row: RosterRow, today: date, *, states_start: bool) -> Iterator[Doubt]:
+    """Find the doubts about a new or returning member; no stored day is compared, as the user may not see it."""
+    days = row.said | {"born_on": row.traits.born_on}
+    if not states_start:
+        del days["starts_on"]
+    return _find_row_doubts(row, days, days, today)
+
+
+def find_change_doubts(row: RosterRow, columns: dict[str, Any], today: date, *, moves_start: bool) -> Iterator[Doubt]:
+    """Find the doubts about the columns that a row changes for a present member."""
+    changed = columns | ({"starts_on": row.said["starts_on"]} if moves_start else {})
+    return _find_row_doubts(row, (row.known.columns if row.known else {}) | changed, changed, today)
+
+
+def _find_row_doubts(row: RosterRow, days: Mapping[str, Any], changed: Collection[str], today: date) -> Iterator[Doubt]:
+    for doubt in find_day_doubts(row.said["name"], days, changed, today):
+        doubt.row = (row.table, row.number)
+        yield doubt

@@ -1,0 +1,33 @@
+"""Ask before a roster dates a change of a membership into a locked period, as the forms do."""
+
+from collections.abc import Iterable
+from datetime import date
+from functools import cache
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.reorganizations import find_first_open_day
+
+LOCKED_QUESTION = "locked"
+CORRECT = "correct"
+
+
+def ask_about_locked_days(roster: Roster, branches: BranchFinder, changes: Iterable[tuple[RosterRow, date]]) -> None:
+    """Let the rows wait whose changes begin in or before a locked period of their branch."""
+    if roster.answers.get(LOCKED_QUESTION) == CORRECT:
+        return
+    find_open_day = cache(lambda path: find_first_open_day(branches.locks, path))
+    rows = [row for row, day in changes if row.branch and day < date.max and day < find_open_day(row.branch.path)]
+    if rows:
+        text = gettext(
+            "This changes the dates of %(count)s people, and with them the list of members in a locked period. Locked "
+            "scores and grades do not change. Are these dates correct?"
+        )
+        options = ((CORRECT, gettext("Also correct the members of locked periods")),)
+        names = name_some([row.said["name"] for row in rows])
+        roster.ask(Question(LOCKED_QUESTION, text % {"count": len(rows)}, len(rows), options, example=names), rows)

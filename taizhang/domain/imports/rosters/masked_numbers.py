@@ -1,0 +1,61 @@
+"""Find the people of a roster whose identity numbers are masked, as our own lists show them: 110***********002X."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow, find_repeated_identities
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.secrets import reveal
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import IdNumber
+
+Known = Mapping[str, list[dict[str, Any]]]  # members by name
+
+
+def restore_masked_numbers(roster: Roster, reach: Collection[UUID], today: date) -> None:
+    """Give each row with a masked number the whole one of the member whom it means; refuse what means nobody.
+
+    Only members of the organisations within reach are found: by name, the digits shown and, if needed, the branch.
+    """
+    rows = [row for row in roster.rows if "masked_number" in row.said]
+    known = _find_members(rows, reach, today) if rows else {}
+    if rows and not any(_meant(row, known) for row in rows):
+        raise _masked_error()
+    for row in rows:
+        found = _meant(row, known)
+        if len(found) == 1:
+            row.said["id_number"] = IdNumber(found[0]["number"])
+        else:
+            roster.refuse(row, "id_number", _masked_error())
+    for row, same in find_repeated_identities(rows):
+        roster.refuse(row, "id_number", same)
+
+
+def _find_members(rows: Iterable[RosterRow], reach: Collection[UUID], today: date) -> Known:
+    """Return the members of today who are called as in some rows; one query."""
+    known = defaultdict[str, list[dict[str, Any]]](list)
+    names = {row.said.get("name", "") for row in rows}
+    members = Membership.objects.on(today).filter(person__name__in=names).exclude(person__id_number="")
+    for branch, name, number in members.values_list("organization_id", "person__name", "person__id_number"):
+        if branch in reach:
+            known[name].append({"branch": branch, "number": reveal(number)})
+    return known
+
+
+def _meant(row: RosterRow, known: Known) -> list[dict[str, Any]]:
+    """Return the members whom a row may mean: of several those of its branch."""
+    mask = row.said["masked_number"]
+    found = [each for each in known.get(row.said.get("name", ""), ()) if mask.may_be(each["number"])]
+    return [each for each in found if row.branch and each["branch"] == row.branch.key] or found
+
+
+def _masked_error() -> Refused:
+    return Refused(
+        N_("The identity number is masked, and name, branch and visible digits do not show which member is meant."),
+        N_("Use a list with unmasked numbers: on the page “People”, choose “With numbers”."),
+        code="imports.masked",
+    )

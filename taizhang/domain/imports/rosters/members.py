@@ -1,0 +1,499 @@
+"""Compare a roster with the register: whom it adds, what it changes, which rows are refused."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db import connection
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import uuid_array
+from taizhang.core.doubts import Doubt, report_doubts
+from taizhang.domain.imports.cells import ImportScope, name_some
+from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.rosters.belonging import BranchSettler
+from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.doubts import find_change_doubts, find_entering_doubts
+from taizhang.domain.imports.rosters.endings import (
+    EndingPlanner,
+    PlannedEnding,
+    is_known_without_day,
+    refuse_silent_return,
+)
+from taizhang.domain.imports.rosters.known_people import KnownPerson
+from taizhang.domain.imports.rosters.locked_days import ask_about_locked_days
+from taizhang.domain.imports.rosters.masked_numbers import restore_masked_numbers
+from taizhang.domain.imports.rosters.missing_members import (
+    MissingMember,
+    describe_missing_members,
+    find_missing_members,
+    list_repeated_branches,
+)
+from taizhang.domain.imports.rosters.namesakes import match_people
+from taizhang.domain.imports.rosters.probation import StandingQuestion
+from taizhang.domain.imports.rosters.remarks import settle_remarks
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow, check_day_order, fit_month, says_day
+from taizhang.domain.orgs.actions.groups import GroupEntry, create_groups
+from taizhang.domain.orgs.applicants import build_elsewhere_refusal
+from taizhang.domain.orgs.details import MONTH_FLAGS, PLAIN_DETAILS
+from taizhang.domain.orgs.endings import read_departure
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.homes import find_home_paths
+from taizhang.domain.orgs.models import Group, Membership, Organization, Placement
+from taizhang.domain.orgs.models.person import Ending, Sex, Standing
+from taizhang.domain.orgs.plain_detail import month_key
+from taizhang.domain.orgs.secrets import blind_index, reveal
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.values import KnownDay
+
+GroupName = tuple[UUID, str]  # the branch, and how its group is called
+_PUT = (
+    "UPDATE {table} AS membership SET group_id = said.group_id FROM unnest(%s::uuid[], %s::uuid[]) AS said"
+    " (person_id, group_id) WHERE membership.person_id = said.person_id AND starts_on <= %s"
+    " AND (ends_on IS NULL OR ends_on >= %s)"
+)
+COMPARED_COLUMNS = ("name", "registration", "lost_contact_on")  # beside the plain details
+FLAGGED_DAYS = {flag: name for name, flag in MONTH_FLAGS.items()}
+
+
+def list_groups(today: date) -> dict[GroupName, UUID]:
+    """Return the groups that exist on a day; one query."""
+    rows = Group.objects.on(today).values_list("organization_id", "name", "id")
+    return {(branch, name): key for branch, name, key in rows}
+
+
+def assign_groups(members: Sequence[tuple[UUID, GroupName]], by: Actor) -> None:
+    """Put people into the groups that a roster names, from today on, in a fixed number of queries."""
+    if not members:
+        return
+    groups = list_groups(by.on)
+    missing = [named for named in dict.fromkeys(named for _person, named in members) if named not in groups]
+    organizations = Organization.objects.in_bulk({branch for branch, _name in missing})
+    entries = [GroupEntry(organizations[branch], name, by.on) for branch, name in missing]
+    for group in create_groups(entries=entries, by=by) if entries else ():
+        groups[group.organization_id, group.name] = group.pk
+    _assign_members([(person, groups[named]) for person, named in members], by.on)
+
+
+def _assign_members(pairs: Iterable[tuple[UUID, UUID]], today: date) -> None:
+    people, groups = zip(*pairs, strict=True)
+    with connection.cursor() as cursor:
+        statement = _PUT.format(table=Membership._meta.db_table)
+        cursor.execute(statement, [uuid_array(people), uuid_array(groups), today, today])
+
+
+def lacks_standing(roster: Roster) -> bool:
+    """Return whether nothing in a roster says of some people whether they are formal members."""
+    return not roster.has("standing") and any(row.standing is None for row in roster.rows)
+
+
+@dataclass(slots=True)
+class NewMember:
+    """A person whom the register does not know yet."""
+
+    row: RosterRow
+    branch: UUID
+    ending: PlannedEnding | None = None
+
+    @property
+    def first_day(self) -> date:
+        """The first day whose members it changes."""
+        day: date = self.row.said["starts_on"]
+        return day
+
+
+@dataclass(slots=True)
+class MemberChange:
+    """What a row changes of a person: columns, and the membership when it begins again or becomes a formal one."""
+
+    row: RosterRow
+    person_id: UUID
+    branch: UUID
+    columns: dict[str, Any]
+    joins: bool = False
+    confirms: Membership | None = None
+    regroups: bool = False  # into the Party group that the row names
+    corrects: Membership | None = None  # it begins on the day that the row says
+    ending: PlannedEnding | None = None
+    before: dict[str, Any] = field(default_factory=dict)  # what is replaced, by item
+    is_reached: bool = True  # whether the user may see what the register says of the person
+
+    @property
+    def first_day(self) -> date:
+        """The first day whose members it changes; `date.max` if it changes only the person."""
+        said = self.row.said
+        days = [said["starts_on"]] if self.joins or self.corrects else []
+        days += [self.corrects.starts_on] if self.corrects else []
+        days += [max(said["confirmed_on"], self.confirms.starts_on)] if self.confirms else []
+        days += [self.ending.on] if self.ending else []
+        return min(days, default=date.max)
+
+
+@dataclass(slots=True)
+class RosterPlan:
+    """What a roster would do."""
+
+    roster: Roster
+    branches: BranchFinder
+    groups: dict[GroupName, UUID] = field(default_factory=dict)
+    added: list[NewMember] = field(default_factory=list)
+    changed: list[MemberChange] = field(default_factory=list)
+    unchanged: list[RosterRow] = field(default_factory=list)
+    missing: list[MissingMember] = field(default_factory=list)
+
+
+class RowConflict(Exception):
+    """An item of a row that the register contradicts."""
+
+    def __init__(self, key: str, refusal: Refused) -> None:
+        super().__init__(key, refusal)
+        self.key = key
+        self.refusal = refusal
+
+
+def plan_roster(roster: Roster, where: ImportScope, today: date, *, lock: bool = False) -> RosterPlan:
+    """Compare a roster with the register as of a day, in a fixed number of queries; faults are added to it."""
+    settler = BranchSettler(roster, BranchFinder(Directory(today, where), today))
+    settler.use(roster.answers)
+    planned = plan_settled_roster(settler, today, lock=lock)
+    note_missing_members([planned], today)
+    return planned
+
+
+def note_missing_members(plans: Sequence[RosterPlan], today: date) -> None:
+    """Find the members whom none of some rosters lists; the first roster of their branch names them."""
+    rows = [row for plan in plans for row in plan.roster.rows]
+    missing = find_missing_members(rows, list_repeated_branches(rows), today)
+    for plan in plans:
+        branches = list_repeated_branches(plan.roster.rows)
+        plan.missing = [member for member in missing if member.branch in branches]
+        plan.roster.remarks += describe_missing_members(plan.missing)
+        missing = [member for member in missing if member.branch not in branches]
+
+
+def plan_settled_roster(settler: BranchSettler, today: date, *, lock: bool) -> RosterPlan:
+    """Compare a roster of which the branches are settled; what they leave open is asked."""
+    roster = settler.roster
+    planned = RosterPlan(roster, settler.branches)
+    settler.ask()
+    restore_masked_numbers(roster, settler.branches.names.keys(), today)
+    for row in roster.rows:
+        if "id_number" in row.said:
+            row.index = blind_index(row.said["id_number"].number)
+    planned.groups = list_groups(today) if roster.has("group") else {}
+    match_people(roster, planned.branches.names.keys(), today, lock=lock)
+    settle_remarks(roster, today)
+    standing = StandingQuestion(roster, today)
+    endings = EndingPlanner(roster, today)
+    dated = {row for row in roster.rows if "starts_on" in row.said}
+    for row in roster.rows:
+        try:
+            _refuse_branch(planned, row, today)  # of faulty rows too: all faults are reported at once
+            _refuse_foreign_applicant(planned, row)
+            if row.branch is not None and row.is_ready:
+                _plan_row_or_ending(planned, endings, standing, row, today)
+        except RowConflict as unfit:
+            roster.refuse(row, unfit.key, unfit.refusal)
+    standing.ask()
+    endings.finish()
+    _hold_back_locked_changes(planned)
+    _withhold_unreached(planned, today)
+    report_doubts(_find_doubts(planned, dated, today))
+    returning = (change.row for change in planned.changed if change.joins)
+    if names := [row.said["name"] for row in returning if row.known and row.known.last]:
+        text = gettext("These people had left, and become members again: %(names)s.")
+        roster.remarks.append(text % {"names": name_some(names)})
+    return planned
+
+
+def _find_doubts(planned: RosterPlan, dated: set[RosterRow], today: date) -> Iterator[Doubt]:
+    for row in (*(new.row for new in planned.added), *(change.row for change in planned.changed if change.joins)):
+        yield from find_entering_doubts(row, today, states_start=row in dated)
+    for change in (change for change in planned.changed if not change.joins):
+        yield from find_change_doubts(change.row, change.columns, today, moves_start=bool(change.corrects))
+
+
+def _hold_back_locked_changes(planned: RosterPlan) -> None:
+    changes: list[NewMember | MemberChange] = [*planned.added, *planned.changed]
+    ask_about_locked_days(planned.roster, planned.branches, ((change.row, change.first_day) for change in changes))
+    planned.added = [member for member in planned.added if not member.row.waits_for]
+    planned.changed = [change for change in planned.changed if not change.row.waits_for]
+
+
+def _withhold_unreached(planned: RosterPlan, today: date) -> None:
+    """Show no stored values of former members of other offices, whom an identity number finds wherever they were."""
+    returning = {change.person_id: change for change in planned.changed if change.joins}
+    for key, path in find_home_paths(list(returning), today).items():
+        if not planned.branches.directory.scope.covers(path):
+            returning[key].is_reached = False
+            returning[key].before = {"branch": ""}
+
+
+def _refuse_branch(planned: RosterPlan, row: RosterRow, today: date) -> None:
+    """Refuse a branch to which nobody can belong from the day that a row says, else from today."""
+    if row.branch is None:
+        return
+    if row.branch.founded_on:
+        fit_month(row.said, "starts_on", row.branch.founded_on)
+    try:
+        planned.branches.refuse_unfit(row.branch, row.said.get("starts_on", today))
+    except Refused as refusal:
+        raise RowConflict("branch_code" if row.said.get("branch_code") else "branch", refusal) from None
+
+
+def _refuse_foreign_applicant(planned: RosterPlan, row: RosterRow) -> None:
+    """Refuse the identity number of somebody who has applied to a branch beyond the user's reach."""
+    key = row.known.columns["applicant_of_id"] if row.known else None
+    if key is None or key in planned.branches.names:
+        return
+    if not planned.branches.directory.scope.covers(Placement.objects.filter(organization=key).latest("starts_on").path):
+        raise RowConflict("id_number", build_elsewhere_refusal())
+
+
+def _plan_row_or_ending(
+    planned: RosterPlan, endings: EndingPlanner, standing: StandingQuestion, row: RosterRow, today: date
+) -> None:
+    """Plan a row as that of a member, or as that of somebody whose membership has ended."""
+    person = row.known
+    try:
+        if "ending" not in row.said or (person and is_known_without_day(row, person.columns["registration"])):
+            refuse_silent_return(row, person.last if person else None)
+            if not standing.waits(row):
+                _plan_row(planned, row, person, today)
+        elif person is None:
+            _plan_departed_newcomer(planned, endings, standing, row)
+        else:
+            _plan_ending(planned, endings, row, person)
+    except Refused as refusal:
+        raise RowConflict("registration" if planned.roster.has("registration") else "name", refusal) from None
+
+
+def _plan_departed_newcomer(
+    planned: RosterPlan, endings: EndingPlanner, standing: StandingQuestion, row: RosterRow
+) -> None:
+    """Enter a person whom the register does not know, if the membership lasted into the register's time."""
+    if row.branch is None or row.branch.key is None or endings.waits(row, is_new=True):
+        return
+    row.said.setdefault("starts_on", planned.branches.member_since(row.branch, row.said.get("joined_on")))
+    ending = endings.plan_newcomer(row)
+    if not (ending or endings.is_entered_without_day(row)):
+        planned.unchanged.append(row)
+    elif not standing.waits(row):
+        _require_standing(row)
+        planned.added.append(NewMember(row, row.branch.key, ending))
+
+
+def _plan_ending(planned: RosterPlan, endings: EndingPlanner, row: RosterRow, person: KnownPerson) -> None:
+    """End the membership of a known person; the row's other items are not taken over."""
+    last = person.last
+    ending = None
+    is_here = last is not None and row.branch is not None and last.organization_id == row.branch.key
+    departure = read_departure(last)
+    if is_here and departure is not None:
+        ending = endings.plan_former(row, departure)
+    elif is_here:
+        if endings.waits(row, is_new=False):
+            return
+        ending = endings.plan_member(row, person.memberships)
+    elif last is not None and departure is None and row.said["ending"] is not Ending.MOVED_OUT:
+        raise _other_branch_error()
+    if ending is None or last is None:
+        planned.unchanged.append(row)
+        return
+    before = {"registration": person.columns["registration"]}
+    planned.changed.append(MemberChange(row, last.person_id, last.organization_id, {}, ending=ending, before=before))
+
+
+def _plan_row(planned: RosterPlan, row: RosterRow, person: KnownPerson | None, today: date) -> None:
+    """Put a row where it belongs: added, changed or unchanged."""
+    if row.branch is None or row.branch.key is None:
+        return
+    branch = row.branch.key
+    if person is None or person.membership(today) is None:
+        since = planned.branches.member_since(row.branch, row.said.get("joined_on"))
+        row.said.setdefault("starts_on", since if person is None or not person.memberships else today)
+    if person is None:
+        _require_standing(row)
+        planned.added.append(NewMember(row, branch))
+        return
+    change = MemberChange(row, person.columns["id"], branch, dict(_differences(row, person.columns, today)))
+    _plan_membership(change, person, today)
+    for key, disorder in check_day_order({**person.columns, **change.columns}):
+        raise RowConflict(key, disorder)
+    current = person.membership(today)
+    if current and "group" in row.said:
+        change.regroups = planned.groups.get((branch, row.said["group"])) != current.group_id or not current.group_id
+    if change.columns or change.joins or change.confirms or change.corrects or change.regroups:
+        change.before = dict(_replaced_values(change, person))
+        planned.changed.append(change)
+    else:
+        planned.unchanged.append(row)
+
+
+def _replaced_values(change: MemberChange, person: KnownPerson) -> Iterator[tuple[str, Any]]:
+    """Yield what a row replaces in the register, by item; personal numbers masked."""
+    columns = person.columns
+    for key in dict.fromkeys(FLAGGED_DAYS.get(key, key) for key in change.columns):
+        month = columns.get(month_key(key))
+        yield (
+            key,
+            KnownDay(columns[key], month_only=True) if month else columns["phone_masked" if key == "phone" else key],
+        )
+    if change.joins:
+        yield "branch", ""
+    if change.confirms:
+        yield "standing", change.confirms.standing
+    if change.corrects:
+        yield "starts_on", change.corrects.starts_on
+
+
+def _require_standing(row: RosterRow) -> None:
+    if row.standing is None:
+        raise RowConflict(
+            "standing",
+            Refused(
+                N_("The file does not say whether this new member is a formal or a probationary member."),
+                N_("Enter 正式党员 or 预备党员."),
+                code="imports.no-standing",
+            ),
+        )
+
+
+def _plan_membership(change: MemberChange, person: KnownPerson, today: date) -> None:
+    """Plan the change of the membership; refuse when the person belongs elsewhere, or a later change is known."""
+    row = change.row
+    current = person.membership(today)
+    last = person.last
+    if current is None:
+        _refuse_overlap(row, last, today)
+        _require_standing(row)
+        change.joins = True
+        return
+    if current.organization_id != change.branch:
+        raise RowConflict("branch_code" if row.said.get("branch_code") else "branch", _other_branch_error())
+    change.corrects = _find_corrected_membership(row, person, current)
+    if row.standing in (None, current.standing):
+        return
+    if row.standing is Standing.PROBATIONARY:
+        raise RowConflict("standing", _already_formal_error())
+    if current is not last:
+        raise RowConflict("standing", _later_change_error())
+    if "confirmed_on" not in row.said:
+        raise RowConflict("confirmed_on", _unconfirmed_error())
+    change.confirms = current
+
+
+def _refuse_overlap(row: RosterRow, last: Membership | None, today: date) -> None:
+    """Refuse a return on a day on which the last membership had not ended."""
+    if last is not None and last.ends_on is not None:
+        fit_month(row.said, "starts_on", last.ends_on + ONE_DAY)
+    if last is not None and (last.ends_on is None or last.ends_on >= row.said.get("starts_on", today)):
+        raise RowConflict("starts_on", _later_change_error())
+
+
+def _find_corrected_membership(row: RosterRow, person: KnownPerson, current: Membership) -> Membership | None:
+    """Return the first membership in the current branch if the row has another first day for it."""
+    chain = [membership for membership in person.memberships if membership.starts_on <= current.starts_on]
+    while len(chain) > 1 and chain[-2].organization_id == current.organization_id:
+        chain.pop()
+    since = row.said.get("starts_on")
+    first = chain[-1]
+    if since is None or says_day(row.said, "starts_on", first.starts_on):
+        return None
+    before = chain[-2] if len(chain) > 1 else None
+    if (before and (before.ends_on is None or before.ends_on >= since)) or (first.ends_on and first.ends_on < since):
+        raise RowConflict("starts_on", _later_change_error())
+    return first
+
+
+def _differences(row: RosterRow, columns: Mapping[str, Any], today: date) -> Iterator[tuple[str, Any]]:
+    """Yield the columns that differ in the row; protected ones decrypted."""
+    values = row.said
+    new_columns = {key: values[key] for key in COMPARED_COLUMNS if key in values} | _plain_details(values, columns)
+    if "lost_contact_on" in values and says_day(values, "lost_contact_on", columns["lost_contact_on"]):
+        del new_columns["lost_contact_on"]
+    new_columns |= _identity(row, columns)
+    new_columns |= _whereabouts(values, columns, today)
+    yield from ((key, value) for key, value in new_columns.items() if columns[key] != value)
+    if row.phone and blind_index(row.phone) != columns["phone_index"]:
+        yield "phone", row.phone
+    if "address" in values and reveal(columns["address"]) != values["address"]:
+        yield "address", values["address"]
+    if row.index and columns["id_index"] is None:
+        yield "id_number", values["id_number"]
+
+
+def _identity(row: RosterRow, columns: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the sex and the day of birth; a row without an identity number overrules none that is registered."""
+    traits = row.traits
+    if row.index:
+        return {"born_on": traits.born_on, "born_month_only": False, "sex": traits.sex}
+    new_columns: dict[str, Any] = {"sex": traits.sex} if traits.sex != Sex.UNKNOWN else {}
+    if traits.born_on and not (row.has_birth_month and says_day(row.said, "born_on", columns["born_on"])):
+        new_columns |= {"born_on": traits.born_on, "born_month_only": row.has_birth_month}
+    return {} if columns["id_index"] else new_columns
+
+
+def _plain_details(values: Mapping[str, Any], columns: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the plain details of a row; a month adds nothing to a day that is known."""
+    new_columns: dict[str, Any] = {}
+    for name, detail in PLAIN_DETAILS.items():
+        if name in values and not (values.get(detail.month_flag) and says_day(values, name, columns[name])):
+            new_columns |= {column: values[column] for column in detail.columns}
+    return new_columns
+
+
+def _whereabouts(values: Mapping[str, Any], columns: Mapping[str, Any], today: date) -> dict[str, Any]:
+    """Lost contact and floating, which end with a no."""
+    new_columns: dict[str, Any] = {"lost_contact_on": None} if values.get("lost") is False else {}
+    if values.get("floating") is False:
+        return new_columns | {"floating_since": None, "floating_to": ""}
+    if values.get("floating") or "floating_to" in values or "floating_since" in values:
+        known = columns.get("floating_since")
+        is_news = "floating_since" in values and not says_day(values, "floating_since", known)
+        new_columns["floating_since"] = values["floating_since"] if is_news else known or today
+        new_columns["floating_to"] = values.get("floating_to") or columns.get("floating_to", "")
+    return new_columns
+
+
+def whereabouts_columns(said: Mapping[str, Any], today: date) -> dict[str, Any]:
+    """Return the same for a person without earlier data."""
+    nothing = {"floating_since": None, "floating_to": "", "lost_contact_on": said.get("lost_contact_on")}
+    return nothing | _whereabouts(said, {}, today)
+
+
+def _other_branch_error() -> Refused:
+    """Build a refusal that does not say where, which may be none of the user's business."""
+    return Refused(
+        N_("This person already belongs to another branch. A person cannot belong to two branches."),
+        N_("Delete the row and transfer the membership on the person's page."),
+        code="imports.belongs-elsewhere",
+    )
+
+
+def _later_change_error() -> Refused:
+    return Refused(
+        N_("This person's membership already has a change on or after that date."),
+        N_("Correct it on the person's page."),
+        code="imports.later-membership",
+    )
+
+
+def _already_formal_error() -> Refused:
+    return Refused(
+        N_("This person is already a formal member in the register."),
+        N_("Enter 正式党员, or correct the register on the person's page."),
+        code="imports.formal-already",
+    )
+
+
+def _unconfirmed_error() -> Refused:
+    return Refused(
+        N_("This person is a probationary member in the register. The confirmation date is missing."),
+        N_("Enter the confirmation date, or change the member type to 预备党员."),
+        code="imports.no-confirmation",
+    )

@@ -1,0 +1,227 @@
+"""Find whom the rows of a roster mean where an identity number is missing, in the row or in the register."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import islice
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.rosters.known_people import KnownPerson, find_named_people, find_numbered_people
+from taizhang.domain.imports.rosters.open_days import EACH
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.merges.likeness import are_alike
+from taizhang.domain.orgs.merges.places import describe_record, find_record_places
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.orgs.secrets import blind_index
+
+# One answer for all doubtful rows.
+NAMESAKES_QUESTION = "namesakes"
+BY_BRANCH = "by-branch"
+# Answers for one row, beside the identifiers of records.
+SAME = "same"
+ANOTHER = "another"
+# rows; above the first number one answer for all is offered.
+MOST_ASKED_AT_ONCE = 5
+MOST_ASKED = 50
+# Namesakes of one row.
+MOST_COMPARED = 100
+MOST_OFFERED = 5
+
+Place = tuple[str, UUID | None]  # a name within a branch
+
+
+@dataclass(frozen=True, slots=True)
+class PossibleMatch:
+    """A row with the records, and the other rows, that may be of the same person."""
+
+    row: RosterRow
+    people: list[KnownPerson]
+    rows: list[RosterRow]
+
+
+def match_people(roster: Roster, reach: Collection[UUID], today: date, *, lock: bool) -> None:
+    """Give each row the person whom it means: by number, else by name and details; ask where that is in doubt."""
+    rows = [row for row in roster.rows if not row.faulty]
+    numbered = find_numbered_people([row.index for row in rows if row.index], lock=lock)
+    for row in rows:
+        row.known = numbered.get(row.index)
+    unknown = [row for row in rows if row.known is None and row.branch is not None]
+    names = {row.said["name"] for row in unknown if not row.index}
+    people = find_named_people(names, {row.said["name"] for row in unknown if row.index}, lock=lock)
+    names |= {person.columns["name"] for person in people}
+    people = [person for person in people if _is_within(person, reach, today)]
+    _Matcher(roster, people, today).match([row for row in rows if row.branch and row.said["name"] in names])
+
+
+class _Matcher:
+    """Matches the rows of one roster with the namesakes within reach; each record is matched once."""
+
+    def __init__(self, roster: Roster, people: Iterable[KnownPerson], today: date) -> None:
+        self._roster = roster
+        self._today = today
+        self._by_branch = roster.answers.get(NAMESAKES_QUESTION) == BY_BRANCH
+        self._taken = {row.known.key for row in roster.rows if row.known}
+        self._named = defaultdict[str, list[KnownPerson]](list)
+        self._placed = defaultdict[Place, list[KnownPerson]](list)
+        for person in people:
+            self._named[person.columns["name"]].append(person)
+            self._placed[person.columns["name"], person.home_id].append(person)
+
+    def match(self, rows: Sequence[RosterRow]) -> None:
+        """Match what is certain, then follow the answers, and ask about the rest."""
+        groups = defaultdict[Place, list[RosterRow]](list)
+        for row in rows:
+            if row.known is None and self._roster.answers.get(_build_key(row)) != ANOTHER:
+                groups[_place(row)].append(row)
+        for place, group in groups.items():
+            self._match_certain(group[:MOST_COMPARED], self._placed[place])
+        settled = defaultdict[str, list[RosterRow]](list)
+        matches = []
+        for row in sorted(rows, key=lambda row: row.known is None):
+            if row.known is None and not self._settle(match := self._find_match(row, settled[row.said["name"]])):
+                matches.append(match)
+            settled[row.said["name"]].append(row)
+        self._ask(matches)
+
+    def _match_certain(self, rows: Sequence[RosterRow], people: Sequence[KnownPerson]) -> None:
+        """Match a row and a record of its branch that each fit the other best; a name alone gives no number."""
+        scores = {
+            (place, person): _count_agreements(row, person)
+            for place, row in enumerate(rows)
+            for person in self._list_free(row, people)
+            if are_alike(row.traits, person.traits)
+        }
+        of_rows = defaultdict[int, list[int]](list)
+        of_people = defaultdict[KnownPerson, list[int]](list)
+        for (place, person), score in scores.items():
+            of_rows[place].append(score)
+            of_people[person].append(score)
+        for (place, person), score in scores.items():
+            is_best = _is_only_best(score, of_rows[place]) and _is_only_best(score, of_people[person])
+            if is_best and (score or not rows[place].index) and not self._would_return(rows[place], person):
+                self._take(rows[place], person)
+
+    def _would_return(self, row: RosterRow, person: KnownPerson) -> bool:
+        """Check whether a row lists a former member as a present one, as an outdated roster does."""
+        has_left = "ending" in row.said or any(hint.fact in Ending.values for hint in row.hints)
+        return not has_left and person.membership(self._today) is None
+
+    def _find_match(self, row: RosterRow, earlier: Sequence[RosterRow]) -> PossibleMatch:
+        """Find who else a row may be. In its branch it may correct details; with a number, only the day of birth."""
+        traits = row.traits
+        here = self._list_free(row, self._placed[_place(row)])
+        anywhere = dict.fromkeys([*here, *self._list_free(row, self._named[traits.name])])
+        people = [person for person in anywhere if are_alike(traits, person.traits)]
+        compared = traits._replace(born_on=None)
+        corrected = (person for person in here if not row.index or are_alike(compared, person.traits))
+        people += [person for person in corrected if person not in people]
+        alike = [other for other in earlier[-MOST_COMPARED:] if are_alike(traits, other.traits)]
+        return PossibleMatch(row, people, alike)
+
+    def _settle(self, match: PossibleMatch) -> bool:
+        """Follow the answers about a row; return whether nothing is left to ask."""
+        row = match.row
+        answer = self._roster.answers.get(_build_key(match.row))
+        offered = self._list_offered(match)
+        chosen = {str(person.key): person for person in match.people}
+        chosen |= {SAME: offered[0]} if len(offered) == 1 else {}
+        if answer in chosen:
+            self._take(row, chosen[answer])
+        elif answer == ANOTHER:
+            row.other_than = [*match.people, *match.rows]
+        elif self._by_branch:
+            here = self._list_free(row, self._placed[_place(row)])
+            self._take(row, next((person for person in here if are_alike(row.traits, person.traits)), None))
+        else:
+            return not (match.people or match.rows)
+        return True
+
+    def _ask(self, matches: Sequence[PossibleMatch]) -> None:
+        rows = [match.row for match in matches]
+        if len(rows) > MOST_ASKED_AT_ONCE and self._roster.answers.get(NAMESAKES_QUESTION) != EACH:
+            self._roster.ask(_ask_for_all([row.said["name"] for row in rows]), rows)
+            return
+        for row in rows:
+            row.waits_for = _build_key(row)
+        self._roster.questions += [
+            _ask(match, self._list_offered(match), self._today) for match in matches[:MOST_ASKED]
+        ]
+
+    def _list_free(self, row: RosterRow, people: Iterable[KnownPerson]) -> list[KnownPerson]:
+        """List the records that no row has yet, and that have no other number than the row."""
+        free = (person for person in islice(people, MOST_COMPARED) if person.key not in self._taken)
+        return [person for person in free if not (row.index and person.columns["id_index"])]
+
+    def _list_offered(self, match: PossibleMatch) -> list[KnownPerson]:
+        """List the records that a row can change: a roster moves nobody out of another branch."""
+        memberships = ((person, person.membership(self._today)) for person in match.people)
+        return [person for person, held in memberships if held is None or held.organization_id == _place(match.row)[1]]
+
+    def _take(self, row: RosterRow, person: KnownPerson | None) -> None:
+        if person is not None:
+            row.known = person
+            self._taken.add(person.key)
+
+
+def _place(row: RosterRow) -> Place:
+    return row.said["name"], row.branch.key if row.branch else None
+
+
+def _is_within(person: KnownPerson, reach: Collection[UUID], today: date) -> bool:
+    """Check that the user manages a member's branch, or all the places of somebody who is no member."""
+    if membership := person.membership(today):
+        return membership.organization_id in reach
+    if person.columns["applicant_of_id"]:
+        return person.home_id in reach
+    return all(key in reach for key in find_record_places(Person(pk=person.key), today, today))
+
+
+def _count_agreements(row: RosterRow, person: KnownPerson) -> int:
+    """Count the details that a row and a record that are alike both state."""
+    traits = row.traits
+    columns = person.columns
+    days = ((traits.born_on, columns["born_on"]), (traits.joined_on, columns["joined_on"]))
+    same_phone = bool(row.phone) and blind_index(row.phone) == columns["phone_index"]
+    return sum(ours is not None and theirs is not None for ours, theirs in days) + same_phone
+
+
+def _is_only_best(score: int, scores: Sequence[int]) -> bool:
+    return sum(other >= score for other in scores) == 1
+
+
+def _build_key(row: RosterRow) -> str:
+    """Return the key of the question; a part of the blind index tells the rows apart in any file."""
+    return f"person:{row.index[:12] or row.tag}"
+
+
+def _ask(match: PossibleMatch, offered: Sequence[KnownPerson], today: date) -> Question:
+    shown = match.people[:MOST_OFFERED]
+    records = Person.objects.in_bulk([person.key for person in shown])
+    described = {person: describe_record(records[person.key], today) for person in shown}
+    in_row = gettext("the person in row %(row)s")
+    others = [*described.values(), *(in_row % {"row": row.position} for row in match.rows[:MOST_OFFERED])]
+    text = gettext("%(name)s (row %(row)s) may be %(others)s. No identity number settles it. Who is this?")
+    text %= {"name": match.row.said["name"], "row": match.row.position, "others": gettext(", ").join(others)}
+    same = gettext("The same person: %(person)s")
+    options = [
+        (SAME if len(offered) == 1 else str(person.key), same % {"person": description})
+        for person, description in described.items()
+        if person in offered
+    ]
+    return Question(_build_key(match.row), text, 1, (*options, (ANOTHER, gettext("Another person of the same name"))))
+
+
+def _ask_for_all(names: Sequence[str]) -> Question:
+    text = gettext("%(count)s people have namesakes, and no identity number tells them apart. What applies?")
+    options = (
+        (BY_BRANCH, gettext("The same name in the same branch is the same person, unless details differ")),
+        (EACH, gettext("Decide for each person")),
+    )
+    return Question(NAMESAKES_QUESTION, text % {"count": len(names)}, len(names), options, example=name_some(names))

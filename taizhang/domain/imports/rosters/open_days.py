@@ -1,0 +1,59 @@
+"""Ask since when something holds that the rows of a roster state without a day."""
+
+from collections import defaultdict
+from datetime import date
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.core.language import join_sentences
+from taizhang.domain.imports.cells import CellParser, name_some
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.imports.rosters.row_parser import itemize
+from taizhang.kernel.errors import Refused
+
+# Answers for several people.
+TODAY = "today"
+EACH = "each"
+
+
+class OpenDays:
+    """Asks once for all rows that lack a day, and then for each person if that is wanted."""
+
+    def __init__(self, roster: Roster, today: date) -> None:
+        self._roster = roster
+        self._reader = CellParser(today)
+        self._waiting = defaultdict[str, list[RosterRow]](list)
+
+    def settle(self, row: RosterRow, key: str, question: str) -> None:
+        """Give an item of a row its day from the answers, or let the row wait for a question."""
+        if key in row.said or row.waits_for:
+            return
+        answer = self._roster.answers.get(question)
+        if answer == TODAY:
+            row.said[key] = self._reader.today
+        elif answer == EACH:
+            self._settle_person(row, key)
+        else:
+            row.waits_for = question
+            self._waiting[question].append(row)
+
+    def ask(self, question: str, text: str, *options: tuple[str, str]) -> None:
+        """Put a question to the roster if rows wait for it; `text` has a place for their number."""
+        if names := [row.said["name"] for row in self._waiting[question]]:
+            answers = (*options, (EACH, gettext("Enter a day for each person")))
+            text %= {"count": len(names)}
+            self._roster.questions.append(Question(question, text, len(names), answers, example=name_some(names)))
+
+    def _settle_person(self, row: RosterRow, key: str) -> None:
+        question = f"day:{key}:{row.tag}"
+        text = gettext("%(name)s: what is the %(item)s? Enter a day or a month, such as 2026-03-05 or 2026-03.")
+        text %= {"name": row.said["name"], "item": self._roster.title(key, row.table)}
+        if answer := self._roster.answers.get(question):
+            try:
+                row.said |= itemize(key, self._reader.day(key, answer))
+            except Refused as refusal:
+                text = join_sentences(text, refusal.sentence(gettext))
+        if key not in row.said:
+            self._roster.ask(Question(question, text, 1), [row])

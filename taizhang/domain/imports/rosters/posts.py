@@ -1,0 +1,107 @@
+"""Give members the posts in their branches that a roster names. A roster ends no post and replaces nobody."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.changes import ImportSummary, Step, write_people
+from taizhang.domain.imports.rosters.members import MemberChange, RosterPlan
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, write_posts
+from taizhang.domain.orgs.committees import find_first_days
+from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Organization, Person, Post
+from taizhang.domain.orgs.signals import posts_listed
+from taizhang.kernel.errors import Refused
+
+Named = tuple[RosterRow, PostEntry]
+
+
+def write_roster(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:
+    """Write the members of a roster, and then their posts."""
+    summary = write_people(plan, by, step)
+    posts, accounts = write_roster_posts(plan, by)
+    return replace(summary, details={**summary.details, "posts": posts, "accounts": accounts}) if posts else summary
+
+
+def write_roster_posts(plan: RosterPlan, by: Actor) -> tuple[int, int]:
+    """Appoint the members of a written roster, and open accounts for secretaries; return the numbers of both."""
+    named = list(_list_entries(plan, by.on))
+    appointed = list(_check_entries(plan, named, by)) if named else []
+    if not appointed:
+        return 0, 0
+    posts = [post for _row, post in appointed]
+    write_posts(posts, by, precisions={})
+    _note_changes(plan, appointed)
+    secretaries = [post for post in posts if post.kind == PostKind.SECRETARY]
+    answers = posts_listed.send(sender=RosterPlan, posts=secretaries, by=by) if secretaries else []
+    return len(posts), sum(int(count or 0) for _receiver, count in answers)
+
+
+def _list_entries(plan: RosterPlan, today: date) -> Iterator[Named]:
+    """Yield the posts of the rows. That of a known member begins today, so that past months stay as they were."""
+    rows = [row for row in plan.roster.rows if row.said.get("post") and row.is_ready]
+    if not rows:
+        return
+    people = Person.objects.in_bulk({row.person_id for row in rows if row.person_id})
+    branches = Organization.objects.in_bulk({row.branch.key for row in rows if row.branch and row.branch.key})
+    first_days = find_first_days(list(branches))
+    for row in rows:
+        if "ending" in row.said or not (row.person_id and row.branch and row.branch.key):
+            row.unused += ("post",)
+            continue
+        member_since = today if row.known else row.said["starts_on"]
+        since = max(member_since, first_days[row.branch.key], row.said.get("confirmed_on", date.min))
+        for kind in row.said["post"]:
+            yield row, PostEntry(people[row.person_id], branches[row.branch.key], kind, since)
+
+
+def _check_entries(plan: RosterPlan, named: Sequence[Named], by: Actor) -> Iterator[tuple[RosterRow, Post]]:
+    """Yield the new posts. One that cannot be given is named with its reason, and its member is stored without it."""
+    checker = AppointmentChecker([entry for _row, entry in named], by)
+    secretaries = Counter(entry.organization.pk for _row, entry in named if entry.kind is PostKind.SECRETARY)
+    for row, entry in named:
+        terms = [post for post in checker.held.get(entry.organization.pk, ()) if _is_term_of(post, entry)]
+        if any((post.ends_on or date.max) >= by.on for post in terms):
+            continue
+        if terms:
+            _leave_out(plan, row, gettext("The register says that this post has ended."))
+        elif entry.kind is PostKind.SECRETARY and secretaries[entry.organization.pk] > 1:
+            _leave_out(plan, row, gettext("The roster names several secretaries of this branch."))
+        else:
+            try:
+                yield row, checker.post(entry)
+            except Refused as refusal:
+                _leave_out(plan, row, refusal.sentence(gettext))
+
+
+def _is_term_of(post: Post, entry: PostEntry) -> bool:
+    """Check whether a post is the one that an entry means; 委员 means any seat on the committee."""
+    kinds = COMMITTEE_POSTS if entry.kind is PostKind.COMMISSIONER else (entry.kind,)
+    return post.person_id == entry.person.pk and post.kind in kinds
+
+
+def _leave_out(plan: RosterPlan, row: RosterRow, reason: str) -> None:
+    row.unused += ("post",)
+    text = gettext("The post of %(name)s is not stored. %(reason)s")
+    plan.roster.remarks.append(text % {"name": row.said["name"], "reason": reason})
+
+
+def _note_changes(plan: RosterPlan, appointed: Sequence[tuple[RosterRow, Post]]) -> None:
+    """Count the known members who get a post as changed, and name all who get one."""
+    posts = dict(appointed)
+    for row in plan.unchanged:
+        if row in posts:
+            plan.changed.append(MemberChange(row, posts[row].person_id, posts[row].organization_id, {}))
+    plan.unchanged = [row for row in plan.unchanged if row not in posts]
+    for change in plan.changed:
+        if change.row in posts:
+            change.before["post"] = ""
+    text = gettext("%(count)s people get a post in their branch: %(names)s.")
+    plan.roster.remarks.append(text % {"count": len(posts), "names": name_some([row.said["name"] for row in posts])})

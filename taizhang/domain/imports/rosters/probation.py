@@ -1,0 +1,46 @@
+"""Settle whether the newcomers of a roster are formal or probationary members."""
+
+from datetime import date
+
+from django.utils.translation import gettext
+
+from taizhang.domain.imports.cells import ask_standing
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.models.person import Standing
+
+PROBATION = 2  # years at most, an extension included
+
+
+class StandingQuestion:
+    """Asks once for a file whether its newcomers are formal members, where no column says so."""
+
+    def __init__(self, roster: Roster, today: date) -> None:
+        self._roster = roster
+        self._answer = roster.answers.get("standing")
+        self._is_asked = not roster.has("standing")
+        self._sure_until = today.replace(year=today.year - PROBATION, day=min(today.day, 28))
+        self._waiting: list[RosterRow] = []
+        self._sure_count = 0
+
+    def waits(self, row: RosterRow) -> bool:
+        """Check whether a row has to wait for the answer; nobody is probationary who joined years ago."""
+        is_asked = self._is_asked or "standing" in row.worded
+        if row.standing is not None or not is_asked or (row.known and row.known.memberships):
+            return False
+        if row.said.get("joined_on", date.max) < self._sure_until:
+            row.said["standing"] = Standing.FORMAL
+            self._sure_count += 1
+        elif self._answer in Standing.values:
+            row.said["standing"] = Standing(self._answer)
+        else:
+            self._waiting.append(row)
+        return row.standing is None
+
+    def ask(self) -> None:
+        """Put the question to the roster, and say who needs no answer."""
+        if self._waiting:
+            self._roster.ask(ask_standing([row.said["name"] for row in self._waiting]), self._waiting)
+        if self._sure_count:
+            text = gettext("%(count)s people joined more than two years ago, and are entered as formal members.")
+            self._roster.remarks.append(text % {"count": self._sure_count})

@@ -1,0 +1,103 @@
+"""Ask whether the remarks of a roster hold; nothing follows from one until the user says so."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question
+from taizhang.domain.imports.cells import name_some
+from taizhang.domain.imports.rosters.free_text import Hint
+from taizhang.domain.imports.rosters.open_days import EACH, TODAY, OpenDays
+from taizhang.domain.imports.rosters.roster import Roster
+from taizhang.domain.imports.rosters.row_checks import RosterRow, check_probation
+from taizhang.domain.imports.rosters.row_parser import itemize
+from taizhang.domain.orgs.absences import ABSENCE_COLUMNS
+from taizhang.domain.orgs.endings import read_departure
+from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.domain.orgs.models.person import Ending, Standing
+
+REMARKS_QUESTION = "remarks"
+ABSENCE_QUESTION = "absence-day"
+TAKE = "take"
+IGNORE = "ignore"
+ABSENCES = {"floating": ABSENCE_COLUMNS[AbsenceKind.FLOATING], "lost": ABSENCE_COLUMNS[AbsenceKind.LOST_CONTACT]}
+MOST_NAMED = 100  # people whom the question names
+
+
+def settle_remarks(roster: Roster, today: date) -> None:
+    """Apply the remarks that the user confirmed; the rows of the others wait, unless the register has them already."""
+    days = OpenDays(roster, today)
+    waiting = []
+    for row in (row for row in roster.rows if row.hints and row.is_ready):
+        hints = list(_find_news(row, today))
+        answer = _find_answer(roster, row)
+        if answer == TAKE:
+            _take_hints(roster, row, hints, days)
+        elif hints and answer == EACH:
+            roster.ask(_ask(_build_key(row), [_describe(row, hints)]), [row])
+        elif hints and answer != IGNORE:
+            waiting.append((row, _describe(row, hints)))
+    if waiting:
+        roster.ask(_ask(REMARKS_QUESTION, [text for _row, text in waiting]), [row for row, _text in waiting])
+    text = gettext("The remarks do not say since when %(count)s people are floating or out of contact. What applies?")
+    days.ask(ABSENCE_QUESTION, text, (TODAY, gettext("Mark them from today")))
+
+
+def _find_answer(roster: Roster, row: RosterRow) -> str:
+    answer = roster.answers.get(_build_key(row), "")
+    return answer if answer in (TAKE, IGNORE) else roster.answers.get(REMARKS_QUESTION, "")
+
+
+def _build_key(row: RosterRow) -> str:
+    return f"remark:{row.tag}"
+
+
+def _find_news(row: RosterRow, today: date) -> Iterator[Hint]:
+    """Yield the hints that neither the row's own columns nor the register state; a known ending stays."""
+    departure = read_departure(row.known.last) if row.known else None
+    membership = row.known.membership(today) if row.known else None
+    dated_last = sorted(row.hints, key=lambda hint: hint.day is not None)
+    for hint in {hint.fact: hint for hint in dated_last}.values():
+        if hint.fact in ABSENCES:
+            column = ABSENCES[hint.fact]
+            is_known = row.said.get(hint.fact) or column in row.said or (row.known and row.known.columns[column])
+        elif hint.fact == Standing.PROBATIONARY:
+            is_known = (row.standing or (membership and membership.standing)) == Standing.PROBATIONARY
+        else:
+            if departure and departure.ground == hint.fact:
+                row.said.setdefault("ending", departure.ground)
+            is_known = row.said.get("ending") == hint.fact
+        if not is_known:
+            yield hint
+
+
+def _take_hints(roster: Roster, row: RosterRow, hints: Sequence[Hint], days: OpenDays) -> None:
+    """Let a row say what its remarks say; of several endings the first one counts."""
+    ending = next((hint for hint in hints if hint.fact in Ending.values), None)
+    if ending is not None:
+        row.said["ending"] = Ending(ending.fact)
+        row.said |= {} if "ended_on" in row.said else itemize("ended_on", ending.day)
+    for hint in hints:
+        if hint.fact == Standing.PROBATIONARY:
+            row.said["standing"] = Standing.PROBATIONARY
+        elif hint.fact in ABSENCES and ending is None:
+            row.said[hint.fact] = True
+            row.said |= itemize(ABSENCES[hint.fact], hint.day)
+            days.settle(row, ABSENCES[hint.fact], ABSENCE_QUESTION)
+    for key, contradiction in check_probation(row.said):
+        roster.refuse(row, key, contradiction)
+
+
+def _describe(row: RosterRow, hints: Sequence[Hint]) -> str:
+    """Name a person with the telling words only: the rest of a remark may be personal, and is not stored."""
+    words = gettext(", ").join(" ".join(map(str, filter(None, (hint.word, hint.day)))) for hint in hints)
+    return gettext("%(name)s (%(details)s)") % {"name": row.said["name"], "details": words}
+
+
+def _ask(key: str, people: Sequence[str]) -> Question:
+    text = gettext("The remarks say something that matters about these people: %(names)s. Is it true of them?")
+    options = [(TAKE, gettext("Yes, register it as the remarks say")), (IGNORE, gettext("No, ignore the remarks"))]
+    if len(people) > 1:
+        options.append((EACH, gettext("Decide for each person")))
+    return Question(key, text % {"names": name_some(people, MOST_NAMED)}, len(people), tuple(options))

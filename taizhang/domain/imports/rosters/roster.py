@@ -1,0 +1,295 @@
+"""Read the rows of a roster, before the register is asked."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+from hashlib import sha256
+from pathlib import Path, PurePath
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports.cells import (
+    VARIES,
+    CellParser,
+    ask_date_order,
+    ask_october,
+    ask_sheets,
+    ask_word,
+    describe_reading,
+    first_labels,
+    name_some,
+    october_key,
+)
+from taizhang.domain.imports.date_orders import complete_octobers, find_date_orders
+from taizhang.domain.imports.finder.places import column_texts, unread_columns
+from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.rosters.coded_items import ask_occupations, ask_schooling, choose_highest_schooling
+from taizhang.domain.imports.rosters.row_checks import RosterRow, check_row, find_repeated_identities
+from taizhang.domain.imports.rosters.row_parser import DAY_COLUMNS, RowParser
+from taizhang.domain.imports.rosters.ticks import read_ticks
+from taizhang.domain.imports.table_questions import ask_about_tables
+from taizhang.domain.orgs.details import PLAIN_DETAILS, list_headings
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import add_months
+from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.limits import MOST_ROWS, refuse_empty, too_many_rows
+from taizhang.kernel.tables.sheets import Table, find_tables
+from taizhang.kernel.tables.vocabulary import items, plain_word, row_words
+
+MEMBER_HEADINGS = list_headings("member")
+MEMBER_TITLES = {heading.key: heading.title for heading in MEMBER_HEADINGS}
+ERROR_TITLE = items("common")[-1].title  # heads the faults in a correction file
+EXPLANATION_SHEET = "填写说明"  # the second sheet of the template
+MEMBER_COLUMNS = ("standing", "joined_on", "confirmed_on", "ethnicity", "education", "born_on")
+NAME_COLUMN = (("name",),)
+NEEDED_COLUMNS = (*NAME_COLUMN, ("id_number", *MEMBER_COLUMNS))
+ENTRY_COLUMNS = ("name", "id_number")  # a row with neither is no person
+PLACE_COLUMNS = ("town", "village", "branch", "branch_code")  # of which a row says where it belongs
+
+SURE_STANDINGS = {"正式党员", "正式", "预备党员", "预备"}  # 党员 may be either, 是 anything
+UNKNOWN_WORDS = ("imports.word", "imports.ethnicity")
+CONFIRMATION = "confirmation"  # the key of the question about days of confirmation that have not come
+CONFIRMATION_AHEAD = "imports.confirmation-ahead"
+PROBATION_MONTHS = 24  # at most, an extension included
+ROWS_WITH_OWN_WORD = 3  # rows from which an unknown word is the office's own, not a mistake
+
+
+@dataclass(slots=True)
+class Roster:
+    """A roster as it was read: its rows, what is wrong with them, and what has to be asked."""
+
+    tables: list[Table]
+    sheets: Sequence[Sheet] = ()
+    answers: Answers = field(default_factory=dict)
+    remarks: list[str] = field(default_factory=list)  # what was concluded
+    questions: list[Question] = field(default_factory=list)
+    rows: list[RosterRow] = field(default_factory=list)
+    faults: list[Fault] = field(default_factory=list)
+
+    @property
+    def notes(self) -> tuple[str, ...]:
+        """What was read of the file, and what was concluded from it."""
+        return (*describe_reading(self.tables, self.sheets), *dict.fromkeys(self.remarks)) if self.tables else ()
+
+    @property
+    def layout(self) -> str:
+        """A hash over the headings, by which the next file of this layout is recognised."""
+        return sha256("\n".join(title for table in self.tables for title in table.head.titles).encode()).hexdigest()
+
+    def refuse(self, row: RosterRow, key: str, refusal: Refused) -> None:
+        """Note what is wrong with an item of a row."""
+        row.wrong += (key,)
+        self.faults.append(Fault(row.number, self.title(key, row.table), refusal, key, row.sheet))
+
+    def ask(self, question: Question, rows: Iterable[RosterRow]) -> None:
+        """Add a question, and let some rows wait for its answer."""
+        self.questions.append(question)
+        for row in rows:
+            row.waits_for = row.waits_for or question.key
+
+    def title(self, key: str, table: Table) -> str:
+        """Return the heading of an item as a table writes it."""
+        keys = ("branch", "village", "town") if key == "branch" else (key,)
+        return next(filter(None, map(table.head.title, keys)), MEMBER_TITLES[key])
+
+    def has(self, *keys: str) -> bool:
+        """Return whether the file has a column for one of some items."""
+        return any(key in table.head.columns for table in self.tables for key in keys)
+
+
+def read_roster(path: Path, today: date, *, fictional: bool = False, answers: Answers | None = None) -> Roster:
+    """Read a roster; what is wrong within a row is noted, what is wrong with the file is refused."""
+    answers = answers or {}
+    with limit_analysis(path):
+        sheets = load_sheets(path, answers)
+        reader = CellParser(today, fictional, answers)
+        roster = read_members(find_member_tables(sheets), sheets, reader, PurePath(answers.get("file", "")).stem)
+        roster.questions += ask_about_tables(roster.tables, "member")
+    return roster
+
+
+def find_member_tables(sheets: Sequence[Sheet]) -> list[Table]:
+    """Find the tables of a file that is known to be a roster; names alone make one where no table says more."""
+    tables = find_tables(sheets, MEMBER_HEADINGS, NEEDED_COLUMNS, ENTRY_COLUMNS)
+    return tables or find_tables(sheets, MEMBER_HEADINGS, NAME_COLUMN, ENTRY_COLUMNS)
+
+
+def read_members(tables: list[Table], sheets: Sequence[Sheet], reader: CellParser, *titles: str) -> Roster:
+    """Read the members in some tables; `titles` may name their branch, as the name of a file does."""
+    roster = Roster(tables, sheets, reader.answers)
+    if not tables:
+        return roster
+    _choose_sheets(roster)
+    several = len({table.sheet.name for table in roster.tables}) > 1
+    for table in roster.tables:
+        read_ticks(table)
+        _find_standing(table)
+        roster.rows += _read_rows(roster, table, reader, several, titles)
+    if not roster.rows and not any(sheet.corrections for sheet in sheets):
+        raise refuse_empty()
+    if len(roster.rows) > MOST_ROWS:
+        raise too_many_rows()
+    for row, same in find_repeated_identities(roster.rows):
+        roster.refuse(row, "id_number", same)
+    _tag_rows(roster.rows)
+    _ask_unclear_words(roster)
+    _ask_about_confirmations(roster)
+    roster.questions += ask_schooling(roster.rows, roster.answers, roster.title("education", roster.tables[0]))
+    roster.questions += ask_occupations(roster.rows, roster.answers, roster.title("job", roster.tables[0]))
+    roster.remarks += _describe_rows(roster.rows)
+    return roster
+
+
+def _tag_rows(rows: Sequence[RosterRow]) -> None:
+    """Tag namesakes by their rows, so that no answer passes to another one when a row is left out."""
+    times = Counter(row.said.get("name", "") for row in rows)
+    for row in rows:
+        name = row.said.get("name", "")
+        row.tag = name if times[name] == 1 else f"{name}#{row.position}"
+
+
+def _describe_rows(rows: Sequence[RosterRow]) -> Iterator[str]:
+    """Yield what is stored otherwise than the file writes it."""
+    sound = [row for row in rows if not row.faulty]
+    groups = (
+        (
+            gettext("%(count)s people have no identity number, and are recognised by name and branch: %(names)s."),
+            [row for row in sound if not row.said.keys() & {"id_number", "masked_number"}],
+        ),
+        (
+            gettext("Words beside the values of %(count)s people are not stored: %(names)s."),
+            [row for row in sound if row.worded],
+        ),
+    )
+    for text, group in groups:
+        if group:
+            yield text % {"count": len(group), "names": name_some([row.said["name"] for row in group])}
+
+
+def _find_standing(table: Table) -> None:
+    """Find the column of formal and probationary members by its words where no heading names one."""
+    for column, title in unread_columns(table) if "standing" not in table.head.columns else ():
+        texts = column_texts(table, column)
+        is_free = not table.choice("meaning", column)
+        is_filled = bool(texts) and len(texts) == len(table.entries)  # 预备 beside a few people is a remark
+        if is_free and is_filled and {plain_word(text) for text in texts.values()} <= SURE_STANDINGS:
+            table.head.columns["standing"] = (column,)
+            table.unread = tuple(heading for heading in table.unread if heading != title)
+            for entry in table.entries:
+                entry.cells |= {"standing": texts[entry.number]}
+            return
+
+
+def _choose_sheets(roster: Roster) -> None:
+    """Read all sheets where each is about branches of its own; else ask which hold the members of today."""
+    tables = [table for table in roster.tables if table.entries] or roster.tables[:1]
+    names = dict.fromkeys(table.sheet.name for table in tables if not table.continues)
+    chosen = roster.answers.get("sheets")
+    if chosen in names:
+        tables = [table for table in tables if table.sheet.name == chosen]
+    elif chosen != "all" and len(names) > 1 and not _are_separate_branches(tables):
+        roster.questions.append(ask_sheets(names, sum(len(table.entries) for table in tables)))
+    roster.tables = tables
+
+
+def _are_separate_branches(tables: Sequence[Table]) -> bool:
+    """Check that no two sheets are about the same branch."""
+    branches = defaultdict[str, set[str]](set)
+    for table in tables:
+        branches[table.sheet.name] |= _branch_words(table) or {table.sheet.name}
+    return sum(map(len, branches.values())) == len(set().union(*branches.values()))
+
+
+def _branch_words(table: Table) -> set[str]:
+    """Return how the rows of a table call their branches, with the places around them."""
+    place = table.sheet.name if plain_word(table.sheet.name).endswith(tuple(row_words("sections"))) else ""
+    said = ([place, entry.section, *(entry.cells.get(key) for key in PLACE_COLUMNS)] for entry in table.entries)
+    return {plain_word("".join(str(text) for text in texts if text)) or table.sheet.name for texts in said}
+
+
+def _read_rows(
+    roster: Roster, table: Table, reader: CellParser, several: bool, titles: Sequence[str]
+) -> Iterator[RosterRow]:
+    """Yield the rows of a table with what their cells say; note what is wrong with them."""
+    complete_octobers(table, [*DAY_COLUMNS, "born_on"])
+    choose_highest_schooling(table)
+    orders = find_date_orders(table, [*DAY_COLUMNS, "born_on"])
+    cells = RowParser(table, replace(reader, answers={**orders, **reader.answers}))
+    sheet = table.sheet.name if several else ""
+    around = tuple(title for title in (*table.above, table.sheet.name, *titles) if title)
+    for entry in table.entries:
+        within = entry.sections[: entry.sections.index(entry.section)] if entry.section else ()
+        row = RosterRow(entry.number, {}, table, sheet, entry.section, (*within, *around), within)
+        wrong = cells.read(row, entry)
+        _settle_confirmation(row, wrong, reader)
+        for key, contradiction in check_row(row.said, reader.today):
+            if not (row.hints and contradiction.code == "imports.no-ground"):  # a remark may name the ground
+                wrong.setdefault(key, contradiction)
+        for key, fault in wrong.items():
+            roster.refuse(row, key, fault)
+        yield row
+
+
+def _settle_confirmation(row: RosterRow, wrong: dict[str, Refused], reader: CellParser) -> None:
+    """Tell a planned day of confirmation from a mistyped one, and store its member as probationary if so answered."""
+    refusal = wrong.get("confirmed_on")
+    if refusal is None or refusal.code != "orgs.day":
+        return
+    day = refusal.values["day"]
+    latest = add_months(row.said.get("joined_on", reader.today), PROBATION_MONTHS + 1)
+    if not (isinstance(day, date) and reader.today < day <= latest):
+        return
+    if reader.answers.get(CONFIRMATION) == Standing.PROBATIONARY:
+        del wrong["confirmed_on"]
+        row.unused += ("confirmed_on", "standing") if row.standing is Standing.FORMAL else ("confirmed_on",)
+        row.said["standing"] = Standing.PROBATIONARY
+    else:
+        wrong["confirmed_on"] = Refused(
+            N_("The day of confirmation, {day}, has not come yet."),
+            N_("Store the member as probationary, or correct the day."),
+            code=CONFIRMATION_AHEAD,
+            day=day,
+        )
+
+
+def _ask_about_confirmations(roster: Roster) -> None:
+    places = {(fault.sheet, fault.row) for fault in roster.faults if fault.refusal.code == CONFIRMATION_AHEAD}
+    if rows := [row for row in roster.rows if (row.sheet, row.number) in places]:
+        text = gettext("The day of confirmation has not come yet for %(names)s. Store them as probationary members?")
+        text %= {"names": name_some([row.said.get("name", "") for row in rows])}
+        option = (Standing.PROBATIONARY.value, gettext("Yes, and I will enter the confirmation later"))
+        roster.ask(Question(CONFIRMATION, text, len(rows), (option,)), rows)
+
+
+def _ask_unclear_words(roster: Roster) -> None:
+    """Make one question of what is unclear in many rows; those rows wait for the answer."""
+    unclear = defaultdict[tuple[str, str, str], list[Fault]](list)
+    for fault in roster.faults:
+        is_word = fault.refusal.code in UNKNOWN_WORDS
+        unclear[fault.refusal.code, fault.key, str(fault.refusal.values["text"]) if is_word else ""].append(fault)
+    rows = {(row.sheet, row.number): row for row in roster.rows if row.faulty}
+    asked = set[int]()
+    for faults in unclear.values():
+        if question := _ask_about_faults(faults, roster.answers):
+            roster.ask(question, (rows[fault.sheet, fault.row] for fault in faults))
+            asked.update(map(id, faults))
+    roster.faults = [fault for fault in roster.faults if id(fault) not in asked]
+
+
+def _ask_about_faults(faults: Sequence[Fault], answers: Answers) -> Question | None:
+    """Return the question whose answer would settle some equal faults of a column, if there is one."""
+    first = faults[0]
+    code = faults[0].refusal.code
+    asked = (first.key, first.column, str(first.refusal.values.get("text")), len(faults))
+    if code == "imports.day-or-month":
+        return ask_date_order(*asked)
+    if code == "imports.january-or-october" and answers.get(october_key(first.key)) != VARIES:
+        return ask_october(*asked)
+    if code in UNKNOWN_WORDS and len(faults) >= ROWS_WITH_OWN_WORD:
+        word_list = next(item.words for item in MEMBER_HEADINGS if item.key == first.key)
+        return ask_word(*asked, (first_labels(word_list) if word_list else PLAIN_DETAILS[first.key].options).items())
+    return None

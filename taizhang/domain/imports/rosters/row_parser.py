@@ -1,0 +1,196 @@
+"""Parse the cells of one row of a roster, and collect what its free text seems to say."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import lru_cache, partial
+from typing import Any, NamedTuple
+
+from taizhang.domain.imports.cells import CellParser
+from taizhang.domain.imports.finder.places import unread_columns
+from taizhang.domain.imports.rosters.free_text import (
+    PHONES,
+    Hint,
+    find_column_hints,
+    find_hints,
+    find_title_hints,
+    split_words,
+)
+from taizhang.domain.imports.rosters.post_words import read_branch_posts
+from taizhang.domain.imports.rosters.row_checks import RosterRow
+from taizhang.domain.orgs.details import PLAIN_DETAILS, list_headings
+from taizhang.domain.orgs.models.person import Ending, Registration, Sex, Standing
+from taizhang.domain.orgs.plain_detail import month_key
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.identity import MaskedNumber
+from taizhang.kernel.tables.cells import cell_text, readable_text
+from taizhang.kernel.tables.rows import Entry
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
+
+UNCACHED_COLUMNS = ("name", "id_number", "born_on", "phone", "landline", "address")
+CACHED_CELLS = 32_768  # days, branches and words that are cached while a file is read
+DAY_COLUMNS = (
+    *(name for name, detail in PLAIN_DETAILS.items() if detail.is_day),
+    *("lost_contact_on", "floating_since", "starts_on", "ended_on"),
+)
+OPTION_CODES = {name: detail.codes for name, detail in PLAIN_DETAILS.items() if detail.options}
+WORDED_COLUMNS = frozenset(
+    {"name", "id_number", "sex", "born_on", "standing", "registration", *PHONES, *DAY_COLUMNS, *OPTION_CODES}
+)
+MONTH_COLUMNS = {name: detail.month_flag for name, detail in PLAIN_DETAILS.items() if detail.month_flag}
+VALUES: dict[str, Callable[[str], Any]] = {
+    "sex": lambda value: Sex(int(value)),
+    "standing": Standing,
+    "lost": "yes".__eq__,
+    "floating": "yes".__eq__,
+}
+ENDINGS = {**{ending.value: ending for ending in Ending}, Registration.EXPELLED.value: Ending.LEFT_PARTY}
+DAY_BESIDE_WORD = re.compile(
+    r"[\s(（,，:：于]{0,9}(\d{4}[\d年月日./-]*)[\s)）,，]*"
+)  # 2017年11月去世, 转出（2026-03-05）
+ParseCell = Callable[[Any], Any]
+
+
+class Status(NamedTuple):
+    """What a cell of 党籍状态 says: a state, or the ground of an ending and perhaps its day."""
+
+    value: str
+    day: KnownDay | None
+
+
+class CellReading(NamedTuple):
+    """What one cell says, by item, and what its free text seems to say."""
+
+    said: Mapping[str, Any]
+    hints: tuple[Hint, ...] = ()
+    has_words: bool = False  # beside its value
+
+
+class RowParser:
+    """Reads the rows of one table; a cell that many rows share is read once."""
+
+    def __init__(self, table: Table, reader: CellParser) -> None:
+        self._table = table
+        self._reader = reader
+        self._parsers = dict(_readers(table.head.columns, reader))
+        self._read_shared_cell = lru_cache(CACHED_CELLS, typed=True)(self._read_cell)
+        self._find_hints = lru_cache(CACHED_CELLS, typed=True)(partial(find_column_hints, today=reader.today))
+        self._title_hints = find_title_hints((table.sheet.name, *table.above), reader.today)
+        hidden = table.sheet.hidden_columns
+        self._left_out = [(column, title) for column, title in unread_columns(table) if column not in hidden]
+
+    def read(self, row: RosterRow, entry: Entry) -> dict[str, Refused]:
+        """Read the cells of a row; return what is wrong, by item."""
+        wrong: dict[str, Refused] = {}
+        for key, cell in entry.cells.items():
+            try:
+                if key == "born_on" and "id_number" in entry.cells:  # it is only compared, so it may be ambiguous
+                    row.said["birthdays"] = self._reader.birthday(cell)
+                elif key == "post":
+                    self._read_posts(row, readable_text(cell))
+                elif key in self._parsers:
+                    reading = (self._read_cell if key in UNCACHED_COLUMNS else self._read_shared_cell)(key, cell)
+                    row.said |= reading.said
+                    row.hints += reading.hints
+                    row.worded += (key,) if reading.has_words else ()
+            except Refused as refusal:
+                wrong[key] = refusal
+        self._read_free_text(row, entry)
+        return wrong
+
+    def _read_posts(self, row: RosterRow, text: str) -> None:
+        """Read the posts in the branch. Other words are no fault: they are named as not stored, or are remarks."""
+        row.said["post"], is_whole = read_branch_posts(text)
+        row.unused += () if is_whole else ("post",)
+        row.hints += find_hints(text, self._reader.today)
+
+    def _read_cell(self, key: str, cell: Any) -> CellReading:
+        if key not in WORDED_COLUMNS or not isinstance(cell, str) or cell.isascii():
+            return CellReading(itemize(key, self._parsers[key](cell)))
+        if key != "confirmed_on" or plain_word(cell) not in choices("not_confirmed"):
+            return self._read_worded_cell(key, cell)
+        if "standing" in self._table.head.columns:  # 预备期 in place of a day does not overrule that column
+            return CellReading({}, find_hints(cell, self._reader.today))
+        return CellReading({"standing": Standing.PROBATIONARY})
+
+    def _read_worded_cell(self, key: str, text: str) -> CellReading:
+        """Read a value without the words beside it. Telling words in its place are a remark, and no fault."""
+        value, words = split_words(key, text)
+        if words and self._is_part_of_value(key, text, words):
+            value = text
+            words = ""
+        try:
+            said = itemize(key, self._parsers[key](value) if value else None)
+        except Refused:
+            if key == "name" or not find_hints(value, self._reader.today):
+                raise
+            said = {}
+            words = text
+        return CellReading(said, find_hints(words, self._reader.today), bool(words))
+
+    def _is_part_of_value(self, key: str, text: str, words: str) -> bool:
+        """Check whether brackets hold a part of a name or of an option, or the day of an ending, and no remark."""
+        if key == "name":
+            return not find_hints(words, self._reader.today)
+        if key == "registration":
+            return bool(DAY_BESIDE_WORD.search(words))
+        return plain_word(text) in OPTION_CODES.get(key, ())
+
+    def _read_free_text(self, row: RosterRow, entry: Entry) -> None:
+        """Look at the columns that are left out, and at a title or a line such as 已故党员 above the row."""
+        row.hints = (*self._title_hints, *row.hints)
+        cells = self._table.sheet.rows[entry.number - 1]
+        for column, title in self._left_out:
+            if column < len(cells):
+                row.hints += self._find_hints(title, cells[column])
+        for line in entry.sections:
+            if (hints := self._find_hints("", line)) and not line.endswith(tuple(row_words("sections"))):
+                row.hints += hints
+
+
+def itemize(key: str, value: Any) -> dict[str, Any]:
+    """Return what the value of a cell says, by item; of a day also whether only its month is known."""
+    if isinstance(value, KnownDay):
+        has_month_flag = value.month_only or key in MONTH_COLUMNS
+        return {key: value.day, month_key(key): value.month_only} if has_month_flag else {key: value.day}
+    if isinstance(value, Status):
+        if value.value in ENDINGS:
+            return {"ending": ENDINGS[value.value], **itemize("ended_on", value.day)}
+        return {"registration": Registration(value.value)}
+    if isinstance(value, MaskedNumber):
+        return {"masked_number": value}
+    return {} if value is None or value == "" else {key: value}
+
+
+def _readers(columns: Iterable[str], reader: CellParser) -> Iterator[tuple[str, ParseCell]]:
+    """Yield the function that reads the cells of each item."""
+    word_lists = {item.key: item.words for item in list_headings("member") if item.words}
+    parsers: dict[str, ParseCell] = {
+        "name": reader.name,
+        "id_number": reader.id_number,
+        "phone": reader.phone,
+        "landline": reader.phone,
+        "address": reader.address,
+        "branch_code": reader.code,
+        **dict.fromkeys(("branch", "village", "town"), reader.branch),
+        "group": reader.group,
+        **{key: partial(_choice, reader, key, name) for key, name in word_lists.items()},
+        **{key: partial(reader.day, key) for key in (*DAY_COLUMNS, "born_on")},
+        "registration": partial(_read_status, reader),
+        **{key: partial(reader.detail, detail) for key, detail in PLAIN_DETAILS.items()},
+    }
+    for key in {item.key for item in list_headings("member")}.intersection(columns):
+        yield key, parsers.get(key) or partial(reader.text, key)
+
+
+def _choice(reader: CellParser, key: str, word_list: str, cell: Any) -> Any:
+    value = reader.choice(key, word_list, cell)
+    return None if value is None else VALUES[key](value)
+
+
+def _read_status(reader: CellParser, cell: Any) -> Status | None:
+    text = cell_text(cell)
+    dated = DAY_BESIDE_WORD.search(text)
+    value = reader.choice("registration", "registration", DAY_BESIDE_WORD.sub("", text) or text)
+    return None if value is None else Status(value, reader.day("ended_on", dated[1]) if dated else None)

@@ -1,0 +1,265 @@
+"""Hold every importer to the same rules, before a preview and before an import.
+
+1. Every cell is stored, is a title, heading or total, or is shown as left out; totals count what is stored.
+2. A cell that its importer marks as a misfit counts in no total.
+3. A type or unit that is undecided is a question.
+4. Free text decides nothing (telling_words.py).
+5. A question about a column or some rows can be answered by leaving them out.
+6. The preview and the result name the rows and cells that are not stored (omissions.py).
+7. The summary counts the rows that are left out, and those that look like entries are a question.
+8. Rows below the total that closes a list are a question; a program is only warned.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Fault, Question, file_key, split_key
+from taizhang.domain.imports.cells import format_row_numbers
+from taizhang.domain.imports.omissions import describe_misfits, describe_omissions
+from taizhang.domain.imports.table_questions import MOST_DOUBTS
+from taizhang.domain.imports.table_views import DROPPED, Choice, ColumnView, TableView
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.closing_totals import list_rows_after_total
+from taizhang.kernel.tables.corrections import (
+    LEFT_OUT,
+    SKIP,
+    Role,
+    find_sheet_answer,
+    is_set_aside,
+    make_key,
+    name_column,
+)
+from taizhang.kernel.tables.left_rows import count_left_out, list_missed_rows
+from taizhang.kernel.tables.rows import Entry
+from taizhang.kernel.tables.sheets import find_lost_cells
+from taizhang.kernel.tables.table import Table
+from taizhang.kernel.tables.totals import compare_totals
+
+HEADINGS = "headings"  # the key of the question where the headings are; its answer is a row
+OFFERED_ROWS = 6  # that this question offers; any other can be named
+NAMED_CELLS = 10  # that a fault names
+MOST_LEFT_OUT = 500  # stretches of rows that one answer leaves out
+
+SpokenQuestion = dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Findings:
+    """The tables of an import with their true totals, and all that stands in its way."""
+
+    views: Sequence[TableView]
+    questions: list[SpokenQuestion]
+    faults: list[Fault]
+    omissions: Sequence[str] = ()
+    left_out: int = 0  # rows, including those that are dropped
+    warnings: Sequence[str] = ()  # about what is stored, but may not be meant
+
+    @property
+    def is_blocked(self) -> bool:
+        """Whether a row is refused or a question is open."""
+        return bool(self.faults) or any(not question["usual"] for question in self.questions)
+
+
+def check_views(
+    views: Sequence[TableView],
+    questions: Iterable[Question],
+    faults: Iterable[Fault],
+    set_aside: Collection[str] = (),
+    *,
+    is_for_program: bool = False,
+) -> Findings:
+    """Check the imported and the skipped tables of some files, and add to an importer's own questions and faults.
+
+    The importer has already said why it does not read the files that are `set_aside`.
+    """
+    asked = {question.key: question for question in questions}
+    found = list(faults)
+    for view in views:
+        asked |= {question.key: question for question in (*_ask_undecided(view, asked), *_ask_about_missed(view))}
+    after_totals = [question for view in views for question in _ask_after_total(view, is_for_program=is_for_program)]
+    asked = {question.key: question for question in after_totals if question.key not in asked} | asked
+    found += _refuse_lost_cells(views)
+    read = [view for view in views if view.file not in set_aside]
+    asked |= {question.key: question for question in _ask_for_headings(read, asked.values(), found)}
+    warnings = [*_warn_after_totals(after_totals), *describe_misfits(views)]
+    findings = Findings(views, [_speak(question, views) for question in asked.values()], found, warnings=warnings)
+    counted = [_count_stored(view, is_final=not findings.is_blocked) for view in views]
+    return replace(findings, views=counted, omissions=describe_omissions(counted), left_out=_count_left_out(counted))
+
+
+def list_spans(numbers: Iterable[int]) -> list[tuple[int, int]]:
+    """Return the first and last number of each stretch of consecutive numbers."""
+    groups = groupby(enumerate(sorted(numbers)), lambda pair: pair[1] - pair[0])
+    stretches = ([number for _place, number in group] for _key, group in groups)
+    return [(stretch[0], stretch[-1]) for stretch in stretches]
+
+
+def name_rows(first_key: str, first: int, last: int) -> str:
+    """Return the key for a stretch of rows, from the key of its first row."""
+    return first_key if first == last else f"{first_key}-{last}"
+
+
+def group_by_file(views: Iterable[TableView]) -> dict[str, list[TableView]]:
+    """Return the tables of each file, by its name."""
+    files: defaultdict[str, list[TableView]] = defaultdict(list)
+    for view in views:
+        files[view.file].append(view)
+    return files
+
+
+def _refuse_lost_cells(views: Sequence[TableView]) -> Iterator[Fault]:
+    """Refuse a file with cells that are neither stored nor shown as left out."""
+    for file, own in group_by_file(views).items():
+        tables = [view.table for view in own]
+        sheets = {table.original.name: table.original for table in tables if not table.parts}
+        if lost := find_lost_cells(sheets.values(), tables):
+            refusal = Refused(
+                N_("These cells would be neither stored nor left out: {cells}."),
+                N_("Say what their rows or columns are."),
+                code="imports.lost-cells",
+                cells=lost[:NAMED_CELLS],
+            )
+            yield Fault(0, "", refusal, sheet=file)
+
+
+def _count_stored(view: TableView, *, is_final: bool) -> TableView:
+    """Mark the rows that are not stored after all, and compare the totals with what is stored."""
+    table = view.table
+    dropped = {entry.number for entry in table.entries if is_final and entry.number not in view.states}
+    totals = table.totals
+    if totals and (dropped or view.notes):
+        stored = [_drop_misfits(view, entry) for entry in table.entries if entry.number not in dropped]
+        totals = totals if stored == table.entries else compare_totals(stored, table.stated)
+    table = replace(table, totals=[total for total in totals if view.find_column(total.key) is not None])
+    if not dropped:
+        return replace(view, table=table)
+    remark = gettext("Not stored: row %(rows)s.") % {"rows": format_row_numbers(dropped)}
+    states = {**view.states, **dict.fromkeys(dropped, DROPPED)}
+    return replace(view, table=table, states=states, remarks=(*view.remarks, remark))
+
+
+def _count_left_out(views: Sequence[TableView]) -> int:
+    dropped = sum(state == DROPPED for view in views for state in view.states.values())
+    return dropped + sum(count_left_out(view.table for view in own) for own in group_by_file(views).values())
+
+
+def _ask_about_missed(view: TableView) -> Iterator[Question]:
+    """Ask about each stretch of rows that would be left out although they look like entries."""
+    text = gettext("Row %(rows)s may be data or a note. Should it be imported?")
+    return _ask_about_rows(view, list_missed_rows(view.table), text)
+
+
+def _ask_after_total(view: TableView, *, is_for_program: bool) -> Iterator[Question]:
+    """Ask about each stretch of rows that would be imported although the list has ended with its total."""
+    text = gettext(
+        "Row %(rows)s follows a total, and may be a breakdown of it or another list. Should it be imported as well?"
+    )
+    for question in _ask_about_rows(view, list_rows_after_total(view.table), text):
+        yield replace(question, usual=Role.DATA.value) if is_for_program else question
+
+
+def _ask_about_rows(view: TableView, numbers: Iterable[int], text: str) -> Iterator[Question]:
+    options = ((Role.DATA.value, gettext("Import as data")), (Role.LEFT_OUT.value, gettext("No, leave it out")))
+    for first, last in list_spans(numbers)[:MOST_DOUBTS]:
+        rows = range(first, last + 1)
+        key = file_key(view.file, name_rows(view.table.row_key(first), first, last))
+        yield Question(key, text % {"rows": format_row_numbers(rows)}, len(rows), options, file=view.label or view.file)
+
+
+def _warn_after_totals(questions: Iterable[Question]) -> Iterator[str]:
+    """Tell a program which rows are imported without its answer, and how to leave them out."""
+    text = gettext("Rows below a total are imported as data. If they only break it down, answer “%(answer)s”.")
+    return (text % {"answer": f"{question.key}={Role.LEFT_OUT}"} for question in questions if question.usual)
+
+
+def _drop_misfits(view: TableView, entry: Entry) -> Entry:
+    keys = {view.table.meaning(column) for column, note in view.notes.get(entry.number, {}).items() if note.misfit}
+    return replace(entry, cells={key: cell for key, cell in entry.cells.items() if key not in keys}) if keys else entry
+
+
+def _list_undecided(column: ColumnView) -> list[tuple[str, Choice]]:
+    choices = (("type", column.type), ("unit", column.unit))
+    return [(name, choice) for name, choice in choices if choice is not None and choice.undecided]
+
+
+def _ask_undecided(view: TableView, asked: Collection[str]) -> list[Question]:
+    """Ask for each undecided type and unit about which the importer does not ask itself."""
+    texts = {
+        "type": gettext("What does the column “%(title)s” hold?"),
+        "unit": gettext("In which unit are the numbers in the column “%(title)s”?"),
+    }
+    return [
+        Question(
+            view.answer_key(name, column),
+            texts[name] % {"title": view.title(column) or name_column(column)},
+            len(view.table.entries),
+            choice.options,
+            file=view.label,
+        )
+        for column, about in view.columns.items()
+        for name, choice in _list_undecided(about)[:1]
+        if not any(key in asked for key in (view.answer_key(name, column), *about.asked))
+    ]
+
+
+def _ask_for_headings(
+    views: Sequence[TableView], questions: Collection[Question], faults: Sequence[Fault]
+) -> Iterator[Question]:
+    """Ask about each file of which nothing is imported, unless the user has skipped it or knows what is wrong."""
+    explained = [split_key(question.key)[0] for question in questions if not question.usual]
+    explained += [fault.sheet for fault in faults]
+    for file, own in group_by_file(views).items():
+        open_tables = [view.table for view in own if not is_skipped_by_user(view)]
+        is_explained = any(place.startswith(file) for place in explained)
+        if open_tables and all(view.table.skipped for view in own) and not is_explained:
+            yield _word_headings_question(file, min(open_tables, key=lambda table: is_set_aside(table.sheet)))
+
+
+def _word_headings_question(file: str, table: Table) -> Question:
+    """Offer the first rows of a sheet as its headings, apart from those that count as such already."""
+    text = gettext(
+        "No list was recognised. Which row has the headings? If none has, choose above each column what it holds."
+    )
+    if Role.HEADING in table.roles.values():
+        text = gettext(
+            "The headings were not recognised. Choose above each column what it holds, or say which row has them."
+        )
+    row = gettext("Row %(number)s")
+    numbers = [number for number, role in sorted(table.roles.items())[:OFFERED_ROWS] if role is not Role.HEADING]
+    references = ((make_key("row", table.sheet, number).partition(":")[2], number) for number in numbers)
+    options = tuple((reference, row % {"number": number}) for reference, number in references)
+    return Question(file_key(file, HEADINGS), text, 0, options, file=file)
+
+
+def is_skipped_by_user(view: TableView) -> bool:
+    """Return whether the user has said that a table is not to be imported."""
+    return SKIP in (view.table.answer, find_sheet_answer(view.table.sheet, "table"))
+
+
+def _speak(question: Question, views: Sequence[TableView]) -> SpokenQuestion:
+    """Return a question as it is stored: masked, and with the corrections that leave out what it is about."""
+    spoken = {**question.spoken(), "text": mask_numbers(question.text), "example": mask_numbers(question.example)}
+    columns = {
+        view.answer_key("meaning", column): LEFT_OUT
+        for view in views
+        for column, about in view.columns.items()
+        if question.key in (*about.asked, *(view.answer_key(name, column) for name, _choice in _list_undecided(about)))
+    }
+    rows = {key: str(Role.LEFT_OUT) for view in views for key in _name_asked_rows(view, question.key)}
+    file, key = split_key(question.key)
+    if key == HEADINGS and file:
+        sheets = (view.table.sheet for view in views if view.file == file)
+        return {**spoken, "instead": {file_key(file, make_key("table", sheet)): SKIP for sheet in sheets}}
+    instead = columns or (rows if len(rows) <= MOST_LEFT_OUT else {})
+    return {**spoken, "instead": instead} if instead else spoken
+
+
+def _name_asked_rows(view: TableView, key: str) -> Iterator[str]:
+    for first, last in list_spans(number for number, asked in view.asked.items() if asked == key):
+        yield file_key(view.file, name_rows(view.table.row_key(first), first, last))

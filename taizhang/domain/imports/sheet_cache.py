@@ -1,0 +1,82 @@
+"""Cache the parsed sheets of a waiting file beside it, so that an answer does not parse the file again."""
+
+import pickle
+from collections.abc import Callable
+from hashlib import file_digest
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any, TypeVar
+
+from django.core.signing import Signer
+from django.utils.crypto import constant_time_compare
+
+from taizhang.domain.imports import storage
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.files import read_sheets
+from taizhang.kernel.tables.limits import check_size
+
+T = TypeVar("T")
+
+
+def keep(stored: Path, path: Path) -> None:
+    """Parse a stored file, or one that is packed in it, unless that was done. The cache is deleted with the former."""
+    cache = storage.name_cache(stored.name, _hash_file(path))
+    if not cache.exists():
+        _write(cache, _parse(path))
+
+
+def has(path: Path) -> bool:
+    """Return whether the sheets of a file are cached."""
+    return storage.find_cache(_hash_file(path)) is not None
+
+
+def find(path: Path) -> list[Sheet] | None:
+    """Return the cached sheets of a file, or raise the refusal that it met; None if it has no usable cache."""
+    check_size(path)
+    cache = storage.find_cache(_hash_file(path))
+    parsed: list[Sheet] | Refused | None = _read(cache) if cache else None
+    if isinstance(parsed, Refused):
+        raise parsed
+    return parsed
+
+
+def load(stored: Path, name: str, parse: Callable[[Path], T]) -> T:
+    """Return what another reader makes of a stored file, cached under a name."""
+    cache = storage.name_cache(stored.name, name)
+    parsed: T | None = _read(cache)
+    if parsed is None:
+        parsed = parse(stored)
+        _write(cache, parsed)
+    return parsed
+
+
+def _write(cache: Path, parsed: object) -> None:
+    content = pickle.dumps(parsed)
+    storage.write_private(cache, _sign(content) + b"\n" + content)
+
+
+def _read(cache: Path) -> Any:
+    """Return what a cache holds; None if it is gone or was not written by `_write`."""
+    try:
+        signature, _line, content = cache.read_bytes().partition(b"\n")
+    except FileNotFoundError:
+        return None
+    return pickle.loads(content) if constant_time_compare(signature, _sign(content)) else None  # noqa: S301
+
+
+def _parse(path: Path) -> list[Sheet] | Refused:
+    try:
+        return read_sheets(path)
+    except Refused as refusal:
+        return refusal
+
+
+def _hash_file(path: Path) -> str:
+    with path.open("rb") as file:
+        return file_digest(file, "sha256").hexdigest()
+
+
+def _sign(content: bytes) -> bytes:
+    """Return a signature that only this version of this installation gives: another one's classes may differ."""
+    return Signer(salt=f"{__name__} {version('taizhang')}").signature(content).encode()

@@ -1,0 +1,175 @@
+"""Workbooks for download: the empty template, and a sent file with the faults of each row."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, time, timedelta
+from typing import IO, Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.loading import load_files
+from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.rosters.roster import ERROR_TITLE, EXPLANATION_SHEET
+from taizhang.domain.orgs.details import list_headings
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.kernel.files import sheet_name
+from taizhang.kernel.origins import Origin
+from taizhang.kernel.tables.cells import CellError, Sheet, shown_text
+from taizhang.kernel.tables.corrections import SKIP, Role, list_roles
+from taizhang.kernel.tables.shown import Formatted
+
+NUMBER_TITLE = "原行号"  # heads the numbers that rows had in the file that is corrected
+SHEETS = {"member": "党员名册", "organization": "党组织一览表", "post": "党组织书记名册", "meeting": "会议台账"}
+
+
+def template(file: IO[bytes], about: str = "member") -> None:
+    """Write an empty list: the headings, its columns formatted as text, and a sheet that explains each."""
+    offered = [heading for heading in list_headings(about) if heading.offered]
+    workbook = create_workbook(file)
+    text = workbook.add_format({"num_format": FORMATS["text"]})
+    bold = workbook.add_format({"bold": True, "num_format": FORMATS["text"]})
+    wrap = workbook.add_format({"text_wrap": True, "valign": "top"})
+    sheet = workbook.add_worksheet(SHEETS[about])
+    explained = workbook.add_worksheet(EXPLANATION_SHEET)
+    for each in (sheet, explained):
+        each.set_column(0, len(offered) - 1, 16, text if each is sheet else wrap)
+        each.freeze_panes(1, 0)
+        for place, heading in enumerate(offered):
+            each.write_string(0, place, heading.title, bold)
+    for place, heading in enumerate(offered):
+        explained.write_string(1, place, heading.filled, wrap)
+    workbook.close()
+
+
+@dataclass(frozen=True, slots=True)
+class SentSheet:
+    """A sheet of which tables are imported, as the user has corrected it."""
+
+    name: str  # among the corrections
+    file: str  # where several were sent
+    sheet: Sheet
+    headed: int  # the last row of its first headings, from 1; 0 if it has none
+    entries: Sequence[int]
+    faults: Mapping[int, Sequence[str]]  # by row
+
+
+def list_sent_sheets(run: ImportRun) -> list[SentSheet]:
+    """Return the sheets of a waiting run that hold tables."""
+    tables: defaultdict[tuple[str, str], list[Record]] = defaultdict(list)
+    for record in storage.remembered(run).get("sheets", ()):
+        if record["status"] != SKIP:
+            tables[record["file"], record["sheet"]].append(record)
+    sent: list[SentSheet] = []
+    for file, sheets in load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED):
+        for sheet in (sheet for sheet in sheets if (file, sheet.name) in tables):
+            records = tables[file, sheet.name]
+            name = sheet_name(sheet.name or SHEETS["member"], [other.name for other in sent])
+            entries = sorted(set(_list_entries(records)))
+            faults = _group_faults(run, records)
+            sent.append(SentSheet(name, file, sheet, records[0]["headed"], entries, faults))
+    return sent
+
+
+def _list_entries(records: Sequence[Record]) -> Iterator[int]:
+    for stretch in (stretch for record in records for stretch in record["rows"] if stretch["role"] == Role.DATA):
+        yield from range(stretch["first"], stretch["last"] + 1)
+
+
+def _group_faults(run: ImportRun, records: Sequence[Record]) -> dict[int, list[str]]:
+    labels = {"", *(record["label"] for record in records)}
+    faults: defaultdict[int, list[str]] = defaultdict(list)
+    for fault in (fault for fault in run.refused if fault.get("sheet", "") in labels):
+        faults[fault["row"]].append(f"{fault['column']}: {fault['message']}")
+    return dict(faults)
+
+
+def corrections(run: ImportRun, file: IO[bytes]) -> None:
+    """Write the sent rows with a column of their faults, to correct and send again.
+
+    The workbook says which import it corrects, so that what comes back is read as the rest of the same file. Callers
+    must check that the user may read the file: it has identity numbers as they were sent.
+    """
+    sheets = [replace(sent.sheet, name=sent.name, rows=_append_faults(sent)) for sent in list_sent_sheets(run)]
+    shown = [replace(sheet, hidden=False) for sheet in sheets]
+    write_sheets(file, shown, Origin(gettext("Corrections"), f"/imports/{run.pk}/", run.kind))
+
+
+def write_sheets(file: IO[bytes], sheets: Sequence[Sheet], origin: Origin | None = None) -> None:
+    """Write sheets so that they are read as they were: with merged cells, hidden rows and hidden columns."""
+    workbook = create_workbook(file, origin, constant_memory=not any(sheet.merged for sheet in sheets))
+    cells = CellWriter(workbook)
+    red = workbook.add_format({"font_color": "#B00020"})
+    for sheet in sheets:
+        worksheet = _add_worksheet(workbook, sheet, cells.style(FORMATS["text"]))
+        fault_column = _find_fault_column(sheet) if origin else None
+        _write_rows(cells, worksheet, sheet, fault_column, red)
+    workbook.close()
+
+
+def _add_worksheet(workbook: Any, sheet: Sheet, text: Any) -> Any:
+    """Add an empty worksheet with the name, the merged cells and the hidden parts of a sheet."""
+    worksheet = workbook.add_worksheet(sheet_name(sheet.name or SHEETS["member"], workbook.sheetnames))
+    if sheet.hidden:
+        worksheet.hide()
+    _set_columns(worksheet, sheet, text)
+    for area in sheet.merged:
+        if (area.top, area.left) != (area.bottom, area.right):  # XlsxWriter does not merge a single cell.
+            worksheet.merge_range(area.top, area.left, area.bottom, area.right, "")
+    return worksheet
+
+
+def _find_fault_column(sheet: Sheet) -> int | None:
+    return next((row.index(ERROR_TITLE) for row in sheet.rows if ERROR_TITLE in row), None)
+
+
+def _write_rows(cells: CellWriter, worksheet: Any, sheet: Sheet, fault_column: int | None, red: Any) -> None:
+    for number, row in enumerate(sheet.rows):
+        for column, cell in enumerate(row):
+            if column == fault_column and cell:
+                worksheet.write_string(number, column, to_cell_text(str(cell)), red)
+            else:
+                _write_cell(cells, worksheet, (number, column), cell)
+
+
+def _set_columns(sheet: Any, each: Sheet, text: Any) -> None:
+    """Hide what is hidden; our own column of faults is wide, that of row numbers hidden."""
+    sheet.set_column(0, max(map(len, each.rows), default=1), 16, text)
+    for column in sorted(each.hidden_columns):
+        sheet.set_column(column, column, 16, text, {"hidden": True})
+    for number in sorted(each.hidden_rows):
+        sheet.set_row(number - 1, None, None, {"hidden": True})
+    own = next((row for row in each.rows if NUMBER_TITLE in row), [])
+    if own:
+        place = own.index(NUMBER_TITLE)
+        sheet.set_column(place - 1, place - 1, 60)
+        sheet.set_column(place, place, 8, None, {"hidden": True})
+
+
+def _append_faults(sent: SentSheet) -> list[list[Any]]:
+    """Return each row with its faults and its number after its last cell; leave out older columns of these."""
+    rows = sent.sheet.rows
+    headed = max(sent.headed, 1)
+    old = [place for place, cell in enumerate(rows[headed - 1]) if cell in (ERROR_TITLE, NUMBER_TITLE)]
+    width = max(map(len, rows))
+    numbered = {*sent.entries, *sent.faults, *list_roles(sent.sheet)}
+    appended = []
+    for number, row in enumerate(rows, start=1):
+        cells = [cell for column, cell in enumerate([*row, *[""] * (width - len(row))]) if column not in old]
+        own = [" ".join(sent.faults.get(number, ())), number if number in numbered else ""]
+        appended.append([*cells, *([ERROR_TITLE, NUMBER_TITLE] if number == headed else own)])
+    return appended
+
+
+def _write_cell(cells: CellWriter, sheet: Any, place: tuple[int, int], cell: Any) -> None:
+    """Write a cell so that it shows the same again: texts stay texts, and a failed formula its error."""
+    code = vars(cell).get("code") if isinstance(cell, Formatted) and not cell.text else None
+    if code and isinstance(cell, float):
+        sheet.write_number(*place, cell, cells.style(code))
+    elif code and isinstance(cell, date | time | timedelta):
+        sheet.write_datetime(*place, cell, cells.style(code))
+    else:
+        is_text = isinstance(cell, str | bool | CellError) and not isinstance(cell, Formatted)
+        cells.write(sheet, place, shown_text(cell) if is_text else cell)

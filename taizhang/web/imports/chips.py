@@ -1,0 +1,149 @@
+"""Build the chips on a drawn sheet. Each says how something is read, and offers the corrections that change it."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from django.utils.translation import gettext, pgettext
+from django_stubs_ext import StrPromise
+
+from taizhang.core.import_questions import Answers, file_key
+from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.table_views import STORE
+from taizhang.kernel.tables.cells import Correction, Sheet
+from taizhang.kernel.tables.corrections import (
+    CONTINUES,
+    IMPORT,
+    MOST_TURNED_ROWS,
+    NO,
+    SKIP,
+    YES,
+    is_turned,
+    make_key,
+    name_column,
+)
+from taizhang.web.imports.labels import GROUP_LABELS, VALUE_LABELS
+
+
+@dataclass(frozen=True, slots=True)
+class Option:
+    """A choice in a chip: the correction that it sends, as KEY=VALUE."""
+
+    correction: str
+    label: str
+    is_current: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Chip:
+    """What is shown on a row, column or table, with groups of choices under their labels."""
+
+    name: str  # of what it is about, for screen readers
+    label: str
+    groups: Sequence[tuple[str, Sequence[Option]]]
+    undecided: bool = False
+    corrected: bool = False
+    key: str = ""  # of the answer for which it opens a search, instead of listing choices
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A correction that holds, in words, with what takes it back."""
+
+    key: str
+    text: str
+    is_remembered: bool
+
+
+def build_row_chip(
+    key: str, number: int, role: str, answers: Answers, labels: Mapping[str, StrPromise] = VALUE_LABELS["row"]
+) -> Chip:
+    """Return the chip of a row; `labels` names the roles."""
+    options = list_options(key, role, labels.items(), answers)
+    name = gettext("Row %(number)s") % {"number": number}
+    return Chip(name, str(labels[role]), [("", options)], corrected=bool(answers.get(key)))
+
+
+def build_column_chip(column: Record, answers: Answers) -> Chip:
+    """Return the chip of a column; its type and unit come before the long list of meanings."""
+    choices = sorted(column["choices"], key=lambda choice: choice["name"] == "meaning")
+    groups = [
+        (str(GROUP_LABELS[choice["name"]]), _list_choice(choice, answers))
+        for choice in choices
+        if len(choice["options"]) > 1 or answers.get(choice["key"])
+    ]
+    name = gettext("Column %(letter)s") % column
+    is_open = any(choice["undecided"] for choice in choices)
+    label = pgettext("sheet", "Undecided") if is_open else " · ".join(_describe_column(column))
+    corrected = any(answers.get(choice["key"]) for choice in choices)
+    return Chip(f"{name} {column['title']}", label, groups, column["undecided"], corrected)
+
+
+def build_table_chips(record: Record, sheet: Sheet, answers: Answers, *, is_first: bool) -> Iterator[Chip]:
+    """Yield the chips of a table: what it lists, if that can be chosen, and whether and how it is read."""
+    if subject := record["subject"]:
+        label = dict(subject["options"]).get(subject["value"], subject["value"])
+        yield Chip(gettext("What the table lists"), label, [("", _list_choice(subject, answers))], subject["undecided"])
+    labels = VALUE_LABELS["table"]
+    turn = file_key(record["file"], make_key("turn", sheet))
+    statuses = (IMPORT, SKIP) if is_first else (IMPORT, SKIP, CONTINUES)
+    options = list_options(record["key"], record["status"], ((each, labels[each]) for each in statuses), answers)
+    if is_turned(sheet):
+        options.append(Option(f"{turn}={'' if answers.get(turn) else NO}", str(VALUE_LABELS["turn"][NO])))
+    elif len(sheet.rows) <= MOST_TURNED_ROWS:
+        options.append(Option(f"{turn}={YES}", str(VALUE_LABELS["turn"][YES])))
+    corrected = bool(answers.get(record["key"])) or is_turned(sheet)
+    yield Chip(gettext("How the table is read"), str(labels[record["status"]]), [("", options)], corrected=corrected)
+
+
+def list_changes(file: str, sheet: Sheet, records: Sequence[Record], taken: Answers) -> list[Change]:
+    """Return the corrections of a sheet in words."""
+    columns = {column["number"]: column for record in reversed(records) for column in record["columns"]}
+    return [
+        Change(key, _describe_change(correction, columns), key in taken)
+        for correction in sheet.corrections
+        if (key := file_key(file, correction.key))
+    ]
+
+
+def _describe_change(correction: Correction, columns: Mapping[int, Record]) -> str:
+    value = str(VALUE_LABELS.get(correction.name, {}).get(correction.value, correction.value))
+    if correction.name == "row":
+        rows = "–".join(map(str, dict.fromkeys((correction.rows[0], correction.rows[-1]))))
+        return f"{gettext('Row %(number)s') % {'number': rows}} → {value}"
+    if correction.name in ("table", "turn") or correction.column is None:
+        return value
+    if correction.name == "cell":
+        return f"{name_column(correction.column)}{correction.rows[0]} → {pgettext('sheet', 'Left out')}"
+    column = columns.get(correction.column, {"title": "", "choices": ()})
+    options = (dict(choice["options"]) for choice in column["choices"] if choice["name"] == correction.name)
+    name = column["title"] or gettext("Column %(letter)s") % {"letter": name_column(correction.column)}
+    return f"{name} → {next(options, {}).get(correction.value) or value}"
+
+
+def _describe_column(column: Record) -> Iterator[str]:
+    """Yield what the chip of a column says. A meaning that only repeats the heading gives way to the type."""
+    choices = {choice["name"]: choice for choice in column["choices"]}
+    words = {
+        name: dict(_label_options(choice)).get(choice["value"], choice["value"]) for name, choice in choices.items()
+    }
+    is_plain = choices["meaning"]["value"] == STORE or words["meaning"] in column["title"]
+    if not (is_plain and "type" in choices):
+        yield words["meaning"]
+    yield from (words[name] for name in ("type", "unit") if name in choices and choices[name]["value"])
+    if "key" in choices and choices["key"]["value"] == YES:
+        yield pgettext("sheet", "Key")
+
+
+def _label_options(choice: Record) -> list[tuple[str, str]]:
+    labels = VALUE_LABELS.get(choice["name"], {})
+    return [(value, words or str(labels.get(value, value))) for value, words in choice["options"]]
+
+
+def _list_choice(choice: Record, answers: Answers) -> list[Option]:
+    return list_options(choice["key"], "" if choice["undecided"] else choice["value"], _label_options(choice), answers)
+
+
+def list_options(key: str, current: str, labels: Iterable[tuple[str, object]], answers: Answers) -> list[Option]:
+    """List the choices of one question, and a way back if it has been answered."""
+    options = [Option(f"{key}={value}", str(label), value == current) for value, label in labels]
+    return [*options, Option(f"{key}=", gettext("Undo my change"))] if answers.get(key) else options

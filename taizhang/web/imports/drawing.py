@@ -1,0 +1,329 @@
+"""Draw the user's own sheets, with the recorded reading of each table on them."""
+
+import re
+from bisect import bisect_left, bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import Any
+
+from taizhang.core.import_questions import Answers, file_key
+from taizhang.domain.imports.masking import find_protection, mask_text
+from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.table_views import ADDED, UNCHANGED, Protection
+from taizhang.kernel.tables.cells import Sheet, filled, is_empty, shown_text
+from taizhang.kernel.tables.corrections import SKIP, Role, list_roles, make_key
+from taizhang.web.imports.chips import (
+    Change,
+    Chip,
+    build_column_chip,
+    build_row_chip,
+    build_table_chips,
+    list_changes,
+)
+from taizhang.web.imports.folding import choose_rows, list_folds
+from taizhang.web.imports.labels import ROW_STATES, WRONG
+
+MOST_CELLS = 12_000  # once the page has drawn so many, further tables are closed until they are asked for
+WIDE = 12  # columns from which a table needs more than a screen
+LONGEST_TEXT = 300  # characters of a cell
+SAMPLED_ROWS = 20  # by which a column is aligned
+NUMBER = re.compile(r"[-−(]?[¥￥$]?\d[\d,]*(\.\d+)?[%)]?")
+WORDED_ROLES = (Role.TITLE, Role.HEADING, Role.SECTION)
+
+Place = tuple[int, int]  # a row from 1 and a column from 0
+
+
+@dataclass(frozen=True, slots=True)
+class DrawingState:
+    """What decides the drawing besides the file and its reading."""
+
+    answers: Answers
+    faults: Sequence[Mapping[str, Any]] = ()
+    taken: Answers = field(default_factory=dict)  # answers from the last file of this layout
+    opened: Sequence[tuple[int, int]] = ()  # tables from 0, each with a row from which it is unfolded
+
+
+@dataclass(frozen=True, slots=True)
+class Piece:
+    """A part of a cell in a blank form. With the `key` of an answer, it opens the search for its source."""
+
+    text: str
+    key: str = ""
+    id: str = ""
+    name: str = ""  # for screen readers
+    look: str = ""
+    caption: str = ""
+    input: Mapping[str, str] | None = None
+    reference: str = ""  # by which a calculation names it
+
+
+@dataclass(slots=True)
+class DrawnCell:
+    """A cell as the spreadsheet shows it, masked, with its marks."""
+
+    text: str
+    rows: int = 1
+    columns: int = 1
+    is_number: bool = False
+    is_left_out: bool = False
+    is_wrong: bool = False
+    note: Record | None = None
+    total: Record | None = None
+    url: str = ""  # of the records behind it
+    input: Mapping[str, str] | None = None  # the attributes of an input, if the user types it
+    pieces: Sequence[Piece] = ()
+    opens: str = ""  # the ID of the chip that a click on it opens
+    reference: str = ""  # by which a calculation names it, if that is not the letter of its column
+    figure: str = ""  # the ID of its text, if that is calculated from other cells
+
+
+@dataclass(frozen=True, slots=True)
+class DrawnRow:
+    """A row with its chip, or a stretch of `folded` rows from it on."""
+
+    number: int
+    role: str = ""
+    state: str = ""
+    chip: Chip | None = None
+    cells: Sequence[DrawnCell] = ()
+    owner: str = ""
+    is_hidden: bool = False
+    folded: Sequence[int] = ()
+    notable: int = 0  # of the folded rows, those that are not ordinary
+
+    @property
+    def state_label(self) -> str:
+        """What becomes of it, in words."""
+        return str(ROW_STATES.get(self.state, ""))
+
+
+@dataclass(frozen=True, slots=True)
+class DrawnTable:
+    """A table of a sheet. One that is closed has no rows."""
+
+    number: int  # among all tables of the page, from 0
+    record: Record
+    chips: Sequence[Chip]
+    columns: Sequence[Chip | None] = ()
+    rows: Sequence[DrawnRow] = ()
+    wide_from: int = WIDE
+
+    @property
+    def is_wide(self) -> bool:
+        """Whether some of its columns are out of sight."""
+        return len(self.columns) >= self.wide_from
+
+    @property
+    def unstored(self) -> list[str]:
+        """The columns that are left out although the table is imported."""
+        columns = () if self.record["status"] == SKIP else self.record["columns"]
+        return [column["title"] or column["letter"] for column in columns if not column["stored"]]
+
+    @property
+    def misfits(self) -> int:
+        """How many cells are stored as marked text."""
+        return sum(note["misfit"] for row in self.record["notes"].values() for note in row.values())
+
+
+@dataclass(frozen=True, slots=True)
+class DrawnSheet:
+    """A sheet with its tables and the user's corrections. It has no name where it is the only one."""
+
+    name: str
+    tables: Sequence[DrawnTable]
+    changes: Sequence[Change]
+    is_hidden: bool
+    pictures: int
+
+    @property
+    def is_set_aside(self) -> bool:
+        """Whether none of its tables is imported."""
+        return all(table.record["status"] == SKIP for table in self.tables)
+
+
+def draw_sheets(
+    files: Iterable[tuple[str, Sequence[Sheet]]], records: Sequence[Record], state: DrawingState
+) -> list[DrawnSheet]:
+    """Return the corrected sheets of some files, each file with its name if there are several; skipped ones last."""
+    grouped: defaultdict[tuple[str, str], dict[int, Record]] = defaultdict(dict)
+    for number, record in enumerate(records):
+        grouped[record["file"], record["sheet"]][number] = record
+    sheets = {(file, sheet.name): sheet for file, own in files for sheet in own if (file, sheet.name) in grouped}
+    tables = dict(_draw_tables(sheets, records, state))
+    drawn = (
+        DrawnSheet(
+            " · ".join(filter(None, (file, name))) if len(sheets) > 1 else "",
+            [tables[number] for number in grouped[file, name]],
+            list_changes(file, sheet, list(grouped[file, name].values()), state.taken),
+            sheet.hidden,
+            sheet.pictures,
+        )
+        for (file, name), sheet in sheets.items()
+    )
+    return sorted(drawn, key=lambda sheet: sheet.is_set_aside)
+
+
+def _draw_tables(
+    sheets: Mapping[tuple[str, str], Sheet], records: Sequence[Record], state: DrawingState
+) -> Iterator[tuple[int, DrawnTable]]:
+    """Yield the tables by their numbers. Those that are skipped beside imported ones are closed."""
+    importing = {record["file"] for record in records if record["status"] != SKIP}
+    begun = set[str]()
+    cells = 0
+    for number, record in enumerate(records):
+        if (sheet := sheets.get((record["file"], record["sheet"]))) is None:
+            continue
+        chips = list(build_table_chips(record, sheet, state.answers, is_first=record["file"] not in begun))
+        begun.add(record["file"])
+        opened = [row for table, row in state.opened if table == number]
+        is_aside = record["status"] == SKIP and record["file"] in importing and not sheet.corrections
+        if not opened and (cells > MOST_CELLS or (is_aside and len(sheet.rows) > 1)):
+            yield number, DrawnTable(number, record, chips)
+            continue
+        rows = TableDrawing(record, sheet, state).draw(opened)
+        cells += len(rows) * len(record["columns"])
+        columns = [build_column_chip(column, state.answers) for column in record["columns"]]
+        yield number, DrawnTable(number, record, chips, columns, rows)
+
+
+class TableDrawing:
+    """Draws the rows of one table."""
+
+    def __init__(self, record: Record, sheet: Sheet, state: DrawingState) -> None:
+        self._record = record
+        self._sheet = sheet
+        self._answers = state.answers
+        self._columns = {column["number"]: column for column in record["columns"]}
+        self._totals = {(total["row"], total["column"]): total for total in record["totals"]}
+        self._notes = {
+            (int(row), int(column)): note for row, notes in record["notes"].items() for column, note in notes.items()
+        }
+        faults = (fault for fault in state.faults if fault.get("sheet", "") in ("", record["label"]))
+        self._faults = {(fault["row"], fault["column"]) for fault in faults if record["status"] != SKIP}
+        wrong = {row for row, _title in self._faults}
+        self._rows = {
+            number: (stretch["role"], WRONG if number in wrong else stretch["state"])
+            for stretch in record["rows"]
+            for number in range(stretch["first"], stretch["last"] + 1)
+        }
+        first = islice((number for number, (role, _state) in self._rows.items() if role == Role.DATA), SAMPLED_ROWS)
+        self._numeric = _find_numeric_columns([sheet.rows[number - 1] for number in first])
+
+    def draw(self, opened: Sequence[int]) -> list[DrawnRow]:
+        """Return the chosen rows, and a fold for each stretch between them."""
+        kinds = self._classify_rows()
+        chosen = choose_rows(kinds, opened, len(self._columns))
+        folds = {fold[0]: fold for fold in list_folds(self._rows, chosen)}
+        rows = list[DrawnRow]()
+        stretch = list[int]()
+        for number in sorted({*chosen, *folds}):
+            if number in folds:
+                notable = sum(bool(kinds[row]) for row in folds[number])
+                rows += [*self._draw_stretch(stretch), DrawnRow(number, folded=folds[number], notable=notable)]
+                stretch = []
+            else:
+                stretch.append(number)
+        return [*rows, *self._draw_stretch(stretch)]
+
+    def build_chip(self, number: int, role: str) -> Chip | None:
+        """Return the chip of a row."""
+        key = file_key(self._record["file"], make_key("row", self._sheet, number))
+        return build_row_chip(key, number, role, self._answers)
+
+    def _classify_rows(self) -> dict[int, str]:
+        """Return how each row stands out; nothing for an ordinary one."""
+        misfits = {row for (row, _column), note in self._notes.items() if note["misfit"]}
+        differing = {row for (row, _column), total in self._totals.items() if not total["agrees"]}
+        marked = dict.fromkeys(list_roles(self._sheet), "corrected") | dict.fromkeys(misfits | differing, "marked")
+        ordinary = {Role.DATA, "", ADDED, UNCHANGED, *([Role.LEFT_OUT] if self._record["status"] == SKIP else [])}
+        return {
+            number: next((kind for kind in (state, marked.get(number, ""), role) if kind not in ordinary), "")
+            for number, (role, state) in self._rows.items()
+        }
+
+    def _draw_stretch(self, numbers: Sequence[int]) -> Iterator[DrawnRow]:
+        """Yield rows that are drawn one below the other, so that cells can be merged over them."""
+        merged, covered = self._merge(numbers)
+        for number in numbers:
+            role, state = self._rows[number]
+            places = [(number, column) for column in self._columns if (number, column) not in covered]
+            cells = [merged.get(place) or self.draw_cell(place, place) for place in places]
+            if role != Role.DATA and not any((number, column) in covered for column in self._columns):
+                cells = self._widen_line(number, cells)
+            yield DrawnRow(
+                number,
+                role,
+                state,
+                self.build_chip(number, role),
+                cells,
+                self._record["owners"].get(str(number), ""),
+                number in self._sheet.hidden_rows,
+            )
+
+    def _merge(self, numbers: Sequence[int]) -> tuple[dict[Place, DrawnCell], set[Place]]:
+        """Return the merged cells of some rows by their first places, and the other places that they cover."""
+        merged = dict[Place, DrawnCell]()
+        covered = set[Place]()
+        columns = list(self._columns)
+        for area in self._sheet.merged if numbers else ():
+            if area.bottom + 1 < numbers[0] or area.top + 1 > numbers[-1]:
+                continue
+            rows = numbers[bisect_left(numbers, area.top + 1) : bisect_right(numbers, area.bottom + 1)]
+            across = columns[bisect_left(columns, area.left) : bisect_right(columns, area.right)]
+            places = [(row, column) for row in rows for column in across]
+            if places and not any(place in covered or place in merged for place in places):
+                cell = merged[places[0]] = self.draw_cell(places[0], (area.top + 1, area.left))
+                cell.rows = len(rows)
+                cell.columns = len(across)
+                covered.update(places[1:])
+        return merged, covered
+
+    def _widen_line(self, number: int, cells: list[DrawnCell]) -> list[DrawnCell]:
+        """Let a title or note run over the empty cells beside it, as in a spreadsheet."""
+        is_line = cells and cells[0].rows == 1 and len(list(filled(self._sheet.rows[number - 1]))) == 1
+        if not is_line or not cells[0].text or any(cell.rows > 1 or cell.url for cell in cells):
+            return cells
+        cells[0].columns = len(self._columns)
+        cells[0].is_number = False
+        return cells[:1]
+
+    def draw_cell(self, place: Place, source: Place) -> DrawnCell:
+        """Return the cell at a place, with the text at another if it is merged."""
+        number, column = place
+        role = self._rows[place[0]][0]
+        row = self._sheet.rows[source[0] - 1] if source[0] <= len(self._sheet.rows) else ()
+        text = shown_text(row[source[1]]) if source[1] < len(row) else ""
+        about = self._columns[column]
+        is_second = bool(text) and any(other < len(row) and not is_empty(row[other]) for other in about["behind"])
+        masked = mask_text(text, self._protect(about, role, text))
+        return DrawnCell(
+            masked[:LONGEST_TEXT] + ("…" if len(masked) > LONGEST_TEXT else ""),
+            is_number=column in self._numeric and about["protection"] != Protection.NUMBERS,
+            is_left_out=role == Role.DATA and (not about["stored"] or is_second),
+            is_wrong=(number, about["title"]) in self._faults,
+            note=self._notes.get(place),
+            total=self._totals.get(place),
+        )
+
+    def _protect(self, column: Record, role: str, text: str) -> str:
+        """Return how a cell is masked. A row may have the wrong role, so only a heading's own words are spared."""
+        protection = column["protection"]
+        if protection == Protection.WHOLE and role != Role.DATA and (role in WORDED_ROLES or _is_heading(text)):
+            return Protection.USUAL
+        if protection == Protection.USUAL and role not in (Role.DATA, Role.TOTAL):
+            return str(self._record["unread"])
+        return str(protection)
+
+
+def _find_numeric_columns(rows: Iterable[Sequence[Any]]) -> set[int]:
+    """Return the columns in which at least half of the filled cells show numbers."""
+    balance = Counter[int]()
+    for column, cell in (pair for row in rows for pair in filled(row)):
+        balance[column] += 1 if NUMBER.fullmatch(shown_text(cell)) else -1
+    return {column for column, surplus in balance.items() if surplus >= 0}
+
+
+def _is_heading(text: str) -> bool:
+    return find_protection([text]) is Protection.WHOLE and text.isalpha()

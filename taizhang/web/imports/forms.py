@@ -1,0 +1,50 @@
+"""The forms of an import: the upload, and the answers and corrections on its page."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django import forms
+from django.http import QueryDict
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.imports.rules import SpokenQuestion
+from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.imports.labels import KIND_CHOICES
+from taizhang.web.ui.forms import FilesField
+
+LONGEST_ANSWER = 400  # characters, with its key
+
+
+class UploadForm(forms.Form):
+    """Files and what they are; whether they are that, their content says."""
+
+    kind = forms.ChoiceField(
+        label=_("File contents"), choices=KIND_CHOICES, widget=forms.RadioSelect, initial="district"
+    )
+    file = FilesField(label=_("Files to upload"), allow_empty_file=True, max_length=400)
+
+    def clean_file(self) -> list[Any]:
+        """Check that meetings come in one file, which their records name as the source."""
+        files: list[Any] = self.cleaned_data["file"]
+        if self.cleaned_data.get("kind") == MEETINGS and len(files) > 1:
+            raise forms.ValidationError(gettext("Import lists of meetings one file at a time."))
+        return files
+
+
+def read_answers(data: QueryDict, questions: Iterable[SpokenQuestion] = ()) -> dict[str, str]:
+    """Return what a form of the page says: choices in chips, an answer, or to leave out what a question is about."""
+    answers = dict(choice.rpartition("=")[::2] for choice in data.getlist("correction") if choice)
+    key = data.get("key", "")
+    if "instead" in data:
+        answers |= next((question.get("instead", {}) for question in questions if question["key"] == key), {})
+    elif key:
+        answers[key] = data.get("answer", "")
+    if any(not key or len(key) + len(value) > LONGEST_ANSWER for key, value in answers.items()):
+        raise Refused(
+            N_("This answer is too long or names no question."),
+            N_("Choose one of the answers on the page."),
+            code="imports.correction",
+        )
+    return answers

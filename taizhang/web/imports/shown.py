@@ -1,0 +1,242 @@
+"""Build the page of one import: its counts, its questions, its faults, and the user's own sheets."""
+
+import json
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from hashlib import sha256
+from itertools import islice
+from string import digits
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import LEAVE_EMPTY, split_key
+from taizhang.core.models import AuditEntry
+from taizhang.core.time_limits import limit_analysis
+from taizhang.domain.imports import storage
+from taizhang.domain.imports.actions.runs import list_private_kinds
+from taizhang.domain.imports.actions.undoing import can_undo
+from taizhang.domain.imports.answers import corrects_reading
+from taizhang.domain.imports.cells import format_row_numbers
+from taizhang.domain.imports.loading import load_files
+from taizhang.domain.imports.preview import list_sums, states_grand_totals
+from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.table_views import DROPPED
+from taizhang.domain.orgs.models import ImportRun, ImportUndo
+from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.corrections import SKIP, Role
+from taizhang.web.imports.drawing import DrawingState, DrawnSheet, draw_sheets
+from taizhang.web.imports.labels import kind_label, state_badge
+from taizhang.web.imports.lists import FAULTS
+from taizhang.web.imports.lookups import may_undo
+from taizhang.web.imports.meetings import describe_meetings
+from taizhang.web.registers.workbooks.destinations import describe_destination
+from taizhang.web.registers.workbooks.previews import note_preview
+from taizhang.web.ui.pages import PageRequest
+
+FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent, or by its destination
+MOST_BUTTONS = 6  # answers that are buttons; more are a list to choose from
+MOST_FAULTS = 40  # lines on the page; the corrections workbook has all
+MOST_LEFT_OUT = 100  # faults whose rows one click leaves out
+MOST_DIFFERING = 10  # totals that are named above the sheet
+MOST_OPENED = 3  # stretches of rows that stay unfolded
+OPENED = re.compile(r"([0-9]{1,4})-([0-9]{1,7})")  # a table and a row
+STATES = {
+    ImportState.PREVIEWED: "waiting",
+    ImportState.APPLYING: "running",
+    ImportState.APPLIED: "done",
+    ImportState.FAILED: "failed",
+    ImportState.CANCELLED: "cancelled",
+    ImportState.UNDONE: "undone",
+}
+
+
+def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
+    """Build the page of one import. Only its uploader sees the cells of the file."""
+    note_preview(request, run)
+    stored = read_stored(request, run)
+    own = run.offered_by_id == request.account.person_id
+    opened = read_opened(request)
+    is_open = own and run.state == ImportState.PREVIEWED
+    counted = count_outcome(run, stored)
+    return {
+        "run": run,
+        "kind": kind_label(run),
+        "destination": describe_destination(request, run, stored["tables"]),
+        "state": STATES[ImportState(run.state)],
+        "word": state_badge(run, len(run.refused)),
+        "own": own,
+        "seen": _hash_answers(run),
+        "is_listed": run.kind not in list_private_kinds(),
+        **_show_notes(run, stored, is_open=is_open),
+        "sheets": _draw(run, stored, opened) if is_open else [],
+        "opened": [f"{table}-{row}" for table, row in opened],
+        "counts": _count_rows(run, stored["sheets"], stored["taken"]) | {"left_out": counted["left_out"]},
+        "sums": _show_sums(stored["tables"], is_whole=not stored.get("omissions")),
+        "fault_columns": FAULTS if any(fault.get("sheet") for fault in run.refused) else FAULTS[1:],
+        "faults": _join_faults(run.refused),
+        "leaving_out": _name_wrong_rows(run.refused, stored["sheets"]) if is_open else [],
+        "wrong_cells": stored.get("wrong_cells", ()) if is_open else (),
+        "fault_count": len(run.refused),
+        "wrong_rows": len({(fault.get("sheet"), fault["row"]) for fault in run.refused}),
+        "questions": _show_questions(run, stored),
+        "open_questions": len(run.open_questions),
+        "accounts": counted["accounts"],
+        "posts": counted["posts"],
+        "meetings": describe_meetings(request, run),
+        "can_undo": can_undo(run, request.by.at),
+        "may_undo": may_undo(request, run),
+    }
+
+
+def refuse_stale(request: PageRequest, run: ImportRun) -> None:
+    """Refuse to save from a page whose form says that it shows an earlier reading of the file."""
+    if run.state == ImportState.PREVIEWED and request.POST.get("seen") not in (None, _hash_answers(run)):
+        raise Refused(
+            N_("The reading of this file was changed in another window. Nothing was imported."),
+            N_("Check the preview again, then confirm."),
+            code="imports.stale",
+        )
+
+
+def _hash_answers(run: ImportRun) -> str:
+    return sha256(json.dumps(run.answers, sort_keys=True).encode()).hexdigest()
+
+
+def read_stored(request: PageRequest, run: ImportRun) -> dict[str, Any]:
+    """Return every part of a preview, which is empty for all but its uploader; once it was written, its notes."""
+    stored: dict[str, Any] = {"notes": (), "tables": (), "answered": (), "taken": {}, "sheets": (), "drawn": ()}
+    if run.offered_by_id == request.account.person_id:
+        stored |= storage.remembered(run)
+    if run.state == ImportState.APPLIED:
+        stored["notes"] = ImportUndo.objects.filter(run=run).values_list("notes", flat=True).first() or ()
+    return stored
+
+
+def read_opened(request: PageRequest) -> list[tuple[int, int]]:
+    """Return the tables and rows at which the address unfolds the sheets; the last may have been typed."""
+    typed = f"{request.GET.get('table', '')}-{request.GET.get('row', '')}"
+    matches = (OPENED.fullmatch(text) for text in (*request.GET.getlist("rows"), typed))
+    return [(int(match[1]), int(match[2])) for match in matches if match][-MOST_OPENED:]
+
+
+def _draw(run: ImportRun, stored: Mapping[str, Any], opened: Sequence[tuple[int, int]]) -> list[DrawnSheet]:
+    if stored["sheets"]:
+        # The file may be gone, as after a restored backup; saving says so.
+        with suppress(Refused), limit_analysis(storage.stored(run)):
+            files = load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED)
+            return draw_sheets(files, stored["sheets"], DrawingState(run.answers, run.refused, stored["taken"], opened))
+    return []
+
+
+def _show_notes(run: ImportRun, stored: Mapping[str, Any], *, is_open: bool) -> dict[str, Sequence[str]]:
+    """Return what is not stored, and the other notes that the drawn sheets do not show by themselves."""
+    omissions = run.because.splitlines() if run.state == ImportState.APPLIED else stored.get("omissions", ())
+    drawn = tuple(stored["drawn"]) if is_open else ()
+    notes = [note for note in stored["notes"] if note not in omissions and not note.endswith(drawn)]
+    return {"omissions": omissions, "notes": notes}
+
+
+def _show_questions(run: ImportRun, stored: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the questions about a file: the open ones first, then those that can be answered otherwise."""
+    answered = [question for question in stored["answered"] if question["key"] not in FROM_ITS_PAGE]
+    open_now = [
+        {**question, "answer": question.get("usual") and (run.answers.get(question["key"]) or question["usual"])}
+        for question in run.questions
+        if question["key"] not in FROM_ITS_PAGE or run.kind != "register"
+    ]
+    return [
+        {
+            **question,
+            "few": len(question["options"]) <= MOST_BUTTONS,
+            "proposed_words": dict(question["options"]).get(question.get("proposed", ""), question.get("proposed", "")),
+            "way_out": _name_way_out(question.get("instead", ())) if _needs_way_out(run, question) else "",
+        }
+        for question in (*sorted(open_now, key=lambda question: bool(question["answer"])), *answered)
+    ]
+
+
+def _needs_way_out(run: ImportRun, question: Mapping[str, Any]) -> bool:
+    """Check that a question is open, and that none of its own answers leaves its rows out."""
+    return not question["answer"] and not (run.kind == MEETINGS and LEAVE_EMPTY in dict(question["options"]))
+
+
+def _name_way_out(corrections: Iterable[str]) -> str:
+    """Return the words for leaving out what a question is about."""
+    words = {
+        "meaning": gettext("Do not store this column"),
+        "row": gettext("Do not store these rows"),
+        "table": gettext("Do not import this file"),
+    }
+    return next((words[split_key(key)[1].partition(":")[0]] for key in corrections), "")
+
+
+def _count_rows(run: ImportRun, records: Sequence[Record], taken: Iterable[str]) -> dict[str, int]:
+    """Count the rows, their items by what becomes of them, the skipped tables, and the recalled corrections."""
+    states = Counter[str]()
+    for stretch in (stretch for record in records for stretch in record["rows"]):
+        states[stretch["state"]] += stretch["last"] - stretch["first"] + 1
+    return {
+        **{name: getattr(run, name) for name in ("rows", "added", "changed", "unchanged")},
+        "total": run.added + run.changed + run.unchanged,
+        "gone": sum(record["missing_count"] for record in records),
+        "dropped": states[DROPPED],
+        "skipped": sum(record["status"] == SKIP and record["headed"] > 0 for record in records) if run.rows else 0,
+        "taken": sum(map(corrects_reading, taken)),
+    }
+
+
+def _show_sums(tables: Sequence[Mapping[str, Any]], *, is_whole: bool) -> dict[str, Any]:
+    """Return whether the sheets state totals, and the first that differ from what is stored."""
+    sums = list_sums(tables)
+    differing = [total for total in sums if not total["agrees"]]
+    # A total in one list may count the rows of another, so agreement proves nothing once something is left out.
+    return {
+        "stated": bool(sums) and is_whole,
+        "is_grand": states_grand_totals(sums),
+        "differing": differing[:MOST_DIFFERING],
+        "count": len(differing),
+    }
+
+
+def _join_faults(faults: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Return equal faults as one line, and the first lines of every sheet, so that none hides the others."""
+    sheets: defaultdict[str, dict[tuple[str, str], list[int]]] = defaultdict(dict)
+    for fault in faults:
+        sheets[fault.get("sheet", "")].setdefault((fault["column"], fault["message"]), []).append(fault["row"])
+    share = max(MOST_FAULTS // len(sheets), 1) if sheets else 0
+    return [
+        {"sheet": sheet, "row": _name_rows(rows), "column": column, "message": message, "count": len(rows)}
+        for sheet in sorted(sheets)
+        for (column, message), rows in islice(sheets[sheet].items(), share)
+    ]
+
+
+def _name_rows(numbers: Iterable[int]) -> str:
+    """Name rows as spans; row 0 stands for a whole file."""
+    return format_row_numbers(set(numbers) - {0})
+
+
+def _name_wrong_rows(faults: Sequence[Mapping[str, Any]], records: Iterable[Record]) -> list[str]:
+    """Return the corrections that leave out all wrong rows, unless these are too many to have been seen."""
+    corrections = (
+        f"{stretch['key'].rstrip(digits + '-')}{fault['row']}={Role.LEFT_OUT}"
+        for record in (records if len(faults) <= MOST_LEFT_OUT else ())
+        for fault in faults
+        if fault.get("sheet", "") in ("", record["label"])
+        for stretch in record["rows"]
+        if stretch["role"] == Role.DATA and stretch["first"] <= fault["row"] <= stretch["last"]
+    )
+    return list(dict.fromkeys(corrections))
+
+
+def count_outcome(run: ImportRun, stored: Mapping[str, Any]) -> dict[str, int]:
+    """Return how many rows an import leaves out, how many accounts it has opened, and how many posts it has filled."""
+    entries = AuditEntry.objects.about(run.pk).filter(verb="imports.apply")
+    applied = entries.first() if run.state == ImportState.APPLIED else None
+    details = applied.details if applied else stored
+    return {key: int(details.get(key, 0)) for key in ("left_out", "accounts", "posts")}
