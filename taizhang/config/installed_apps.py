@@ -7,9 +7,9 @@ LAYERS = {
     # Lowest first: migrations and start-up follow this order.
     "core": ("",),
     "domain": (
-        *("orgs", "encryption", "access", "policies", "preferences", "leaves", "notices", "reviews", "ballots"),
-        *("duties", "points", "records", "assignments", "burden", "cases", "inspections", "feeds", "assessments"),
-        *("oddities", "reports", "registers", "archives", "years"),
+        *("orgs", "imports", "encryption", "access", "switches", "preferences", "leaves", "notices", "reviews"),
+        *("ballots", "duties", "points", "records", "assignments", "forms", "cases", "second_looks", "inspections"),
+        *("feeds", "assessments", "anomalies", "reports", "registers", "procedures", "archives", "years"),
     ),
     "web": ("",),
 }

@@ -166,7 +166,7 @@ def sweep_notices(timestamp: int) -> None:
 @scheduled("55 16 * * *", queueing_lock="notice_oddities")
 def notice_oddities(timestamp: int) -> None:
     """List what looks odd in recent records, every night; numpy is loaded here."""
-    from taizhang.domain.oddities.actions import detect_recent_anomalies as look_through
+    from taizhang.domain.anomalies.actions import detect_recent_anomalies as look_through
 
     log.info(
         "oddities: %s",

@@ -16,15 +16,15 @@ from django.utils import timezone
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
-from taizhang.domain.burden.actions import draft_form, register_form, send_form, submit_answer
-from taizhang.domain.burden.cost import FORM_SOURCE, RECORDS_SOURCE, SECONDS_PER_INPUT, Work, add_efforts
-from taizhang.domain.burden.models import Answer, CollectionForm
-from taizhang.domain.burden.rules import FormEntry, QuestionEntry
+from taizhang.domain.forms.actions import draft_form, register_form, send_form, submit_answer
+from taizhang.domain.forms.cost import FORM_SOURCE, RECORDS_SOURCE, SECONDS_PER_INPUT, Work, add_efforts
+from taizhang.domain.forms.models import Answer, CollectionForm
+from taizhang.domain.forms.rules import FormEntry, QuestionEntry
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.policies.actions import LegalBasisEntry, turn_off, turn_on
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, Presence
+from taizhang.domain.switches.actions import LegalBasisEntry, turn_off, turn_on
+from taizhang.domain.switches.definitions import Switch
 from taizhang.kernel.errors import N_
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.steps import Step

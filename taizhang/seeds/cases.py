@@ -6,15 +6,15 @@ from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.cases.actions.cases import CaseEntry, answer_case, close_case, file_case, rate_answer
-from taizhang.domain.cases.actions.peer_review import ReadingEntry, draw_samples, store_reading
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.actions.support import request_help, update_offers
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case, Reading, SampleDraw, Verdict
 from taizhang.domain.cases.queries import build_anonymous_actor, hash_receipt
-from taizhang.domain.cases.second_looks import is_own
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions.peer_review import ReadingEntry, draw_samples, store_reading
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
+from taizhang.domain.second_looks.queries import is_own
 from taizhang.kernel.periods import Period
 from taizhang.seeds.gatherings import ZONE
 

@@ -8,6 +8,8 @@ from functools import partial
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
+from taizhang.domain.anomalies.actions import detect_anomalies, explain_anomaly, judge_anomaly
+from taizhang.domain.anomalies.models import Anomaly, AnomalyKind, Says
 from taizhang.domain.cases.actions.support import offer_help
 from taizhang.domain.inspections.findings.actions.escalation import (
     LetterEntry,
@@ -36,8 +38,6 @@ from taizhang.domain.inspections.models import CameToLight, Finding, Letter, Sev
 from taizhang.domain.inspections.visits.actions.observations import ObservationEntry, conclude_visit, store_observations
 from taizhang.domain.inspections.visits.actions.visits import add_inspector, assign_inspectors
 from taizhang.domain.inspections.visits.queries import find_visit_checklist
-from taizhang.domain.oddities.actions import detect_anomalies, explain_anomaly, judge_anomaly
-from taizhang.domain.oddities.models import Anomaly, AnomalyKind, Says
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
 from taizhang.kernel.ids import uuid7

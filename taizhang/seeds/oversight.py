@@ -1,10 +1,10 @@
 """List the steps of what offices do about the branches' records: visits, findings, help, and the assessed quarter."""
 
+from taizhang.domain.anomalies.models import Anomaly
 from taizhang.domain.assessments.models import ReviewMeeting
 from taizhang.domain.cases.models import SampleDraw
 from taizhang.domain.inspections.models import ObservationTour, Plan, SupervisionGroup
 from taizhang.domain.notices.models import Circular
-from taizhang.domain.oddities.models import Anomaly
 from taizhang.kernel.errors import N_
 from taizhang.modules.experts.models import Expert
 from taizhang.seeds import assessments, cases, draws, experts, findings, reports, visits

@@ -5,12 +5,12 @@ from io import BytesIO
 
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role
-from taizhang.domain.burden.actions import submit_answer
-from taizhang.domain.burden.models import CollectionForm
 from taizhang.domain.filling.actions import answer_form, publish_form, upload_form
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.publishing import PublicationEntry
 from taizhang.domain.filling.returns import Returns
+from taizhang.domain.forms.actions import submit_answer
+from taizhang.domain.forms.models import CollectionForm
 from taizhang.domain.imports.actions.runs import cancel
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period

@@ -8,11 +8,11 @@ DAILY = (
     "notices", "wall", "figures", "programme",
 )  # fmt: skip
 OTHERS = (
-    "access", "api", "archives", "ballots", "burden", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",
+    "access", "api", "archives", "ballots", "forms", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",
     "preferences", "inspections.findings", "help", "history", "imports", "inspections", "access.keys", "me",
-    "menu", "orgs.merges", "oddities", "orgs", "access.outside", "duties.packs", "records.paper", "policies",
+    "menu", "orgs.merges", "anomalies", "orgs", "access.outside", "duties.packs", "records.paper", "switches",
     "inspections.recounts", "registers", "reports", "assessments.review_meetings", "inspections.rounds",
-    "cases.samples", "assessments.schemes", "assessments.scores", "search", "setup", "access.staffing",
+    "second_looks", "assessments.schemes", "assessments.scores", "search", "setup", "access.staffing",
     "reports.statistics", "inspections.supervision", "tours", "ui", "years", "indicators", "assignments", "settings",
 )  # fmt: skip
 FOLDERS = (*DAILY, *OTHERS)

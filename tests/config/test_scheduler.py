@@ -228,7 +228,7 @@ def test_records_from_before_a_long_outage_are_still_checked(machine, monkeypatc
     idle(jobs.notice_oddities)
     starts = []
     monkeypatch.setattr(
-        "taizhang.domain.oddities.actions.detect_recent_anomalies", lambda since, by: starts.append(since)
+        "taizhang.domain.anomalies.actions.detect_recent_anomalies", lambda since, by: starts.append(since)
     )
     machine.run(FOUNDED)
     machine.run(FOUNDED + timedelta(days=20))

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.burden.cost import RECORDS_SOURCE
-from taizhang.domain.burden.models import Answer, CollectionForm, Effort
-from taizhang.domain.policies.models import LegalBasis
-from taizhang.domain.policies.queries import find_bases
+from taizhang.domain.forms.cost import RECORDS_SOURCE
+from taizhang.domain.forms.models import Answer, CollectionForm, Effort
 from taizhang.domain.records.entry import DecisionEntry
+from taizhang.domain.switches.models import LegalBasis
+from taizhang.domain.switches.queries import find_bases
 from taizhang.seeds import burden
 from tests.support.scenarios.district import district, gathering
 

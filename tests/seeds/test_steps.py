@@ -10,7 +10,7 @@ from django.db import OperationalError
 from psycopg.errors import DeadlockDetected
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.burden.models import CollectionForm
+from taizhang.domain.forms.models import CollectionForm
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import Refused
 from taizhang.seeds import burden

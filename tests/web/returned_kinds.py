@@ -6,10 +6,10 @@ from datetime import date
 from functools import partial
 
 from taizhang.domain.assignments.actions import answers
-from taizhang.domain.burden.actions import reopen_answers, submit_answer
 from taizhang.domain.cases.actions.cases import answer_case, reopen_case
 from taizhang.domain.duties.actions.waivers import answer_explanations, explain_duties
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.actions import reopen_answers, submit_answer
 from taizhang.domain.inspections.findings.actions.findings import return_rectification
 from taizhang.domain.inspections.findings.actions.rectification import submit_rectification, withdraw_rectification
 from taizhang.domain.inspections.models import Finding

@@ -7,10 +7,10 @@ from django.urls import reverse
 
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission, Reach, Role
+from taizhang.domain.anomalies.actions import judge_anomaly
+from taizhang.domain.anomalies.models import Anomaly, AnomalyKind, Says
 from taizhang.domain.duties.actions import waivers
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.oddities.actions import judge_anomaly
-from taizhang.domain.oddities.models import Anomaly, AnomalyKind, Says
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions import reviews

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from taizhang.config.doctor.address import check_phone_address
 from taizhang.config.doctor.remark import State
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.definitions import Switch
 from taizhang.web.ballots.slips import render_slips
 from tests.config.helpers import told
 from tests.domain.assessments.reviewed import prepared

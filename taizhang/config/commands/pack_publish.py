@@ -15,8 +15,8 @@ def run(options: Namespace) -> None:
     from taizhang.core.actor import system_actor
     from taizhang.domain.duties.actions.packs import publish_pack
     from taizhang.domain.duties.packfile.pack import load_pack_file
-    from taizhang.domain.policies.queries import is_on
-    from taizhang.domain.policies.switches import Switch
+    from taizhang.domain.switches.definitions import Switch
+    from taizhang.domain.switches.queries import is_on
     from taizhang.web.ui.clock import now
 
     by = system_actor(now())

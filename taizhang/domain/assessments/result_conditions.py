@@ -9,12 +9,12 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.assessments.losses import find_greatest_losses
 from taizhang.domain.assessments.models import Assessment, Result
-from taizhang.domain.cases.last_days import find_unchecked
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.orgs.indicators.organizations import BRANCH_LEVEL
 from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.second_looks.last_days import find_unchecked
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 

@@ -9,12 +9,12 @@ from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.domain.access.models import has_left
 from taizhang.domain.cases.actions.cases import close_case, forward_case, forward_correction
-from taizhang.domain.cases.actions.peer_review import pass_on_reading
 from taizhang.domain.cases.kinds import CaseKind, CaseMove
 from taizhang.domain.cases.models import Case, CaseStep, Reading
 from taizhang.domain.cases.queries import find_next_office, find_responsible_office
 from taizhang.domain.orgs.signals import day_begun, ending_changed, tree_changed
 from taizhang.domain.orgs.waiting import People, find_current_offices, find_ended, follows_members, is_of
+from taizhang.domain.second_looks.actions.peer_review import pass_on_reading
 from taizhang.kernel.errors import N_
 
 

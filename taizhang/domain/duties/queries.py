@@ -33,9 +33,9 @@ from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.orgs.waiting import select_addressee
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.reviews.models import Submission
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.measures import Light, light
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period

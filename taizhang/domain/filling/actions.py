@@ -16,11 +16,6 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, attempt, note
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt
-from taizhang.domain.burden.actions import draft_form, register_form, send_form, store_copies, submit_answer
-from taizhang.domain.burden.copies import Copy, carry_over
-from taizhang.domain.burden.cost import Demand, FormCost, estimate_cost
-from taizhang.domain.burden.models import Answer, BlankFile, CollectionForm, Frequency, Sending
-from taizhang.domain.burden.schedule import find_due_opening, list_versions
 from taizhang.domain.filling.confirmation import ask_for_confirmation
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.copier import Copier
@@ -56,6 +51,11 @@ from taizhang.domain.filling.rules import (
 from taizhang.domain.filling.sources.collected import find_incomplete
 from taizhang.domain.filling.sources.source import Masked
 from taizhang.domain.filling.uploads import Draft, load_blank, load_draft, save_draft
+from taizhang.domain.forms.actions import draft_form, register_form, send_form, store_copies, submit_answer
+from taizhang.domain.forms.copies import Copy, carry_over
+from taizhang.domain.forms.cost import Demand, FormCost, estimate_cost
+from taizhang.domain.forms.models import Answer, BlankFile, CollectionForm, Frequency, Sending
+from taizhang.domain.forms.schedule import find_due_opening, list_versions
 from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions.runs import BLANK_FORM, store_file
 from taizhang.domain.orgs.actions.people import reveal_values

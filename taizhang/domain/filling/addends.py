@@ -4,12 +4,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from taizhang.domain.burden.quantities import is_summable
 from taizhang.domain.filling.arithmetic import CALCULATED
 from taizhang.domain.filling.operands import write_reference
 from taizhang.domain.filling.parts import Column, Part, is_unused
 from taizhang.domain.filling.sources.places import NUMBER
 from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.forms.quantities import is_summable
 from taizhang.kernel.filling.words import AMONG, bare_word
 from taizhang.kernel.tables.corrections import Role
 

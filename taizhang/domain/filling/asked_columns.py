@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from taizhang.domain.burden.models import Question
-from taizhang.domain.burden.quantities import is_summable
 from taizhang.domain.filling.dialogue import EMPTY
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.matrices import list_axes
 from taizhang.domain.filling.parts import FORMULA, Column, Part, is_unused
 from taizhang.domain.filling.sources.places import NUMBER
 from taizhang.domain.filling.words import get_pattern, get_sign, strip_asides
+from taizhang.domain.forms.models import Question
+from taizhang.domain.forms.quantities import is_summable
 from taizhang.kernel.filling.structure import Slot
 from taizhang.kernel.tables.cells import filled
 from taizhang.kernel.tables.corrections import Role

@@ -5,9 +5,6 @@ from dataclasses import replace
 from itertools import chain, repeat
 from typing import Any, NamedTuple
 
-from taizhang.domain.burden.copies import Copy, CopyLine, Field
-from taizhang.domain.burden.models import Question
-from taizhang.domain.burden.values import find_total, total_answers
 from taizhang.domain.filling.calculations import Calculator
 from taizhang.domain.filling.cells import ColumnFiller
 from taizhang.domain.filling.copier import Setup, has_rows
@@ -19,6 +16,9 @@ from taizhang.domain.filling.sources.places import NUMBER, to_row
 from taizhang.domain.filling.sources.source import Counted, Masked, Row, Source
 from taizhang.domain.filling.stored_cells import add_amounts, combine_cells, fit_typed, unpack_cell
 from taizhang.domain.filling.totals import list_totals
+from taizhang.domain.forms.copies import Copy, CopyLine, Field
+from taizhang.domain.forms.models import Question
+from taizhang.domain.forms.values import find_total, total_answers
 from taizhang.kernel import trees
 from taizhang.kernel.filling.structure import Place
 from taizhang.kernel.tables.units import find_factor

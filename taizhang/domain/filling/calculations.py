@@ -5,7 +5,6 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.burden.models import Total
 from taizhang.domain.filling.figures import (
     Figure,
     add_figures,
@@ -20,6 +19,7 @@ from taizhang.domain.filling.parts import Cell, Column, Part
 from taizhang.domain.filling.sources.source import Masked, Missing
 from taizhang.domain.filling.totals import find_total, list_total_rows
 from taizhang.domain.filling.words import strip_asides
+from taizhang.domain.forms.models import Total
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.fitting import show_value
 from taizhang.kernel.tables.units import RATE

@@ -8,13 +8,13 @@ from typing import Any
 from django.utils import translation
 from django.utils.translation import gettext
 
-from taizhang.domain.burden.values import read_plain_number
 from taizhang.domain.filling.comparison import read_written_number
 from taizhang.domain.filling.dialogue import EMPTY, Dialogue, Question
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part, to_key
 from taizhang.domain.filling.sources.places import NUMBER
 from taizhang.domain.filling.sources.source import Counted, Masked, Missing, Source, Written, keep_highest
 from taizhang.domain.filling.words import get_sign, list_words
+from taizhang.domain.forms.values import read_plain_number
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.choices import list_spellings, suggest_choice

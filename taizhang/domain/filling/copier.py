@@ -12,9 +12,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
-from taizhang.domain.burden.copies import Copy, CopyLine, Field
-from taizhang.domain.burden.models import BlankFile, CollectionForm, Question
-from taizhang.domain.burden.rules import find_audience
 from taizhang.domain.filling.catalogue import PLACE_KINDS
 from taizhang.domain.filling.cells import AS_RECORDED, ColumnFiller
 from taizhang.domain.filling.context import Clerk
@@ -26,6 +23,9 @@ from taizhang.domain.filling.sources.places import to_row
 from taizhang.domain.filling.stored_cells import pack_cell
 from taizhang.domain.filling.times import read_times
 from taizhang.domain.filling.uploads import load_blank, open_published
+from taizhang.domain.forms.copies import Copy, CopyLine, Field
+from taizhang.domain.forms.models import BlankFile, CollectionForm, Question
+from taizhang.domain.forms.rules import find_audience
 from taizhang.domain.indicators.terms import AND
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused

@@ -2,11 +2,11 @@
 
 from typing import NamedTuple
 
-from taizhang.domain.burden.copies import Copy, Field
-from taizhang.domain.burden.models import Answer
 from taizhang.domain.filling.copier import Copier
 from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.stored_cells import add_amounts
+from taizhang.domain.forms.copies import Copy, Field
+from taizhang.domain.forms.models import Answer
 from taizhang.kernel.errors import Refused
 
 

@@ -5,10 +5,6 @@ from dataclasses import replace
 from itertools import takewhile
 
 from taizhang.core.doubts import Doubt
-from taizhang.domain.burden.copies import Field
-from taizhang.domain.burden.doubts import doubt_figure
-from taizhang.domain.burden.models import Question
-from taizhang.domain.burden.quantities import CHANGE, is_summable
 from taizhang.domain.filling.addends import list_sums
 from taizhang.domain.filling.calculations import calculate_line
 from taizhang.domain.filling.figures import Figure
@@ -16,6 +12,10 @@ from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.operands import Operands
 from taizhang.domain.filling.parts import Column, Part
 from taizhang.domain.filling.summary import show_cell
+from taizhang.domain.forms.copies import Field
+from taizhang.domain.forms.doubts import doubt_figure
+from taizhang.domain.forms.models import Question
+from taizhang.domain.forms.quantities import CHANGE, is_summable
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import HUNDREDTH
 from taizhang.kernel.filling.words import AMONG

@@ -14,7 +14,6 @@ from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Grant
-from taizhang.domain.burden.models import BlankFile
 from taizhang.domain.filling.arithmetic import CALCULATED
 from taizhang.domain.filling.dialogue import EMPTY, list_some
 from taizhang.domain.filling.filling import Filling
@@ -22,6 +21,7 @@ from taizhang.domain.filling.parts import ASKED, TYPED, Column
 from taizhang.domain.filling.restrictions import list_restrictions
 from taizhang.domain.filling.uploads import Draft
 from taizhang.domain.filling.words import find_topics, get_pattern, load_section
+from taizhang.domain.forms.models import BlankFile
 from taizhang.domain.imports.actions.runs import BLANK_FORM
 from taizhang.domain.indicators.terms import DURING
 from taizhang.domain.orgs.models import ImportRun

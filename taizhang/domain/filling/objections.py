@@ -6,8 +6,6 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Role
-from taizhang.domain.burden.models import CollectionForm
-from taizhang.domain.burden.rules import find_objections
 from taizhang.domain.filling.asked_columns import list_asked
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.operands import name_with_place
@@ -18,6 +16,8 @@ from taizhang.domain.filling.rewrites import rename_period
 from taizhang.domain.filling.sources.collected import NOUN as ANSWER
 from taizhang.domain.filling.sources.source import Source
 from taizhang.domain.filling.times import read_times
+from taizhang.domain.forms.models import CollectionForm
+from taizhang.domain.forms.rules import find_objections
 from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.fitting import Kind

@@ -9,10 +9,10 @@ from django.utils import translation
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.workbooks import create_workbook
-from taizhang.domain.burden.copies import Copy, CopyLine, Field
-from taizhang.domain.burden.models import Question, Sending
-from taizhang.domain.burden.values import total_answers
 from taizhang.domain.filling.sources.source import Row, keep_highest
+from taizhang.domain.forms.copies import Copy, CopyLine, Field
+from taizhang.domain.forms.models import Question, Sending
+from taizhang.domain.forms.values import total_answers
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 
 BOX = {"border": 1, "valign": "vcenter", "text_wrap": True}

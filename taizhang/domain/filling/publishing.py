@@ -9,9 +9,6 @@ from uuid import UUID
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.domain.burden.models import BlankFile, CollectionForm, Frequency, Question
-from taizhang.domain.burden.quantities import is_summable
-from taizhang.domain.burden.rules import LONGEST_VALIDITY, FormEntry, QuestionEntry
 from taizhang.domain.filling.asked_columns import find_unit, list_asked, propose_type
 from taizhang.domain.filling.assembly import LISTED
 from taizhang.domain.filling.catalogue import OFFICE
@@ -28,6 +25,9 @@ from taizhang.domain.filling.sources.memberships import OWN_COMMITTEE
 from taizhang.domain.filling.sources.places import list_places
 from taizhang.domain.filling.totals import propose_total
 from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.forms.models import BlankFile, CollectionForm, Frequency, Question
+from taizhang.domain.forms.quantities import is_summable
+from taizhang.domain.forms.rules import LONGEST_VALIDITY, FormEntry, QuestionEntry
 from taizhang.domain.indicators.terms import AND
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, Kind, Level

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from django.utils import translation
 from django.utils.translation import gettext
 
-from taizhang.domain.burden.models import Total
 from taizhang.domain.filling.assembly import is_typed_figure
 from taizhang.domain.filling.dialogue import list_some
 from taizhang.domain.filling.figures import Figure
@@ -15,6 +14,7 @@ from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.lacks import LackingColumn, describe_lacks, list_lacking_columns
 from taizhang.domain.filling.parts import TYPED, Column, Part
 from taizhang.domain.filling.rewrites import mark_incomplete, write_footnotes
+from taizhang.domain.forms.models import Total
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 
 MOST_NAMED = 10  # headings in one sentence

@@ -9,8 +9,6 @@ from django.utils import translation
 from django.utils.functional import cached_property
 
 from taizhang.domain.access.roles import Permission, Reach
-from taizhang.domain.burden.copies import Copy, CopyLine, describe_missing, fill_fields
-from taizhang.domain.burden.models import Answer, BlankFile, Question, Sending
 from taizhang.domain.filling.added_totals import insert_totals, reserve_totals
 from taizhang.domain.filling.assembly import Assembler
 from taizhang.domain.filling.context import Clerk
@@ -22,6 +20,8 @@ from taizhang.domain.filling.remarks import Senders, add_remarks, list_lacks
 from taizhang.domain.filling.rewrites import apply_rewrites
 from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.sources.source import Row
+from taizhang.domain.forms.copies import Copy, CopyLine, describe_missing, fill_fields
+from taizhang.domain.forms.models import Answer, BlankFile, Question, Sending
 from taizhang.domain.imports import storage
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place

@@ -15,7 +15,6 @@ from django.utils.functional import cached_property
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import WHOLE_TREE
-from taizhang.domain.burden.copies import Copy, CopyLine, Field
 from taizhang.domain.filling.assembly import LISTED
 from taizhang.domain.filling.catalogue import GATHERINGS, IS, RowKind
 from taizhang.domain.filling.context import Clerk
@@ -26,6 +25,7 @@ from taizhang.domain.filling.rows import list_filters
 from taizhang.domain.filling.sources.places import SECRETARY
 from taizhang.domain.filling.sources.source import Source
 from taizhang.domain.filling.sources.sums import DIFFERENCE
+from taizhang.domain.forms.copies import Copy, CopyLine, Field
 from taizhang.domain.indicators.access import Access
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Extent, Viewer

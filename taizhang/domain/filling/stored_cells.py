@@ -7,13 +7,13 @@ from typing import Any
 
 from django.utils import translation
 
-from taizhang.domain.burden.models import Question
 from taizhang.domain.filling.cells import fit_typed_number
 from taizhang.domain.filling.figures import find_size
 from taizhang.domain.filling.lacks import find_lack
 from taizhang.domain.filling.parts import Cell, Column
 from taizhang.domain.filling.sources.source import Counted, Lack, Row, Source, find_kind
 from taizhang.domain.filling.summary import show_cell
+from taizhang.domain.forms.models import Question
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel.filling.fitting import Kind, Misfit, choose_number_format, make_fitter
 from taizhang.kernel.filling.structure import CellValue

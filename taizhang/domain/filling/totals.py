@@ -6,13 +6,13 @@ from decimal import Decimal
 from itertools import chain
 from typing import Any
 
-from taizhang.domain.burden.models import Total
-from taizhang.domain.burden.quantities import is_summable
 from taizhang.domain.filling.cells import ColumnFiller
 from taizhang.domain.filling.comparison import read_written_number
 from taizhang.domain.filling.parts import Cell, Column, Line, Part
 from taizhang.domain.filling.sources.source import Counted, Source, keep_highest
 from taizhang.domain.filling.words import get_pattern, load_section, strip_asides
+from taizhang.domain.forms.models import Total
+from taizhang.domain.forms.quantities import is_summable
 
 
 def list_totals(part: Part, column: Column, filler: ColumnFiller) -> Iterator[tuple[int, Cell]]:

@@ -8,7 +8,7 @@ from io import BytesIO
 from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
-from taizhang.domain.burden.models import BlankFile
+from taizhang.domain.forms.models import BlankFile
 from taizhang.domain.imports import sheet_cache, storage
 from taizhang.domain.imports.actions.runs import BLANK_FORM
 from taizhang.domain.orgs.models import ImportRun

@@ -1,1 +1,1 @@
-"""Policies: switches that burden the grassroots, each off until a recorded basis switches it on for a time."""
+"""Earlier import path of taizhang.domain.switches."""

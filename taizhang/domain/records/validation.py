@@ -8,8 +8,6 @@ from taizhang.core.language import in_words
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.orgs.kinds import DistrictWord
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.attendance import TALK, RecordRequirements, Roll, Turnout
 from taizhang.domain.records.context import EntryContext, can_count_for
 from taizhang.domain.records.entry import (
@@ -22,6 +20,8 @@ from taizhang.domain.records.entry import (
     count_vote,
 )
 from taizhang.domain.records.models import Presence, RollKind
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import N_, Refused
 
 LONGEST_TASK = 5  # years: the longest term of a committee that could answer for it

@@ -19,8 +19,8 @@ from taizhang.domain.assignments.actions.assignments import (
 )
 from taizhang.domain.assignments.models import Assignment, Origin
 from taizhang.domain.assignments.rules import check_entry, estimate_seconds, find_places_below
-from taizhang.domain.burden.cost import OverCap, list_over_cap, minutes
 from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.forms.cost import OverCap, list_over_cap, minutes
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.additions import assignment_page, read_lines

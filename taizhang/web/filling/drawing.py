@@ -20,9 +20,9 @@ from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place
 from taizhang.kernel.filling.words import is_word
 from taizhang.kernel.tables.cells import filled
 from taizhang.kernel.tables.corrections import Role, make_key, name_column
-from taizhang.web.burden.moved_sheets import COLUMN_SUM, MovedSheet
 from taizhang.web.filling.chips import build_sheet_chip, build_source_chip, list_table_chips
 from taizhang.web.filling.pieces import QUIET, SheetPieces, describe_input
+from taizhang.web.forms.moved_sheets import COLUMN_SUM, MovedSheet
 from taizhang.web.imports.chips import Chip, build_row_chip
 from taizhang.web.imports.drawing import MOST_CELLS, DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
 from taizhang.web.imports.labels import VALUE_LABELS

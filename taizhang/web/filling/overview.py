@@ -14,17 +14,17 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.access import policy
-from taizhang.domain.burden.meter import filter_sent_in_month
-from taizhang.domain.burden.models import CollectionForm, Sending, Stage
-from taizhang.domain.burden.schedule import find_due_opening
 from taizhang.domain.filling.actions import upload_form
 from taizhang.domain.filling.uploads import find_uploads
+from taizhang.domain.forms.meter import filter_sent_in_month
+from taizhang.domain.forms.models import CollectionForm, Sending, Stage
+from taizhang.domain.forms.schedule import find_due_opening
 from taizhang.kernel.periods import Period
-from taizhang.web.burden import labels
-from taizhang.web.burden.lookups import ISSUE, VIEW, find_own_answers, find_readable_forms
-from taizhang.web.burden.views.meter import list_months
 from taizhang.web.filling.examples import load_examples, write_example
 from taizhang.web.filling.forms import UploadForm
+from taizhang.web.forms import labels
+from taizhang.web.forms.lookups import ISSUE, VIEW, find_own_answers, find_readable_forms
+from taizhang.web.forms.views.meter import list_months
 from taizhang.web.ui.http import UNPROCESSABLE, see_other
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.paging import cap_rows

@@ -33,8 +33,8 @@ from taizhang.kernel.filling.layout import CARD, CELLS, ROWS
 from taizhang.kernel.filling.structure import CellFormat
 from taizhang.kernel.filling.words import is_word
 from taizhang.kernel.tables.corrections import Role, make_key, name_column
-from taizhang.web.burden.lookups import get_clerk
 from taizhang.web.filling.decisions import list_delegation
+from taizhang.web.forms.lookups import get_clerk
 from taizhang.web.ui.pages import PageRequest
 
 LONGEST_WORDS = 400  # characters

@@ -15,11 +15,6 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.language import in_words
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access import policy
-from taizhang.domain.burden.cost import FormCost
-from taizhang.domain.burden.models import CollectionForm, Frequency, Question, Sending, Total
-from taizhang.domain.burden.rules import find_issuer_kinds, require_issuer
-from taizhang.domain.burden.schedule import list_versions
-from taizhang.domain.burden.values import find_total
 from taizhang.domain.filling.actions import estimate_publication, find_earlier_version, preview_form, publish_form
 from taizhang.domain.filling.asked_columns import find_counting_unit, find_unit, is_counted, list_asked, propose_type
 from taizhang.domain.filling.days import list_periods
@@ -38,16 +33,21 @@ from taizhang.domain.filling.publishing import (
 from taizhang.domain.filling.sources.collected import find_incomplete
 from taizhang.domain.filling.totals import propose_total
 from taizhang.domain.filling.uploads import Draft
+from taizhang.domain.forms.cost import FormCost
+from taizhang.domain.forms.models import CollectionForm, Frequency, Question, Sending, Total
+from taizhang.domain.forms.rules import find_issuer_kinds, require_issuer
+from taizhang.domain.forms.schedule import list_versions
+from taizhang.domain.forms.values import find_total
 from taizhang.domain.imports.actions.runs import cancel
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.burden import labels
-from taizhang.web.burden.forms import SendingForm
-from taizhang.web.burden.lookups import ISSUE, find_own_answers, get_clerk, may_issue, unknown_form
 from taizhang.web.filling.lookups import get_upload
+from taizhang.web.forms import labels
+from taizhang.web.forms.forms import SendingForm
+from taizhang.web.forms.lookups import ISSUE, find_own_answers, get_clerk, may_issue, unknown_form
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page

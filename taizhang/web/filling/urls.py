@@ -2,8 +2,8 @@
 
 from django.urls import path
 
-from taizhang.web.burden.views import meter
 from taizhang.web.filling import overview, publishing, views
+from taizhang.web.forms.views import meter
 from taizhang.web.ui.page_views import join_views
 
 VIEWS = {"burden": meter.meter_list, "issuers": meter.issuer_list}

@@ -15,13 +15,13 @@ from taizhang.domain.filling.uploads import load_draft
 from taizhang.domain.imports.actions.runs import cancel
 from taizhang.domain.reports.fields.scope import CountedNumber
 from taizhang.kernel.errors import Refused
-from taizhang.web.burden.lookups import get_clerk
 from taizhang.web.filling.drawing import draw_form
 from taizhang.web.filling.examples import write_example
 from taizhang.web.filling.forms import read_page_answers, read_typed_cells
 from taizhang.web.filling.lookups import get_number, get_upload
 from taizhang.web.filling.panel import show_search
 from taizhang.web.filling.shown import show_filling
+from taizhang.web.forms.lookups import get_clerk
 from taizhang.web.indicators.rows import render_rows
 from taizhang.web.reports.views.verification import render_counted_rows
 from taizhang.web.ui.http import download_response, is_htmx, refusal_sentence, return_refusal, see_other, show_message

@@ -18,7 +18,7 @@ from taizhang.domain.orgs.models import PlacedQuerySet
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.assessments.review_meetings.lookups import find_visible_meetings, find_visible_reports
 from taizhang.web.assessments.scores.lookups import visible_assessments
-from taizhang.web.burden.lookups import find_readable_forms
+from taizhang.web.forms.lookups import find_readable_forms
 from taizhang.web.history.entries import subject_label
 from taizhang.web.history.sealed import ENTRY, seal
 from taizhang.web.history.subject_kinds import PAGE_LOOKUPS, Register, SubjectKind

@@ -7,10 +7,10 @@ from django.db.models import Count, Q
 from taizhang.domain.inspections.models import Charge, Coverage, Round, SupervisionGroup
 from taizhang.domain.inspections.offices import office_name
 from taizhang.domain.inspections.supervision.queries import find_supervisor
-from taizhang.web.cases.samples.summary import PeerReading, summarize_peer_reading
 from taizhang.web.inspections.lookups import find_visible_rounds
 from taizhang.web.inspections.supervision.lists import SupervisionFilter, find_supervised
 from taizhang.web.inspections.supervision.lookups import may_set_supervision
+from taizhang.web.second_looks.summary import PeerReading, summarize_peer_reading
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_highest_organization
 
 MOST_ROUNDS = 4

@@ -32,8 +32,8 @@ from taizhang.domain.orgs.models import Office, Placement, Post
 from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.past_places import ended_before
 from taizhang.domain.orgs.search import matches_words
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel import trees
 from taizhang.kernel.measures import Light
 from taizhang.kernel.period_kind import Kind as Every

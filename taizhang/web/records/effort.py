@@ -2,7 +2,7 @@
 
 import time
 
-from taizhang.domain.burden.cost import RECORDS_SOURCE, add_effort
+from taizhang.domain.forms.cost import RECORDS_SOURCE, add_effort
 from taizhang.domain.records.models import Activity
 from taizhang.web.records.editing import DRAFT_BASELINE
 from taizhang.web.records.form_page import (

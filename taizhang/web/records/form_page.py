@@ -25,8 +25,6 @@ from taizhang.domain.duties.queries import find_open_duties
 from taizhang.domain.leaves.models import Leave
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.actions.completion import is_completable
 from taizhang.domain.records.actions.drafts import (
     find_checked_in,
@@ -50,6 +48,8 @@ from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, select_usual_chair
 from taizhang.domain.records.study import count_hours
 from taizhang.domain.records.submitted_roll import SubmittedRoll
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 from taizhang.web.records import labels

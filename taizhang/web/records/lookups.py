@@ -14,7 +14,6 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.member_points import select_any_scheme
-from taizhang.domain.cases.second_looks import with_second_looks
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
@@ -23,6 +22,7 @@ from taizhang.domain.records.exemptions import find_latest_places
 from taizhang.domain.records.models import Activity, Attendance, Correction, Draft, Evidence
 from taizhang.domain.records.sources import build_source_address
 from taizhang.domain.reviews.models import last_return_reason
+from taizhang.domain.second_looks.queries import with_second_looks
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page, within, within_or_past

@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.actions.objections import find_party
 from taizhang.domain.cases.models import SecondLook, Verdict
-from taizhang.domain.cases.second_looks import MAY_OBJECT
+from taizhang.domain.second_looks.actions.objections import find_party
+from taizhang.domain.second_looks.queries import MAY_OBJECT
 from taizhang.kernel.workflow import State
 from taizhang.web.ui.pages import PageRequest
 

@@ -4,8 +4,6 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.web.assessments.scores import objections as score_objections
-from taizhang.web.cases.samples import objections as verdict_objections
-from taizhang.web.cases.samples.lists import find_quarters
 from taizhang.web.decision_kinds import DecisionKind, register_kind
 from taizhang.web.inspections.findings.views import objections as finding_objections
 from taizhang.web.reviews import (
@@ -18,6 +16,8 @@ from taizhang.web.reviews import (
     waivers,
 )
 from taizhang.web.reviews.lists import REVIEW
+from taizhang.web.second_looks import objections as verdict_objections
+from taizhang.web.second_looks.lists import find_quarters
 
 CORRECTIONS = DecisionKind(
     "corrections", _("Requests for correction"), (REVIEW,), corrections.select_waiting, corrections.describe_waiting

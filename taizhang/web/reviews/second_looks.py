@@ -9,17 +9,17 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.cases.last_days import LAST_DAYS, find_waiting_quarters, list_recent_quarters
 from taizhang.domain.cases.models import Verdict
-from taizhang.domain.cases.second_looks import Cause, find_doubted, is_own, is_sealed
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.last_days import LAST_DAYS, find_waiting_quarters, list_recent_quarters
+from taizhang.domain.second_looks.queries import Cause, find_doubted, is_own, is_sealed
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.cases.samples.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
 from taizhang.web.decision_kinds import Decider, find_full_names
 from taizhang.web.decisions import Act, Answer, AnswerForm, Decision
 from taizhang.web.records.summaries import summarize_records
+from taizhang.web.second_looks.lists import CAUSE_LABELS, WAITING_LISTING, WaitingFilter, find_waiting_approvals
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

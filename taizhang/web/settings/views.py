@@ -10,14 +10,14 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.schemes import find_drafts
 from taizhang.domain.assessments.schemes import find_latest_version, has_main_scheme, list_series
-from taizhang.domain.burden.cost import load_caps
 from taizhang.domain.duties.models import PackDraft
 from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.domain.forms.cost import load_caps
 from taizhang.domain.orgs.kinds import Level
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.policies.descriptions import SWITCHES
-from taizhang.domain.policies.queries import find_bases
+from taizhang.domain.switches.descriptions import SWITCHES
+from taizhang.domain.switches.queries import find_bases
 from taizhang.domain.years.facts import load_year_facts
 from taizhang.domain.years.steps import is_closed
 from taizhang.web.access.staffing.offices import count_gaps

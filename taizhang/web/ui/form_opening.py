@@ -7,7 +7,7 @@ from typing import Any
 
 from django.core.signing import BadSignature, dumps, loads
 
-from taizhang.domain.burden.cost import limit_worked_seconds
+from taizhang.domain.forms.cost import limit_worked_seconds
 
 OPENING_SALT = "taizhang.burden.opened"
 

@@ -14,14 +14,14 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.statements import prepare
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.burden.models import CollectionForm, Frequency
+from taizhang.domain.forms.models import CollectionForm, Frequency
 from taizhang.domain.inspections.models import Plan
 from taizhang.domain.orgs.calendar import has_published_holidays
 from taizhang.domain.orgs.models import CalendarDay
-from taizhang.domain.policies.descriptions import SWITCHES
-from taizhang.domain.policies.models import LegalBasis
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.registers.catalogue.year_end import find_closing_year
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.descriptions import SWITCHES
+from taizhang.domain.switches.models import LegalBasis
 from taizhang.domain.years.facts import YearFacts, select_year_facts
 from taizhang.domain.years.steps import is_closed
 from taizhang.web.additions import FACTS, Addition, Lookup, OfficeYear, Section, ToDo, home_page, year_end_page

@@ -9,9 +9,9 @@ from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.assignments.actions.answers import answer_assignment, return_answer, withdraw_answer
 from taizhang.domain.assignments.actions.assignments import add_recipients, extend_assignment, withdraw_assignment
 from taizhang.domain.assignments.models import Assignment, Origin
-from taizhang.domain.burden.meter import measure_issued, measure_month, measure_trend
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.meter import measure_issued, measure_month, measure_trend
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.kernel.periods import Period

@@ -2,12 +2,12 @@
 
 from datetime import UTC, date, datetime
 
-from taizhang.domain.burden.actions import submit_answer
-from taizhang.domain.burden.models import Sending
 from taizhang.domain.filling.actions import publish_form, write_returns
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.publishing import PublicationEntry
 from taizhang.domain.filling.returns import Returns
+from taizhang.domain.forms.actions import submit_answer
+from taizhang.domain.forms.models import Sending
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form

@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 
 from taizhang.core.doubts import collect_doubts
-from taizhang.domain.burden.actions import change_totals, reopen_answers
-from taizhang.domain.burden.models import Answer, Question, Total
-from taizhang.domain.burden.quantities import is_summable
-from taizhang.domain.burden.values import read_value
 from taizhang.domain.filling.actions import follow_forms, submit_copy, write_returns
 from taizhang.domain.filling.asked_columns import find_counting_unit
 from taizhang.domain.filling.publishing import list_unfilled_columns
+from taizhang.domain.forms.actions import change_totals, reopen_answers
+from taizhang.domain.forms.models import Answer, Question, Total
+from taizhang.domain.forms.quantities import is_summable
+from taizhang.domain.forms.values import read_value
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk
 from tests.domain.filling.helpers import download, hand_in, on, open_returns, publish

@@ -9,9 +9,9 @@ import openpyxl
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.filling import returns as returns_module
 from taizhang.domain.filling.actions import estimate_publication, follow_forms
+from taizhang.domain.forms.models import Answer, CollectionForm, Sending
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.errors import Refused
 from tests.domain.filling.clerks import Desk

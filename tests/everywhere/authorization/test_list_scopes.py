@@ -15,8 +15,8 @@ from django.urls import reverse
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.assessments.models import Objection, Result
-from taizhang.domain.burden.models import Answer
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.models import Answer
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.models import Entry, LogRow

@@ -24,7 +24,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives import storage as archive_storage
 from taizhang.domain.ballots.actions.holding import issue_codes, open_ballot
 from taizhang.domain.cases.actions.cases import answer_case, reveal_value
-from taizhang.domain.cases.actions.peer_review import ReadingEntry, store_reading
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.feeds.actions import revoke_feed
@@ -36,13 +35,14 @@ from taizhang.domain.orgs.actions.merges import merge_people
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.preferences.actions import remove_filter
 from taizhang.domain.records.actions.corrections import request_correction, return_correction
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import PaperUpload
 from taizhang.domain.registers.actions.steps.steps import take_step
+from taizhang.domain.second_looks.actions.peer_review import ReadingEntry, store_reading
+from taizhang.domain.switches.definitions import Switch
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
 from taizhang.modules.appraisal.models import TalkNote

@@ -8,16 +8,12 @@ from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.assessments.actions import objections, overrides
 from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.assignments.actions.assignments import withdraw_assignment
-from taizhang.domain.burden.actions import submit_answer, withdraw_form
 from taizhang.domain.cases.actions.cases import answer_case, close_case
-from taizhang.domain.cases.actions.objections import answer_verdict_objection, withdraw_look
-from taizhang.domain.cases.actions.peer_review import ReadingEntry, store_reading
-from taizhang.domain.cases.actions.quarter_looks import judge_quarter
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.actions.support import request_help
 from taizhang.domain.cases.models import Verdict
 from taizhang.domain.duties.actions.waiver_requests import confirm_waivers
 from taizhang.domain.duties.actions.waivers import answer_explanations, waive_duty, withdraw_waiver
+from taizhang.domain.forms.actions import submit_answer, withdraw_form
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.inspections.findings.actions.escalation import answer_letter, recall_letter
 from taizhang.domain.inspections.findings.actions.findings import (
@@ -48,6 +44,10 @@ from taizhang.domain.registers.actions.entries.entries import remove_entry, rest
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.reports.actions.handovers import withdraw_handover
 from taizhang.domain.reports.actions.reports import approve_report
+from taizhang.domain.second_looks.actions.objections import answer_verdict_objection, withdraw_look
+from taizhang.domain.second_looks.actions.peer_review import ReadingEntry, store_reading
+from taizhang.domain.second_looks.actions.quarters import judge_quarter
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
 from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.actions import scores
 from taizhang.modules.committees.actions import hold_meeting, withdraw_resolution

@@ -14,10 +14,10 @@ from taizhang.config.postgres_server import SUPERUSER
 from taizhang.config.schema import append_only_tables
 from taizhang.core.audit_trail import hash_entry, verify_audit_trail
 from taizhang.core.models import AppendOnly, AuditDigest, AuditEntry, AuditSubject
+from taizhang.domain.anomalies.models import Anomaly, Clarification
 from taizhang.domain.assessments.models import FrozenFacts, Result, SchemeVersion
 from taizhang.domain.encryption.models import KeyReplacement
 from taizhang.domain.inspections.models import Draw, DrawResult, Observation, Recount
-from taizhang.domain.oddities.models import Anomaly, Clarification
 from taizhang.domain.points.models import PointEntry, Reversal
 from taizhang.domain.reports.models import ReportStep
 from taizhang.domain.reviews.models import Step, Submission

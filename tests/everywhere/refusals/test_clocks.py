@@ -11,7 +11,7 @@ import pytest
 from django.core.signing import dumps
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.burden.models import Effort
+from taizhang.domain.forms.models import Effort
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.plan import LATE_DAYS
 from taizhang.web.ui.form_opening import OPENING_SALT

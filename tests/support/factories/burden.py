@@ -4,10 +4,10 @@ from datetime import date, timedelta
 from typing import Any
 
 from taizhang.core.actor import Actor
-from taizhang.domain.burden.actions import draft_form, register_form, send_form, set_cap, submit_answer
-from taizhang.domain.burden.cost import add_effort
-from taizhang.domain.burden.models import Answer, BlankFile, Cap, CollectionForm, Effort, Question, Sending
-from taizhang.domain.burden.rules import FormEntry, QuestionEntry
+from taizhang.domain.forms.actions import draft_form, register_form, send_form, set_cap, submit_answer
+from taizhang.domain.forms.cost import add_effort
+from taizhang.domain.forms.models import Answer, BlankFile, Cap, CollectionForm, Effort, Question, Sending
+from taizhang.domain.forms.rules import FormEntry, QuestionEntry
 from taizhang.domain.orgs.kinds import Kind, Level
 from taizhang.domain.orgs.models import Organization
 from tests.support.factories import orgs

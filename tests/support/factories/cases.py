@@ -6,7 +6,6 @@ from zoneinfo import ZoneInfo
 
 from taizhang.core.actor import Actor
 from taizhang.domain.cases.actions.cases import CaseEntry, file_case
-from taizhang.domain.cases.actions.peer_review import draw_samples
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import (
     Case,
@@ -23,6 +22,7 @@ from taizhang.domain.cases.queries import build_anonymous_actor, hash_receipt
 from taizhang.domain.duties.models import Duty, Fulfilment, Standard
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions.peer_review import draw_samples
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period

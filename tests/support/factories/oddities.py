@@ -8,9 +8,9 @@ from typing import Any
 from PIL import Image, ImageDraw
 
 from taizhang.core.actor import Actor
-from taizhang.domain.oddities.actions import detect_anomalies, explain_anomaly
-from taizhang.domain.oddities.detection import store_fingerprints
-from taizhang.domain.oddities.models import Anomaly, Clarification, Fingerprint
+from taizhang.domain.anomalies.actions import detect_anomalies, explain_anomaly
+from taizhang.domain.anomalies.detection import store_fingerprints
+from taizhang.domain.anomalies.models import Anomaly, Clarification, Fingerprint
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Activity, Evidence
 from taizhang.kernel.ids import uuid7

@@ -3,9 +3,9 @@
 from datetime import timedelta
 
 from taizhang.core.actor import Actor
-from taizhang.domain.policies.actions import LegalBasisEntry, turn_on
-from taizhang.domain.policies.models import LegalBasis
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.actions import LegalBasisEntry, turn_on
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.models import LegalBasis
 from tests.support.factories import orgs
 
 

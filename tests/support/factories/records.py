@@ -11,7 +11,6 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Person, Placement
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.actions.corrections import request_correction
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.drafts import check_in as say_here
@@ -38,6 +37,7 @@ from taizhang.domain.records.models import (
     PaperUpload,
 )
 from taizhang.domain.records.planning import PlanEntry
+from taizhang.domain.switches.definitions import Switch
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.support.factories import duties, policies

@@ -11,7 +11,7 @@ from django.utils import timezone
 from taizhang.domain.access.models import Account
 from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.models import ReviewReport
-from taizhang.domain.burden.models import Question
+from taizhang.domain.forms.models import Question
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.ids import uuid7
 from taizhang.web.assessments.schemes.content import order_bands

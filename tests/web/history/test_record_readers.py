@@ -5,11 +5,11 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.cases.actions.second_looks import Verdict, VerdictEntry, give_verdict
 from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, RecordEntry
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions.verdicts import Verdict, VerdictEntry, give_verdict
 from tests.support.factories.filling import blank_form, upload
 from tests.support.scenarios.district import actor, browser_of
 

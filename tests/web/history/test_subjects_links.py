@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from taizhang.domain.burden.actions import discard_form
+from taizhang.domain.forms.actions import discard_form
 from taizhang.domain.orgs.models import Organization
 from tests.support.factories import burden, feeds, inspections, notices, policies
 from tests.web.history.helpers import read

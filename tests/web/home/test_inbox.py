@@ -9,8 +9,8 @@ from django.core.cache import caches
 from lxml.html import fromstring
 
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.burden.models import Answer
 from taizhang.domain.cases.models import Reading
+from taizhang.domain.forms.models import Answer
 from taizhang.domain.inspections.models import Rectification
 from taizhang.domain.notices.actions.circulars import recall_circular
 from taizhang.domain.notices.kinds import Kind

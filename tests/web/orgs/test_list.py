@@ -9,7 +9,7 @@ import pytest
 from taizhang.domain.orgs.actions.placements import close_organization
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.definitions import Switch
 from taizhang.web.orgs.figures import OrganizationFigures
 from tests.support.factories import duties, policies
 from tests.support.factories.orgs import SEED, organization

@@ -8,9 +8,9 @@ import pytest
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.memberships import exempt_person
 from taizhang.domain.orgs.models.person import Ground
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.actions.drafts import find_checked_in
 from taizhang.domain.records.models import Activity, Attendance, CheckIn, Draft
+from taizhang.domain.switches.definitions import Switch
 from taizhang.kernel.ids import uuid7
 from taizhang.web.records.views.drafts import SIGNER
 from tests.support.factories import policies

@@ -10,9 +10,7 @@ from lxml import html
 
 from taizhang.core.comparisons import load_comparisons
 from taizhang.core.retention import clear_expired
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict
 from taizhang.domain.cases.models import Verdict
-from taizhang.domain.cases.second_looks import find_waiting
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
@@ -24,6 +22,8 @@ from taizhang.domain.records.actions.reviews import send_back_record, undo_appro
 from taizhang.domain.records.corrections import Correction
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry, Headcount, Origin, RecordEntry
 from taizhang.domain.records.models import Activity, Evidence
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
+from taizhang.domain.second_looks.queries import find_waiting
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from tests.domain.records.helpers import store_file

@@ -6,17 +6,17 @@ from datetime import date
 import pytest
 from lxml import html
 
-from taizhang.domain.cases.last_days import find_unchecked
 from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
 from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty, withdraw_waiver
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.reviews.models import Submission
+from taizhang.domain.second_looks.last_days import find_unchecked
 from taizhang.kernel.periods import Period
 from tests.support.factories import cases
 from tests.support.scenarios.district import actor, gathering
-from tests.web.cases.samples.helpers import approve
+from tests.web.second_looks.helpers import approve
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOTHING = "暂无待办事项"

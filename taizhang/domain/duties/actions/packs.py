@@ -13,8 +13,8 @@ from taizhang.domain.duties.packfile.pack import PackFile, build_pack
 from taizhang.domain.duties.packs import find_last_begun_day, find_next_version, load_rules
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import N_, Refused
 
 

@@ -12,11 +12,11 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.burden.copies import describe_missing, list_values
-from taizhang.domain.burden.models import Answer, Question, Sending, Total
-from taizhang.domain.burden.values import find_total, total_answers
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, group_by_place, keep_highest
+from taizhang.domain.forms.copies import describe_missing, list_values
+from taizhang.domain.forms.models import Answer, Question, Sending, Total
+from taizhang.domain.forms.values import find_total, total_answers
 from taizhang.domain.registers.values.units import find_factor, find_size
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_

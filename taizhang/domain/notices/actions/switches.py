@@ -8,9 +8,9 @@ from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
-from taizhang.domain.policies.actions import LegalBasisEntry, turn_off, turn_on
-from taizhang.domain.policies.models import LegalBasis
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.actions import LegalBasisEntry, turn_off, turn_on
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.models import LegalBasis
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Word
 

@@ -10,9 +10,9 @@ from django.db.models import QuerySet
 
 from taizhang.core.statements import prepare_all
 from taizhang.domain.orgs.models import Membership, Organization, Person
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.models import Activity, CheckIn, Draft
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from django.utils.functional import cached_property
 
-from taizhang.domain.burden.fields import normalize_label
+from taizhang.domain.forms.fields import normalize_label
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.values.printing import print_value, write_number

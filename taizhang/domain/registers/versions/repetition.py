@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import NamedTuple
 
-from taizhang.domain.burden.fields import FactFinder, normalize_label
-from taizhang.domain.burden.models import CollectionForm, Question
 from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.forms.fields import FactFinder, normalize_label
+from taizhang.domain.forms.models import CollectionForm, Question
 from taizhang.domain.registers.definitions.fields import KNOWN, NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Register

@@ -21,8 +21,8 @@ from taizhang.web.api.endpoint import TEXT, post
 from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created
 from taizhang.web.api.schemas import Limit, Sent, Word
-from taizhang.web.burden.lookups import get_clerk
 from taizhang.web.filling.lookups import get_upload
+from taizhang.web.forms.lookups import get_clerk
 from taizhang.web.ui.pages import PageRequest
 
 VIEW = Permission.FORMS_VIEW

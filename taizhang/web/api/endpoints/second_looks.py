@@ -9,22 +9,22 @@ from pydantic import Field
 
 from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, withdraw_verdict
 from taizhang.domain.cases.models import SecondLook, Verdict
-from taizhang.domain.cases.second_looks import Cause
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict, withdraw_verdict
+from taizhang.domain.second_looks.queries import Cause
 from taizhang.web.api.endpoint import get, post, read_filter
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier
 from taizhang.web.api.responses import Created, Page, api_address, paginate
 from taizhang.web.api.schemas import OrganizationRef, Sent, organization_of
-from taizhang.web.cases.samples.lists import (
+from taizhang.web.records.lookups import find_record
+from taizhang.web.records.second_looks import JUDGE
+from taizhang.web.second_looks.lists import (
     VerdictFilter,
     WaitingFilter,
     find_verdict,
     find_verdicts,
     find_waiting_approvals,
 )
-from taizhang.web.records.lookups import find_record
-from taizhang.web.records.second_looks import JUDGE
 from taizhang.web.ui.pages import PageRequest
 
 

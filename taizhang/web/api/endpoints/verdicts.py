@@ -11,12 +11,12 @@ from pydantic import Field
 
 from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.actions.objections import answer_verdict_objection, object_to_verdict
-from taizhang.domain.cases.actions.quarter_looks import judge_quarter, withdraw_quarter_verdict
 from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
-from taizhang.domain.cases.second_looks import MAY_OBJECT
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.reviews.objections import MAX_OBJECTION_LENGTH
+from taizhang.domain.second_looks.actions.objections import answer_verdict_objection, object_to_verdict
+from taizhang.domain.second_looks.actions.quarters import judge_quarter, withdraw_quarter_verdict
+from taizhang.domain.second_looks.queries import MAY_OBJECT
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
@@ -24,9 +24,9 @@ from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier
 from taizhang.web.api.responses import Created, Page, paginate
 from taizhang.web.api.schemas import Sent
-from taizhang.web.cases.samples.lists import find_judged_organization, find_look, find_objection, find_quarters
 from taizhang.web.records.lookups import record_not_found
 from taizhang.web.records.second_looks import JUDGE
+from taizhang.web.second_looks.lists import find_judged_organization, find_look, find_objection, find_quarters
 from taizhang.web.ui.pages import PageRequest, within_or_past
 from taizhang.web.ui.shortcuts import first_or_refuse
 

@@ -24,8 +24,8 @@ from taizhang.domain.assessments.coverage import (
 )
 from taizhang.domain.assessments.models import Assessment, Result
 from taizhang.domain.assessments.schemes import find_judging_version
-from taizhang.domain.cases.last_days import find_waiting_quarters
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.second_looks.last_days import find_waiting_quarters
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind

@@ -1,6 +1,7 @@
 """What the core puts on the to-do list and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
 from taizhang.web.additions import FACTS, OWN_FACTS, assessment_page, gathering_page, home_page, organization_page
+from taizhang.web.anomalies.additions import list_open_anomalies
 from taizhang.web.assignments import additions as assignments
 from taizhang.web.duties.additions import list_waivers
 from taizhang.web.home.sources import (
@@ -15,7 +16,6 @@ from taizhang.web.home.sources import (
 )
 from taizhang.web.inspections.additions import list_inspection_shortcuts, list_overdue_findings
 from taizhang.web.inspections.findings import decisions as finding_decisions
-from taizhang.web.oddities.additions import list_open_anomalies
 from taizhang.web.procedures.admission.matches import list_match_work
 from taizhang.web.records import exemptions
 from taizhang.web.records.additions import list_unconfirmed_records

@@ -14,8 +14,8 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.burden.models import Answer
 from taizhang.domain.cases.models import Reading
+from taizhang.domain.forms.models import Answer
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day

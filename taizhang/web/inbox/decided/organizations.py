@@ -13,7 +13,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import QuarterLook
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.models.exemption_decision import ExemptionDecision
-from taizhang.web.cases.samples.lists import find_judged_places
 from taizhang.web.inbox.decided import verdicts
 from taizhang.web.past_decisions import (
     APPROVED,
@@ -27,6 +26,7 @@ from taizhang.web.past_decisions import (
     is_about,
     load_subjects,
 )
+from taizhang.web.second_looks.lists import find_judged_places
 from taizhang.web.ui.pages import PageRequest, within
 
 EXEMPTIONS = {

@@ -10,7 +10,7 @@ from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.burden.cost import OverCap, load_caps, load_monthly_seconds, minutes
+from taizhang.domain.forms.cost import OverCap, load_caps, load_monthly_seconds, minutes
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular, undo_circular
 from taizhang.domain.notices.circulars import (
     LENGTH_LIMITS,

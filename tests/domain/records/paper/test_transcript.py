@@ -4,9 +4,9 @@ from datetime import UTC, date, datetime, time
 
 import pytest
 
-from taizhang.domain.burden.cost import MINIMUM_SECONDS, SECONDS_PER_INPUT, minutes
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.cost import MINIMUM_SECONDS, SECONDS_PER_INPUT, minutes
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.records.actions import paper
 from taizhang.domain.records.actions.reviews import approve_records

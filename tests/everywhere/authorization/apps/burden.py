@@ -3,9 +3,9 @@
 from datetime import date, timedelta
 from typing import Any
 
-from taizhang.domain.burden.models import Answer, CollectionForm, Sending
+from taizhang.domain.forms.models import Answer, CollectionForm, Sending
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.policies.models import LegalBasis
+from taizhang.domain.switches.models import LegalBasis
 from taizhang.kernel.ids import uuid7
 from taizhang.web.records.views.drafts import SIGNER
 from tests.everywhere.authorization import nouns

@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from taizhang.domain.anomalies.models import Anomaly, AnomalyKind
 from taizhang.domain.inspections.models import Recount
-from taizhang.domain.oddities.models import Anomaly, AnomalyKind
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.ids import uuid7
 from tests.everywhere.authorization.apps.calendar import visit

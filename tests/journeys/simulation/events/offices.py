@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from taizhang.domain.assignments.actions import answers
-from taizhang.domain.burden.actions import reopen_answers, submit_answer, withdraw_form
-from taizhang.domain.burden.models import Answer, CollectionForm
 from taizhang.domain.cases.actions import cases
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.actions import reopen_answers, submit_answer, withdraw_form
+from taizhang.domain.forms.models import Answer, CollectionForm
 from taizhang.domain.inspections.findings.actions import findings, rectification
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding, Inspector, Plan, Visit

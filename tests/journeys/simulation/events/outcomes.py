@@ -4,7 +4,6 @@ from datetime import date, time, timedelta
 
 from taizhang.domain.assessments.actions import excuses, objections
 from taizhang.domain.assessments.models import Assessment, Objection, Stage
-from taizhang.domain.cases.actions import second_looks
 from taizhang.domain.cases.models import Verdict
 from taizhang.domain.duties.actions import waiver_requests
 from taizhang.domain.duties.judgements import JudgementKind, judged
@@ -16,6 +15,7 @@ from taizhang.domain.records.actions import records, reviews
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, Claim
+from taizhang.domain.second_looks.actions import verdicts as second_looks
 from taizhang.kernel.periods import Period
 from taizhang.web.records.stored_forms import form_from_record
 from tests.journeys.simulation.district import TOP, District, load_organization

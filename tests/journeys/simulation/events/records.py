@@ -3,7 +3,6 @@
 from datetime import timedelta
 from uuid import UUID
 
-from taizhang.domain.cases.actions import second_looks
 from taizhang.domain.cases.models import SecondLook, Verdict
 from taizhang.domain.duties.actions import waivers
 from taizhang.domain.duties.explanations import Explanation
@@ -12,6 +11,7 @@ from taizhang.domain.leaves.actions import ask_for_leave
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions import decisions, records, reviews
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions import verdicts as second_looks
 from tests.journeys.simulation.district import STREETS, District, NoSubject
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import list_hours

@@ -8,14 +8,14 @@ from django.urls import reverse
 from django.utils import timezone
 from lxml import html
 
+from taizhang.domain.anomalies.actions import judge_anomaly
+from taizhang.domain.anomalies.models import Says
 from taizhang.domain.assessments.actions.assessments import close_period, publish_results, publish_second_preview
 from taizhang.domain.assessments.actions.review_meetings import close_voting
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.oddities.actions import judge_anomaly
-from taizhang.domain.oddities.models import Says
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period

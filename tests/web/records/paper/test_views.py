@@ -9,8 +9,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from taizhang.domain.burden.models import Effort
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.forms.models import Effort
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.models import Activity, PaperUpload
 from tests.domain.records.helpers import store_record

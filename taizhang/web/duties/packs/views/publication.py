@@ -28,8 +28,8 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, format_pack_file, load_pack_file
 from taizhang.domain.duties.packfile.sections import LAST_DAY
 from taizhang.domain.duties.packs import find_pack, load_rules
-from taizhang.domain.policies.queries import is_on
-from taizhang.domain.policies.switches import Switch
+from taizhang.domain.switches.definitions import Switch
+from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.files import decode_text
 from taizhang.kernel.period_kind import Kind

@@ -1,7 +1,0 @@
-"""Name the tables of this app whose rows `taizhang verify` compares with their digests."""
-
-from taizhang.core.tracking import track
-from taizhang.domain.burden import models
-from taizhang.kernel.errors import N_
-
-track(N_("collection form"), models.CollectionForm, models.BlankFile, models.Question, models.Sending, models.Cap)

@@ -1,0 +1,225 @@
+"""Calculate and record the effort of answering forms, and the cap on it."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from statistics import median
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db import connection
+from django.db.models import QuerySet, Sum
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
+
+from taizhang.domain.assignments.models import Recipient
+from taizhang.domain.forms.models import Answer, Cap, CollectionForm, Effort
+from taizhang.domain.forms.rules import find_audience
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind, Level
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.ids import uuid7
+
+# No document names a number. Half an hour a month for a branch is what this system promises; it holds until the
+# district office records another by a document.
+PROPOSED_BASIS = _("Suggested by this system; no document sets a value yet")
+DEFAULT_CAPS = {Level.BRANCH: 30, Level.GENERAL_BRANCH: 30, Level.COMMITTEE: 60}
+RECORDS_SOURCE = "records"
+FORM_SOURCE = "form:"  # and the identifier of the form
+# seconds: time away from the screen is not work.
+MAX_SECONDS_PER_INPUT = 120
+MAX_SECONDS_PER_SITTING = 1800
+_ADD = """
+INSERT INTO burden_effort (id, organization_id, month, source, times, inputs, filled, seconds)
+VALUES (%s, %s, %s, %s, %s, %s, %s, %s)
+ON CONFLICT (organization_id, month, source) DO UPDATE SET
+  times = burden_effort.times + EXCLUDED.times, inputs = burden_effort.inputs + EXCLUDED.inputs,
+  filled = burden_effort.filled + EXCLUDED.filled, seconds = burden_effort.seconds + EXCLUDED.seconds
+"""
+# Seconds assumed for a field, and for opening and reading any form.
+SECONDS_PER_INPUT = 20
+MINIMUM_SECONDS = 60
+ENOUGH_ANSWERS = 5  # months of organisations, from which on what was measured counts
+MAX_ANSWERS_READ = 2000
+
+
+@dataclass(frozen=True, slots=True)
+class AllowedMinutes:
+    """The cap of a level on a day, and on what it rests."""
+
+    level: Level
+    minutes: int
+    document: StrPromise | str
+    since: date | None = None
+
+
+def load_caps(on: date) -> dict[Level, AllowedMinutes]:
+    """Return the cap of every level on a day: the last one recorded, else the one proposed."""
+    allowed_minutes = {level: AllowedMinutes(level, minutes, PROPOSED_BASIS) for level, minutes in DEFAULT_CAPS.items()}
+    for cap in Cap.objects.filter(starts_on__lte=on).order_by("starts_on", "id"):
+        level = Level(cap.level)
+        allowed_minutes[level] = AllowedMinutes(level, cap.minutes, cap.document, cap.starts_on)
+    return allowed_minutes
+
+
+@dataclass(frozen=True, slots=True)
+class Work:
+    """What something handed in took: inputs made by hand, inputs the system filled, and seconds."""
+
+    organization_id: UUID
+    source: str
+    inputs: int
+    seconds: int
+    on: date
+    filled: int = 0
+    times: int = 1
+
+
+def limit_worked_seconds(elapsed: float, inputs: int) -> int:
+    """Limit elapsed time to a plausible time of work: at most two minutes an input, and half an hour in all."""
+    return max(0, min(int(elapsed), MAX_SECONDS_PER_INPUT * max(inputs, 1), MAX_SECONDS_PER_SITTING))
+
+
+def add_effort(*, organization_id: UUID, source: str, inputs: int, seconds: int, on: date, filled: int = 0) -> None:
+    """Add submitted work to the organisation's month.
+
+    This leaves no audit note, which would show how long a person worked: that is not to be measured.
+    """
+    add_efforts([Work(organization_id, source, inputs, seconds, on, filled)])
+
+
+def add_efforts(works: Iterable[Work]) -> None:
+    """Add the work of many, first summed by organisation, month and cause."""
+    summed: dict[tuple[UUID, date, str], list[int]] = {}
+    for work in works:
+        total = summed.setdefault((work.organization_id, work.on.replace(day=1), work.source), [0, 0, 0, 0])
+        for place, amount in enumerate((work.times, work.inputs, work.filled, work.seconds)):
+            total[place] += max(0, amount)
+    if summed:
+        with connection.cursor() as cursor:
+            cursor.executemany(
+                _ADD, [(uuid7(), *key, *total) for key, total in sorted(summed.items(), key=_lock_order)]
+            )
+
+
+def _lock_order(pair: tuple[tuple[UUID, date, str], list[int]]) -> tuple[str, date, str]:
+    """Always the same order, so that two who add at once never wait for each other in a circle."""
+    (organization_id, month, source), _total = pair
+    return str(organization_id), month, source
+
+
+@dataclass(frozen=True, slots=True)
+class OverCap:
+    """An organisation that would have more than its level's minutes in the month."""
+
+    organization_id: UUID
+    name: str
+    minutes: int
+    cap: int
+
+
+@dataclass(frozen=True, slots=True)
+class FormCost:
+    """What sending a form would cost: how many organisations, seconds each, whether measured, and who is over."""
+
+    organizations: int
+    typed: int
+    filled: int
+    seconds_each: int
+    measured: bool
+    over: tuple[OverCap, ...]
+    lacking: int = 0  # organisations that are asked because they lack records
+
+    @property
+    def minutes(self) -> int:
+        """Of all organisations together."""
+        return minutes(self.seconds_each * self.organizations)
+
+
+class Demand(NamedTuple):
+    """How many fields each organisation must type, and which of them are asked because they lack records."""
+
+    inputs: Mapping[UUID, int]
+    lacking: Collection[UUID] = ()
+
+
+def minutes(seconds: int) -> int:
+    """Convert seconds to whole minutes, rounded up."""
+    return -(-seconds // 60)
+
+
+def count_inputs(form: CollectionForm, on: date) -> dict[UUID, int]:
+    """Count what each organisation must type into a form that consists only of fields."""
+    count = sum(question.is_required for question in form.questions.all())
+    return dict.fromkeys(find_audience(form, on).values_list("organization_id", flat=True), count)
+
+
+def estimate_cost(form: CollectionForm, on: date, inputs: Mapping[UUID, int] | None = None) -> FormCost:
+    """Estimate the cost of sending from the fields that each organisation types. Only typing can exceed the cap."""
+    inputs = count_inputs(form, on) if inputs is None else inputs
+    filled = sum(not question.typed for question in form.questions.all())
+    per_input = measure_seconds_per_input()
+    seconds = {
+        key: estimate_seconds(count, per_input) for key, count in inputs.items() if count or form.needs_confirmation
+    }
+    typing = [key for key, count in inputs.items() if count]
+    loads = load_monthly_seconds(typing, on)
+    places = Placement.objects.on(on).filter(organization__in=typing).values_list("organization_id", "kind", "name")
+    over = _find_over_cap(list(places), {key: loads.get(key, 0) + seconds[key] for key in typing}, 0, on)
+    each = round(sum(seconds.values()) / (len(inputs) or 1))
+    return FormCost(len(inputs), max(inputs.values(), default=0), filled, each, per_input is not None, tuple(over))
+
+
+def estimate_seconds(typed: int, per_input: float | None) -> int:
+    """Estimate the seconds that this many fields take, as measured or else as assumed."""
+    return max(MINIMUM_SECONDS, round(typed * (per_input or SECONDS_PER_INPUT))) if typed else MINIMUM_SECONDS // 2
+
+
+def measure_seconds_per_input() -> float | None:
+    """Return the median time per form field so far; None before there are enough measurements."""
+    rows = Effort.objects.filter(source__startswith=FORM_SOURCE, inputs__gt=0, times__gt=0).order_by("-month", "id")
+    measured = [seconds / inputs for seconds, inputs in rows.values_list("seconds", "inputs")[:MAX_ANSWERS_READ]]
+    return median(measured) if len(measured) >= ENOUGH_ANSWERS else None
+
+
+def load_monthly_seconds(wanted: QuerySet[Any, UUID] | Collection[UUID], on: date) -> dict[UUID, int]:
+    """Seconds by organisation in the month of a day: measured so far, assigned, and what forms sent still wait for.
+
+    `wanted` holds their identifiers; of many it is better a query, which stays in the database.
+    """
+    worked = Effort.objects.in_month(on).filter(organization_id__in=wanted).order_by()
+    total: dict[UUID, int] = dict(worked.values_list("organization_id").annotate(sum=Sum("seconds")))
+    waiting = Answer.objects.waiting(on).filter(organization_id__in=wanted).order_by()
+    assigned = Recipient.objects.charged(on.replace(day=1), on).filter(duty__organization__in=wanted)
+    estimates = waiting.values_list("organization_id").annotate(sum=Sum("sending__seconds_each"))
+    more = assigned.values_list("duty__organization").annotate(sum=Sum("assignment__seconds_each"))
+    for key, seconds in estimates.union(more, all=True):
+        total[key] = total.get(key, 0) + seconds
+    return total
+
+
+def is_cap_reached(organization_id: UUID, cap: int, on: date) -> bool:
+    """Check whether any further form would take an organisation over the cap in the month of a day."""
+    return minutes(load_monthly_seconds([organization_id], on).get(organization_id, 0) + MINIMUM_SECONDS) > cap
+
+
+def list_over_cap(places: Sequence[Placement], seconds_each: int, on: date) -> list[OverCap]:
+    """List those of some organisations that further work would take over the cap, the most burdened first."""
+    loads = load_monthly_seconds([place.organization_id for place in places], on)
+    return _find_over_cap(
+        [(place.organization_id, place.kind, place.name) for place in places], loads, seconds_each, on
+    )
+
+
+def _find_over_cap(
+    places: list[tuple[UUID, str, str]], loads: Mapping[UUID, int], each: int, on: date
+) -> list[OverCap]:
+    """Find organisations that one more form takes over the cap, the most burdened first."""
+    allowed = load_caps(on)
+    caps = []
+    for key, kind, name in places:
+        cap = allowed[KIND_RULES[Kind(kind)].level].minutes
+        total = minutes(loads.get(key, 0) + each)
+        if total > cap:
+            caps.append(OverCap(key, name, total, cap))
+    return sorted(caps, key=lambda over_cap: (over_cap.cap - over_cap.minutes, over_cap.name))

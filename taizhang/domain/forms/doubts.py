@@ -1,0 +1,128 @@
+"""Find the typed numbers of a copy that are possible but unlikely."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from django.utils.functional import cached_property
+
+from taizhang.core.doubts import Doubt
+from taizhang.domain.forms.copies import Copy, Field
+from taizhang.domain.forms.models import Answer, Question
+from taizhang.domain.forms.quantities import (
+    ACTUAL,
+    EXPECTED,
+    OF_MEMBERS,
+    counts_people,
+    is_change,
+    is_score,
+    may_be_count,
+)
+from taizhang.domain.forms.schedule import list_versions
+from taizhang.domain.forms.values import to_number
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_
+from taizhang.kernel.tables.units import PERCENT, find_factor
+
+CHECK = N_("Check the number and its unit.")
+MOST_PEOPLE = 50  # for each member
+MOST_OTHER = 10_000  # yuan, or things of any other unit, for each member
+UNLIKE = 10  # the factor between a number and that of the period before
+SMALL = 50  # Two numbers or amounts in yuan below it are never compared.
+
+
+def doubt_figure(field: Field, value: object, rule: str, **values: object) -> Doubt:
+    """Return a doubt about one field, which it names by its key."""
+    shown = f"{value}{field.asked.unit}"
+    return Doubt(rule, CHECK, code="burden.unlikely", field=field.key, label=field.label, value=shown, **values)
+
+
+class UnlikelyNumbers:
+    """Compares what an organisation typed with its unit, its size, its other answers and its last period."""
+
+    def __init__(self, answer: Answer, inputs: Mapping[Field, Any], on: date) -> None:
+        self._answer = answer
+        self._on = on
+        numbers = {field: to_number(field.asked, value) for field, value in inputs.items() if field.asked.is_number}
+        self._numbers = {field: number for field, number in numbers.items() if number is not None}
+        self._by_label = {field.label: number for field, number in self._numbers.items()}
+
+    def __iter__(self) -> Iterator[Doubt]:
+        """Yield the first doubt about each number."""
+        for field, number in self._numbers.items():
+            if doubt := next(self._list_doubts(field, number), None):
+                yield doubt
+
+    def _list_doubts(self, field: Field, number: Decimal) -> Iterator[Doubt]:
+        asked = field.asked
+        yield from _doubt_range(field, number)
+        other = EXPECTED.join(field.label.rsplit(ACTUAL, 1))
+        if counts_people(asked) and number > self._by_label.get(other, number):
+            rule = N_("“{label}” is {value}, which is more than “{other}” ({expected}).")
+            yield doubt_figure(field, number, rule, other=other, expected=self._by_label[other])
+        needed = number / _find_most_for_each_member(asked)  # members, for whom it would still be likely
+        if needed > 1 and 0 < (members := self._count_members(field)) < needed:
+            rule = N_("“{label}” is {value}, which is much for an organisation of {members} members.")
+            yield doubt_figure(field, number, rule, members=members)
+        earlier = self._earlier.get((field.question.key or field.question.label, field.line.key))
+        small = SMALL / (find_factor(asked.unit) or Decimal(1))
+        if earlier and number > 0 and max(earlier, number) >= max(small, UNLIKE * min(earlier, number)):
+            rule = N_("“{label}” is {value}, whereas it was {earlier} in the last period.")
+            yield doubt_figure(field, number, rule, earlier=f"{earlier}{asked.unit}")
+
+    def _count_members(self, field: Field) -> int:
+        """Count the members of the organisation of a row."""
+        return self._sizes.get(trees.label(field.line.path) if field.line.path else self._answer.organization.label, 0)
+
+    @cached_property
+    def _sizes(self) -> Mapping[str, int]:
+        path = find_nearest_place(self._answer.organization_id, self._on).path
+        homes = Membership.objects.on(self._on).placed(self._on).under(path).values_list("org_path", flat=True)
+        return Counter(label for home in homes for label in home.split("/"))
+
+    @cached_property
+    def _earlier(self) -> Mapping[tuple[str, str], Decimal | None]:
+        """The numbers of the last period, by their columns and rows."""
+        sending = self._answer.sending
+        answers = Answer.objects.submitted().filter(
+            organization=self._answer.organization_id,
+            sending__form__in=list_versions(sending.form),
+            sending__period=str(sending.when.previous),
+        )
+        last = answers.order_by("sending__form__version").last()
+        if last is None:
+            return {}
+        fields = Copy.of(last).list_inputs(list(Question.objects.filter(form__sendings=last.sending_id)))
+        return {
+            (field.question.key or field.question.label, field.line.key): to_number(
+                field.question, last.values.get(field.key)
+            )
+            for field in fields
+        }
+
+
+def _doubt_range(field: Field, number: Decimal) -> Iterator[Doubt]:
+    """Doubt a number that is unlikely for its field, whatever the organisation."""
+    asked = field.asked
+    if number < 0 and not is_change(asked):
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is negative."))
+    if asked.unit == PERCENT and number > 100:
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is more than the whole."))
+    if asked.unit == PERCENT and 0 < number < 1 and not is_change(asked):
+        rule = N_("“{label}” is {value}, which is less than one per cent. For 95%, enter 95.")
+        yield doubt_figure(field, number, rule)
+    if is_score(asked) and number > 100:
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is more than 100 points."))
+    if number % 1 and may_be_count(asked):
+        yield doubt_figure(field, number, N_("“{label}” is {value}, which is not a whole number."))
+
+
+def _find_most_for_each_member(asked: Question) -> Decimal:
+    """Return how much of a field is still likely for one member, in the unit of the field."""
+    if counts_people(asked):
+        return Decimal(1 if OF_MEMBERS.search(asked.label) else MOST_PEOPLE)
+    return MOST_OTHER / (find_factor(asked.unit) or Decimal(1))

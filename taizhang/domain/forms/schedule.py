@@ -1,0 +1,59 @@
+"""Work out when a regular form opens for its further periods."""
+
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from taizhang.domain.forms.models import CollectionForm, Frequency, Sending, Stage
+from taizhang.kernel.periods import Period, add_months
+
+ONE_DAY = timedelta(days=1)
+LEAST_TIME = timedelta(days=2)  # from the opening to the last day
+USUAL_TIME = timedelta(days=7)
+
+
+class Opening(NamedTuple):
+    """A period for which a form is still to be sent."""
+
+    period: Period
+    opens_on: date
+    due_on: date
+    basis: str  # on which its first sending was allowed to exceed the cap
+
+
+def list_versions(form: CollectionForm) -> list[CollectionForm]:
+    """List a form and its earlier versions, the latest first."""
+    return [form, *(list_versions(form.replaces) if form.replaces else ())]
+
+
+def list_openings(form: CollectionForm, on: date) -> Iterator[Opening]:
+    """Yield the periods after the last one sent. If May was due on 5 June, June is due on 5 July."""
+    if form.frequency == Frequency.ONCE or form.stage(on) is not Stage.LIVE:
+        return
+    sendings = Sending.objects.filter(form__in=list_versions(form), form__frequency=form.frequency)
+    sent = list(sendings.order_by("-form__version", "sent_at"))
+    if not sent:
+        return
+    first = sent[0]
+    period = max(sending.when for sending in sent if sending.form_id == first.form_id).next
+    while (due_on := _move_due_day(first, period)) <= form.expires_on:
+        after = period.last + ONE_DAY
+        yield Opening(period, after if after + LEAST_TIME <= due_on else due_on - USUAL_TIME, due_on, first.basis)
+        period = period.next
+
+
+def find_due_opening(form: CollectionForm, on: date) -> Opening | None:
+    """Find the first period that should be open on a day, or else the latest that was missed, with time to answer."""
+    due = [opening for opening in list_openings(form, on) if opening.opens_on <= on and opening.period.first <= on]
+    if not due or on == form.expires_on:
+        return None
+    opening = next((opening for opening in due if opening.due_on > on), due[-1])
+    return opening._replace(due_on=min(max(opening.due_on, on + LEAST_TIME), form.expires_on))
+
+
+def _move_due_day(first: Sending, period: Period) -> date:
+    """Move the first last day to another period; the end of a month stays the end of a month."""
+    start = first.when.first
+    months = 12 * (period.first.year - start.year) + period.first.month - start.month
+    following = first.due_on + ONE_DAY
+    return add_months(following, months) - ONE_DAY if following.day == 1 else add_months(first.due_on, months)

@@ -1,6 +1,0 @@
-"""Declare what a merge of people leaves as it is."""
-
-from taizhang.domain.oddities.models import Clarification
-from taizhang.domain.orgs.merges.rules import leave_unchanged
-
-leave_unchanged({Clarification: "person"})  # append-only

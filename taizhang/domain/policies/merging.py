@@ -1,7 +1,0 @@
-"""Merge who set a switch."""
-
-from taizhang.domain.orgs.merges.references import Actors
-from taizhang.domain.orgs.merges.rules import declare
-from taizhang.domain.policies.models import LegalBasis
-
-declare(Actors({LegalBasis: "set_by_id"}))

@@ -1,0 +1,1 @@
+"""Give and withdraw verdicts, object to them, and draw records for peers."""

@@ -1,0 +1,107 @@
+"""Object to the verdict of a second look or to its withdrawal, and answer or withdraw such an objection."""
+
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.reasons import SECOND_LOOK_REASON
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
+from taizhang.domain.reviews.objections import AWAITS_ANSWER, ObjectionRules
+from taizhang.domain.second_looks.actions.quarters import judge_quarter, withdraw_quarter_verdict
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict, withdraw_verdict
+from taizhang.domain.second_looks.notifications import notify_answer
+from taizhang.domain.second_looks.queries import MAY_OBJECT
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+
+RULES = ObjectionRules(
+    empty_code="cases.empty",
+    length_code="cases.too-long",
+    answer_code=None,
+    waiting_code="second-looks.objected",
+    ended_code="second-looks.objection-ended",
+    own_code="second-looks.own",
+)
+Look = SecondLook | QuarterLook
+
+
+def find_party(look: Look, authority: Authority) -> UUID | None:
+    """Find the organisation for which a user may object: the one that was judged, or the office that approved."""
+    own = {grant.organization_id for grant in authority.grants}
+    return next((key for key in (look.organization_id, look.reviewer_id) if key in own), None)
+
+
+@action
+def object_to_verdict(*, look: Look, words: str, id: UUID | None = None, by: Actor) -> VerdictObjection:
+    """Ask the district office to think again. The verdict holds meanwhile."""
+    look = type(look).objects.select_for_update(no_key=True).get(pk=look.pk)
+    party = find_party(look, Authority(by, MAY_OBJECT))
+    if party is None:
+        raise _not_party_error()
+    words = RULES.clean_text(words)
+    if waiting := look.objections.filter(AWAITS_ANSWER, organization=party).first():
+        RULES.require_repetition(waiting, words, id)
+        return waiting
+    objection = look.objections.create(
+        id=id or uuid7(), organization_id=party, text=words, by_id=by.person_id, by_name=by.name, at=by.at
+    )
+    _note("samples.object", look, words, by)
+    return objection
+
+
+@action
+def answer_verdict_objection(*, objection: VerdictObjection, upheld: bool, words: str, by: Actor) -> None:
+    """Answer an objection. Upholding it withdraws the verdict, or gives a withdrawn verdict again."""
+    RULES.require_other_person(objection, by)
+    words = RULES.clean_answer(words)
+    _lock_objection(objection)
+    RULES.store_answer(objection, upheld=upheld, answer=words, by=by)
+    if upheld and objection.look.withdrawn_at:
+        _restore(objection.look, SECOND_LOOK_REASON.abridge(words), by)
+    elif upheld:
+        withdraw_look(objection.look, by)
+    notify_answer(objection, by)
+    _note("samples.answer-objection", objection.look, words, by)
+
+
+@action
+def withdraw_verdict_objection(*, objection: VerdictObjection, by: Actor) -> None:
+    """Withdraw the objection of one's own organisation before it is answered; twice is once."""
+    if not Authority(by, MAY_OBJECT).speaks_for(objection.organization_id):
+        raise _not_party_error()
+    _lock_objection(objection)
+    if RULES.store_withdrawal(objection, by):
+        _note("samples.withdraw-objection", objection.look, "", by)
+
+
+def withdraw_look(look: Look, by: Actor) -> Look:
+    """Withdraw a verdict of either kind."""
+    if isinstance(look, SecondLook):
+        return withdraw_verdict(look=look, by=by)
+    return withdraw_quarter_verdict(look=look, by=by)
+
+
+def _restore(look: Look, reason: str, by: Actor) -> None:
+    verdict = Verdict(look.verdict)
+    if isinstance(look, SecondLook):
+        give_verdict(activity=look.activity, entry=VerdictEntry(verdict, look.round, reason), by=by)
+    else:
+        judge_quarter(organization_id=look.organization_id, quarter=look.quarter, verdict=verdict, reason=reason, by=by)
+
+
+def _lock_objection(objection: VerdictObjection) -> None:
+    objection.refresh_from_db(from_queryset=VerdictObjection.objects.select_for_update(no_key=True))
+
+
+def _note(verb: str, look: Look, words: str, by: Actor) -> None:
+    subject = look.activity if isinstance(look, SecondLook) else look.organization
+    note(Note(verb, subject, by, details={"because": words}))
+
+
+def _not_party_error() -> Refused:
+    return Refused(
+        N_("Only the organisation concerned and the office that approved can object, each in its own name."),
+        N_("Ask that office."),
+        code="second-looks.not-party",
+    )

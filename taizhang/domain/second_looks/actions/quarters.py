@@ -1,0 +1,73 @@
+"""Give and withdraw the verdict on a quarter that was entered in its last days."""
+
+from uuid import UUID
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.reasons import SECOND_LOOK_REASON
+from taizhang.domain.cases.models import QuarterLook, Verdict
+from taizhang.domain.cases.texts import clean_text
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.seals import require_unsealed
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.waiting import find_current_offices
+from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions.verdicts import announce_verdict, own_record_error, require_standing
+from taizhang.domain.second_looks.last_days import find_waiting_quarters
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+
+
+@action
+def judge_quarter(
+    *, organization_id: UUID, quarter: Period, verdict: Verdict, reason: str, id: UUID | None = None, by: Actor
+) -> QuarterLook:
+    """Say whether the entries of a quarter were verified. Its records and duties stay as they are."""
+    organization = _lock_quarter(organization_id, quarter, by)
+    if quarter.kind != Kind.QUARTER or not find_waiting_quarters([quarter], by.on).filter(organization=organization):
+        raise Refused(
+            N_("This quarter is not waiting for a second look."),
+            N_("Open the list again. It may be out of date."),
+            code="second-looks.not-waiting",
+        )
+    look = QuarterLook.objects.create(
+        id=id or uuid7(),
+        organization=organization,
+        first_on=quarter.first,
+        reviewer_id=find_current_offices([organization_id], by.on)[organization_id],
+        verdict=verdict,
+        reason=clean_text(reason, N_("Reason"), SECOND_LOOK_REASON.max_length),
+        by_person_id=by.person_id,
+        by_name=by.name,
+        at=by.at,
+    )
+    note(Note("samples.judge-quarter", organization, by, details={"period": str(quarter), "because": look.reason}))
+    announce_verdict(look, by)
+    return look
+
+
+@action
+def withdraw_quarter_verdict(*, look: QuarterLook, by: Actor) -> QuarterLook:
+    """Withdraw such a verdict, so that the quarter waits again."""
+    organization = _lock_quarter(look.organization_id, look.quarter, by)
+    look = QuarterLook.objects.get(pk=look.pk)
+    require_standing(look)
+    look.withdrawn_at = by.at
+    look.save(update_fields=["withdrawn_at"])
+    note(Note("samples.withdraw-verdict", organization, by, details={"period": str(look.quarter)}))
+    announce_verdict(look, by)
+    return look
+
+
+def _lock_quarter(organization_id: UUID, quarter: Period, by: Actor) -> Organization:
+    """Lock an organisation. Refuse a quarter whose results are locked, or whose records the actor entered."""
+    wait_for_lock(Lock.SEALS, shared=True)
+    organization = Organization.objects.select_for_update(no_key=True).get(pk=organization_id)
+    require_unsealed([Duty(organization=organization, due_on=quarter.last)])
+    records = Activity.objects.in_period(quarter).filter(organization=organization)
+    if by.person_id and records.filter(recorded_by_id=by.person_id).exists():
+        raise own_record_error()
+    return organization

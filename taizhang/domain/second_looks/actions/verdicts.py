@@ -1,0 +1,190 @@
+"""Uphold or overturn the approval of a record in a second look, and withdraw such a verdict."""
+
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from django.utils import timezone
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.core.reasons import SECOND_LOOK_REASON
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
+from taizhang.domain.cases.texts import clean_text
+from taizhang.domain.duties.late_changes import report_late_entries
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.seals import require_unsealed
+from taizhang.domain.records.actions.doubts import confirm_by_results
+from taizhang.domain.records.actions.outcomes import settle_duties
+from taizhang.domain.records.actions.points import follow_outcomes
+from taizhang.domain.records.actions.reviews import recall_record, send_back_record, undo_approvals
+from taizhang.domain.records.models import Activity, Draft
+from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.objections import AWAITS_ANSWER
+from taizhang.domain.second_looks.notifications import notify_verdict
+from taizhang.domain.second_looks.queries import find_approving_office, is_own
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.kernel.workflow import Move, State
+
+
+@dataclass(frozen=True, slots=True)
+class VerdictEntry:
+    """A verdict on the approval that its author has read, which the round of the submission names."""
+
+    verdict: Verdict
+    round: int
+    reason: str = ""
+    id: UUID = field(default_factory=uuid7)
+
+
+@action
+def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> SecondLook:
+    """Uphold an approval, which confirms the record's claims, or overturn it, which returns the record."""
+    activity = _lock_record(activity.pk)
+    submission = activity.submission
+    _refuse_settled(activity, entry.round)
+    if by.person_id and Activity.objects.filter(is_own(by.person_id), pk=activity.pk).exists():
+        raise own_record_error()
+    look = SecondLook.objects.create(
+        id=entry.id,
+        activity=activity,
+        round=submission.round,
+        reviewer_id=find_approving_office(submission, timezone.localdate(submission.decided_at)),
+        verdict=entry.verdict,
+        reason=_read_reason(activity, entry),
+        by_person_id=by.person_id,
+        by_name=by.name,
+        at=by.at,
+    )
+    details = {"because": look.reason, "round": look.round}
+    if entry.verdict == Verdict.UPHELD:
+        report_late_entries((activity.organization_id, activity.held_on))
+        activity.claims.filter(confirmed_at=None).update(confirmed_at=by.at)
+        _follow_claims(activity, by)
+        note(Note("samples.uphold", activity, by, details=details))
+    else:
+        _overturn(activity, look.reason, by)
+        note(Note("samples.overturn", activity, by, details=details))
+    announce_verdict(look, by)
+    return look
+
+
+@action
+def withdraw_verdict(*, look: SecondLook, by: Actor) -> SecondLook:
+    """Withdraw a verdict. An overturned record waits for review again, unless its branch has begun to correct it."""
+    activity = _lock_record(look.activity_id)
+    look = SecondLook.objects.get(pk=look.pk)
+    require_standing(look)
+    if by.person_id and by.person_id in _list_parties(activity, look.round):
+        raise own_record_error()
+    if look.verdict == Verdict.UPHELD:
+        claims = activity.claims.filter(confirmed_at=look.at)
+        require_unsealed((claim.duty for claim in claims.filter(doubted=True).select_related("duty")), look.at)
+        claims.update(confirmed_at=None)
+        confirm_by_results(duties=Duty.objects.filter(claims__activity=activity), by=by)
+        _follow_claims(activity, by)
+    elif _is_untouched(activity, look):
+        recall_record(submission_id=activity.submission_id, by=by)
+    report_late_entries((activity.organization_id, activity.held_on))
+    look.withdrawn_at = by.at
+    look.save(update_fields=["withdrawn_at"])
+    note(Note("samples.withdraw-verdict", activity, by, details={"round": look.round}))
+    announce_verdict(look, by)
+    return look
+
+
+def require_standing(look: SecondLook | QuarterLook) -> None:
+    """Refuse a verdict that has been withdrawn."""
+    if look.withdrawn_at is not None:
+        raise Refused(
+            N_("This verdict has already been revoked."),
+            N_("No further action is needed."),
+            code="second-looks.withdrawn",
+        )
+
+
+def announce_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
+    """Tell of a verdict or its withdrawal, and settle the objections to what stood before; part of an action."""
+    waiting = VerdictObjection.objects.filter(AWAITS_ANSWER)
+    if isinstance(look, SecondLook):
+        waiting = waiting.filter(second_look__activity=look.activity_id, second_look__round=look.round)
+    else:
+        waiting = waiting.filter(quarter_look__organization=look.organization_id, quarter_look__first_on=look.first_on)
+    for objection in waiting:
+        is_upheld = objection.look.verdict == look.verdict
+        waiting.filter(pk=objection.pk).update(answered_at=by.at, answered_by_name=by.name, upheld=is_upheld)
+    notify_verdict(look, by)
+
+
+def _follow_claims(activity: Activity, by: Actor) -> None:
+    settle_duties(list(activity.claims.values_list("duty", flat=True)), by)
+    follow_outcomes(activity_ids=[activity.pk], by=by)
+
+
+def _lock_record(key: UUID) -> Activity:
+    """Load a record after locking its submission, as every move of a review does."""
+    submission = Submission.objects.select_for_update(of=("self",)).get(activity=key)
+    activity: Activity = Activity.objects.get(pk=key)
+    activity.submission = submission
+    return activity
+
+
+def _refuse_settled(activity: Activity, seen_round: int) -> None:
+    if look := activity.second_looks.standing().filter(round=seen_round).first():
+        raise Refused(
+            N_("{name} has already taken a second look at this approval."),
+            N_("If the verdict is wrong, revoke it on the record's page."),
+            code="second-looks.judged",
+            name=look.by_name,
+        )
+    if activity.submission.state != State.APPROVED or activity.submission.round != seen_round:
+        raise Refused(
+            N_("This record is not approved, or was reviewed again in the meantime."),
+            N_("Open the page again."),
+            code="second-looks.not-approved",
+        )
+
+
+def _read_reason(activity: Activity, entry: VerdictEntry) -> str:
+    reason = clean_text(entry.reason, N_("Reason"), SECOND_LOOK_REASON.max_length, needed=False)
+    if not reason and (entry.verdict == Verdict.OVERTURNED or activity.doubts or _has_doubted_claims(activity)):
+        raise Refused(
+            N_("You must give a reason to overturn an approval, or to uphold that of a doubtful record."),
+            N_("Say in one sentence what you checked and found."),
+            code=SECOND_LOOK_REASON.code,
+        )
+    return reason
+
+
+def _has_doubted_claims(activity: Activity) -> bool:
+    return activity.claims.filter(doubted=True).exists()
+
+
+def _overturn(activity: Activity, reason: str, by: Actor) -> None:
+    because = in_site_language(N_("Overturned in a second look: {reason}")).format(reason=reason)
+    undo_approvals(submission_ids=[activity.submission_id], because=because, by=by)
+    send_back_record(submission_id=activity.submission_id, because=because, by=by)
+    activity.claims.update(confirmed_at=None)  # An earlier approval of it may have been upheld.
+
+
+def _is_untouched(activity: Activity, look: SecondLook) -> bool:
+    """Check whether a record is still as an overturning verdict returned it."""
+    submission = activity.submission
+    is_returned = submission.state == State.RETURNED and submission.decided_at == look.at
+    return is_returned and not Draft.objects.filter(pk=activity.pk).exists()
+
+
+def _list_parties(activity: Activity, round_: int) -> list[UUID | None]:
+    """List who recorded and submitted a record, and who approved it in a round; each round has one approval."""
+    approvers = list(activity.submission.steps.filter(move=Move.APPROVE).values_list("by_person_id", flat=True))
+    return [activity.recorded_by_id, activity.submission.submitted_by_id, *approvers[round_ - 1 : round_]]
+
+
+def own_record_error() -> Refused:
+    """Return the error for a user who had a part in what is to be judged."""
+    return Refused(
+        N_("You cannot take a second look at a record that you recorded, submitted or approved."),
+        N_("A colleague who had no part in it must do this."),
+        code="second-looks.own",
+    )

@@ -1,0 +1,59 @@
+"""Tell a branch, and the office that approved its records, of verdicts and of the answers to their objections."""
+
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.names import name_organization
+from taizhang.domain.second_looks.queries import MAY_OBJECT
+from taizhang.kernel.errors import N_, Word
+from taizhang.kernel.trees import ROOT
+
+
+def notify_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
+    """Tell both of a verdict, or of its withdrawal."""
+    if look.withdrawn_at:
+        withdraw_notices(kind=Kind.VERDICT_GIVEN, about_ids=[look.pk])
+    office = _find_staff(Permission.RECORDS_REVIEW, look.reviewer_id, by)
+    branch = [key for key in _find_staff(Permission.RECORDS_WRITE, look.organization_id, by) if key not in office]
+    kind = Kind.VERDICT_WITHDRAWN if look.withdrawn_at else Kind.VERDICT_GIVEN
+    about = _about(look)
+    for people, label in ((branch, look.label), (office, _describe_to_office(look))):
+        values = {"verdict": Word(label)} | ({"because": look.reason} if look.reason else {})
+        notify(people=people, kind=kind, about=about, link=look.get_absolute_url(), values=values, by=by)
+
+
+def notify_answer(objection: VerdictObjection, by: Actor) -> None:
+    """Tell the organisation that objected of the answer, in place of the verdict that the answer has changed."""
+    look = objection.look
+    people = _find_staff(MAY_OBJECT, objection.organization_id, by)
+    if objection.upheld:
+        withdraw_notices(kind=Kind.VERDICT_WITHDRAWN, about_ids=[look.pk], people=people)
+    notify(
+        people=people,
+        kind=Kind.VERDICT_OBJECTION_ANSWERED,
+        about=_about(look),
+        link=objection.get_absolute_url(),
+        values={"verdict": Word(objection.label), "because": objection.answer},
+        by=by,
+    )
+
+
+def _describe_to_office(look: SecondLook | QuarterLook) -> str:
+    """Word a verdict for the office that approved, against which an overturned approval counts."""
+    if isinstance(look, SecondLook) and look.verdict == Verdict.OVERTURNED and not look.withdrawn_at:
+        return N_("Approval overturned, which may cost your office points in its assessment")
+    return look.label
+
+
+def _find_staff(permission: Permission, organization_id: UUID, by: Actor) -> list[UUID]:
+    staff = holders_below(permission, path=ROOT, on=by.on, among=[organization_id], reaches=Reach)
+    return staff.get(organization_id, [])
+
+
+def _about(look: SecondLook | QuarterLook) -> About:
+    return About("second_look", look.pk, f"{name_organization(look.organization_id)} · {look.title}")

@@ -1,0 +1,7 @@
+"""Merge who set a switch."""
+
+from taizhang.domain.orgs.merges.references import Actors
+from taizhang.domain.orgs.merges.rules import declare
+from taizhang.domain.switches.models import LegalBasis
+
+declare(Actors({LegalBasis: "set_by_id"}))

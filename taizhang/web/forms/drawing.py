@@ -1,0 +1,153 @@
+"""Draw a copy or a summary in the sender's layout, with its fields where the sender wants their values."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.domain.filling.assembly import StoredRow, is_typed_figure
+from taizhang.domain.filling.filling import Filling
+from taizhang.domain.filling.parts import TYPED, Cell, Column, Part
+from taizhang.domain.filling.summary import show_cell
+from taizhang.domain.forms.copies import Field
+from taizhang.domain.forms.models import Question
+from taizhang.domain.imports.masking import mask_text
+from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place
+from taizhang.kernel.tables.cells import shown_text
+from taizhang.web.forms.moved_sheets import COLUMN_SUM, MovedSheet
+from taizhang.web.imports.drawing import DrawingState, DrawnCell, DrawnRow, TableDrawing
+
+MOST_ROWS = 200  # that are shown of a table into which nothing is typed
+
+
+class Value(NamedTuple):
+    """What a column has in one cell. One that follows from other cells has an `id`, by which it is renewed."""
+
+    text: str
+    field: Field | None = None
+    id: str = ""
+    is_typed_figure: bool = False
+
+
+@dataclass(slots=True)
+class CopyCell(DrawnCell):
+    """A cell of the sheet. Its values and the words between them, if it has any, replace its text."""
+
+    values: Sequence[Value] = ()
+
+
+class DrawnCopy(NamedTuple):
+    """The rows of a sheet, and the number of those that are not shown."""
+
+    name: str
+    rows: Sequence[DrawnRow]
+    more: int
+
+
+def draw_copy(filling: Filling, questions: Sequence[Question], *, has_rows: bool = True) -> list[DrawnCopy]:
+    """Draw the sheets that are filled. Without `has_rows`, a table has only its headings and its totals."""
+    by_column = {question.key: question for question in questions}
+    forms = (form for form in filling.sheets if any(part.form is form and part.kind for part in filling.parts))
+    return [CopyDrawing(CopySheet(filling, form, by_column, has_rows=has_rows)).draw_whole() for form in forms]
+
+
+def list_figures(sheets: Sequence[DrawnCopy]) -> dict[str, str]:
+    """Return the texts of the values that follow from other cells, by their IDs."""
+    cells = (cell for sheet in sheets for row in sheet.rows for cell in row.cells if isinstance(cell, CopyCell))
+    return {value.id: value.text for cell in cells for value in cell.values if value.id}
+
+
+class CopySheet(MovedSheet):
+    """The rows of a sheet that concern a copy, and the values in them."""
+
+    def __init__(self, filling: Filling, form: FormSheet, questions: Mapping[str, Question], *, has_rows: bool) -> None:
+        super().__init__(filling, form)
+        self._questions = questions
+        self.values = defaultdict[Place, list[tuple[Column, Value]]](list)
+        self.hidden = {self.moved[row] for part in self.parts if part.table and part.kind for row in part.table.rows}
+        self.hidden |= {row for row, origin in enumerate(self.origins, start=1) if origin is None}
+        self.more = 0
+        for part in self.parts:
+            is_typed = any(column.choice == TYPED for column in part.columns)
+            most = len(part.lines) if is_typed else MOST_ROWS
+            rows = dict(enumerate(row for name, row in self.lines if name == part.name))
+            shown = list(rows)[:most] if has_rows else list(rows)[-1:] if part.has_added_total else []
+            self.hidden -= {rows[index] for index in shown if part.table}
+            self.more += len(rows) - len(shown) if has_rows and part.table else 0
+            for column in part.columns:
+                own = {index: rows[index] for index in shown} if part.table else {0: self.moved[column.slot.row]}
+                self._add_column(part, column, own if part.lines else {})
+
+    def list_pieces(self, place: Place) -> Iterator[Value]:
+        """Yield the values of a cell, with the words of its line if one of them is typed or calculated there."""
+        values = sorted(self.values.get(place, ()), key=lambda pair: pair[0].slot.gap or (0, 0))
+        gaps = [column.slot.gap for column, _value in values if column.slot.gap]
+        if not gaps:
+            yield from (value for _column, value in values[-1:])
+        elif any(column.choice == TYPED or column.is_calculated for column, _value in values):
+            line = str(self.form.sheet.rows[values[0][0].slot.row - 1][place[1]])
+            position = 0
+            for (start, stop), (_column, value) in zip(gaps, values, strict=False):
+                yield from (Value(mask_text(line[position:start])), value)
+                position = stop
+            yield Value(mask_text(line[position:]))
+
+    def _add_column(self, part: Part, column: Column, rows: Mapping[int, int]) -> None:
+        question = self._questions.get(column.name)
+        for index, row in rows.items():
+            stored = part.lines[index].row.item
+            field = Field(question, stored.line) if question and isinstance(stored, StoredRow) else None
+            cell = column.cells[index] if column.cells else Cell(None)
+            self._add(part, column, row, cell, field, is_derived=column.is_calculated)
+        for row, total in column.totals.items():
+            self._add(part, column, self.moved[row], total, None, is_derived=True)
+
+    def _add(self, part: Part, column: Column, row: int, cell: Cell, field: Field | None, *, is_derived: bool) -> None:
+        slot = column.slot
+        origin = self.origins[row - 1]
+        formula = (
+            self.formats[origin, slot.column].formula if origin and part.has_formula((origin, slot.column)) else ""
+        )
+        if formula and not (origin in column.totals and COLUMN_SUM.fullmatch(formula)):
+            return
+        written = part.read((origin, slot.column)) if origin and not slot.gap and cell.value is None else None
+        text = show_cell(column, cell) or mask_text(shown_text(written))
+        if text or field or is_derived:
+            name = f"figure-{part.name.replace('.', '_')}-{row}-{slot.column}-{(slot.gap or (0,))[0]}"
+            value = Value(text, field, name if is_derived else "", is_typed_figure(cell))
+            self.values[row, slot.column].append((column, value))
+
+
+class CopyDrawing(TableDrawing):
+    """Draws all rows of such a sheet."""
+
+    def __init__(self, sheet: CopySheet) -> None:
+        record = sheet.describe(None, range(1, len(sheet.origins) + 1))
+        super().__init__(record, sheet.build_sheet(), DrawingState({}))
+        self._copy = sheet
+
+    def draw_whole(self) -> DrawnCopy:
+        """Return the rows that have a text or a value."""
+        sheet = self._copy
+        filled = {row for row, _column in sheet.values}
+        shown = (row for row in self._rows if row in filled or any(self._sheet.rows[row - 1]))
+        numbers = [row for row in shown if row not in sheet.hidden and row not in self._sheet.hidden_rows]
+        return DrawnCopy(self._sheet.name, list(self._draw_stretch(numbers)), sheet.more)
+
+    def build_chip(self, number: int, role: str) -> None:
+        """Give no row a chip, since nothing can be chosen."""
+
+    def draw_cell(self, place: Place, source: Place) -> DrawnCell:
+        """Return a cell with its values."""
+        cell = CopyCell(super().draw_cell(place, source).text, values=list(self._copy.list_pieces(source)))
+        origin = self._copy.origins[source[0] - 1] or 0
+        if self._copy.formats.get((origin, source[1]), CellFormat()).formula:
+            cell.text = gettext("Formula")
+        return cell
+
+    def _widen_line(self, number: int, cells: list[DrawnCell]) -> list[DrawnCell]:
+        """Let no label run over the values beside it."""
+        has_values = any(isinstance(cell, CopyCell) and cell.values for cell in cells[1:])
+        return cells if has_values else super()._widen_line(number, cells)

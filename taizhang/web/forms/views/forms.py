@@ -1,0 +1,128 @@
+"""Pages of the register of forms: a form with its versions, its sending and its withdrawal."""
+
+from datetime import date
+from uuid import UUID
+
+from django.db.models import Count, Q
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.filling.actions import estimate_sending, open_sending, revise_form
+from taizhang.domain.forms.actions import (
+    discard_form,
+    register_form,
+    undo_sending,
+    withdraw_form,
+)
+from taizhang.domain.forms.models import CollectionForm, Sending, Stage
+from taizhang.domain.forms.schedule import find_due_opening, list_openings, list_versions
+from taizhang.kernel.periods import Period
+from taizhang.web.forms import labels
+from taizhang.web.forms.forms import SendingForm
+from taizhang.web.forms.lookups import (
+    ISSUE,
+    VIEW,
+    find_form,
+    find_own_form,
+    find_sending,
+    has_answers,
+    may_issue,
+)
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.paging import cap_rows
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
+
+MAX_SENDINGS = 24  # shown, the latest first
+
+
+@page(VIEW)
+def form_page(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the form, with the sendings of all its versions."""
+    form = find_form(request, key)
+    counts = {"given": Count("answers", filter=Q(answers__submitted_at__isnull=False) | Q(answers__is_required=False))}
+    sendings = Sending.objects.filter(form__in=list_versions(form)).select_related("form").order_by("-sent_at")
+    context = {
+        "form": form,
+        "questions": list(form.questions.all()),
+        "words": labels,
+        "stage": form.stage(request.today),
+        "own": may_issue(request, form),
+        "sendings": cap_rows(sendings.annotate(**counts, opens=has_answers(request)), MAX_SENDINGS),
+        "period": _find_unsent_period(form, request.today),
+        "next": next((one for one in list_openings(form, request.today) if one.opens_on > request.today), None),
+        "successor": CollectionForm.objects.filter(replaces=form).first() if form.withdrawn_at else None,
+    }
+    return render_page(request, "forms/form.html", context)
+
+
+@page(ISSUE, methods=("POST",))
+def form_revision(request: PageRequest, key: UUID) -> HttpResponse:
+    """Open the file of a form with its set-up, from which the next version is published."""
+    form = find_own_form(request, key)
+    if not form.file_name:
+        return see_other(f"/forms/{key}/")
+    return see_other(reverse("filling:form", args=[revise_form(form=form, by=request.by).pk]))
+
+
+@page(ISSUE, methods=("POST",))
+def form_registration(request: PageRequest, key: UUID) -> HttpResponse:
+    """Put the form on the register."""
+    register_form(form=find_own_form(request, key), by=request.by)
+    show_message(request, gettext("The form is in the register and can be sent."))
+    return see_other(f"/forms/{key}/")
+
+
+@page(ISSUE, methods=("POST",))
+def form_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Ask no more for it."""
+    withdraw_form(form=find_own_form(request, key), because=request.POST.get("because", ""), by=request.by)
+    show_message(request, gettext("The form has been withdrawn. You no longer need to fill it in."))
+    return see_other(f"/forms/{key}/")
+
+
+@page(ISSUE, methods=("POST",))
+def form_removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Throw a draft away."""
+    discard_form(form=find_own_form(request, key), by=request.by)
+    show_message(request, gettext("The draft form has been deleted."))
+    return see_other("/filling/")
+
+
+@page(ISSUE, methods=("GET", "POST"))
+def new_sending(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the cost of a sending that the nightly job does not make, and send it."""
+    form = find_own_form(request, key)
+    period = _find_unsent_period(form, request.today)
+    if period is None and form.file_name:
+        return see_other(f"/forms/{key}/")
+    period = period or form.period(request.today)
+    sending_form = SendingForm(request.POST or None)
+    if request.method == "POST" and sending_form.is_valid():
+        with catch_refusal(sending_form):
+            sent = open_sending(form=form, period=period, by=request.by, **sending_form.cleaned_data)
+            undo = "" if form.file_name else reverse("form_sending_undoing", args=[sent.pk])
+            show_message(request, labels.describe_sending(sent), undo=undo)
+            return see_other(f"/forms/{key}/")
+    cost = estimate_sending(form, period, request.by)
+    context = {"form": form, "cost": cost, "typed": sending_form, "words": labels, "period": period}
+    return render_page(request, "forms/sending.html", context, status=422 if sending_form.errors else 200)
+
+
+@page(ISSUE, methods=("POST",))
+def sending_undo(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a sending of a moment ago back."""
+    sending = find_sending(request, key)
+    form = find_own_form(request, sending.form_id)
+    undo_sending(sending=sending, by=request.by)
+    show_message(request, gettext("The form was withdrawn before anyone started filling it in."))
+    return see_other(f"/forms/{form.pk}/")
+
+
+def _find_unsent_period(form: CollectionForm, today: date) -> Period | None:
+    """Find the period for which a form waits to be sent: its first, or one that could not open by itself."""
+    if opening := find_due_opening(form, today):
+        return opening.period
+    is_new = form.stage(today) is Stage.LIVE and not form.file_name and not form.sendings.exists()
+    return form.period(today) if is_new else None

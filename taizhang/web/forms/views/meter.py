@@ -1,0 +1,218 @@
+"""Pages of the burden meter, by organisation and by issuing office."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, OuterRef, Subquery
+from django.db.models.functions import Coalesce
+from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.forms.cost import AllowedMinutes, is_cap_reached, load_caps, minutes
+from taizhang.domain.forms.meter import (
+    IssuedBurden,
+    MonthlyBurden,
+    find_causes,
+    measure_issued,
+    measure_month,
+    measure_trend,
+)
+from taizhang.domain.forms.models import Answer
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind, Level
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.search import matches_words
+from taizhang.kernel.period_kind import Kind as Every
+from taizhang.kernel.periods import Period
+from taizhang.web.forms import labels
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.ui.formats import format_period as written
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past, page, render_page, tree_day, within_then
+
+BAND_THIRDS = (0, 1, 2, 3)  # nothing, up to a third of the cap, up to two thirds, up to the cap; more is over
+VIEW_PERMISSION = Permission.BURDEN_VIEW
+MONTHS_OFFERED = 12  # months to choose from
+
+
+@dataclass(frozen=True, slots=True)
+class Band:
+    """How many organisations had a share of their cap to do: `part` thirds of it, or more when it is None."""
+
+    part: int | None
+    count: int
+    of: int
+
+
+@dataclass(frozen=True)
+class MeterFilter(Filter):
+    """Organisations by name and kind, in a month."""
+
+    q: str = condition(
+        _("Name or pinyin"), lambda rows, text: rows.filter(matches_words(text)), default="", type="search"
+    )
+    kind: Kind | None = condition(_("Kind"), "kind", default=None, options=Kind.choices)
+    month: Period | None = condition(_("Month"), applied_by_view, default=None, front=True)
+
+
+@dataclass(frozen=True)
+class IssuerFilter(Filter):
+    """Offices by name, in a month."""
+
+    q: str = condition(pgettext_lazy("form", "Issued by"), "name__icontains", default="", type="search")
+    month: Period | None = condition(_("Month"), applied_by_view, default=None, front=True)
+
+
+def group_by_band(
+    places: Iterable[tuple[Any, str]], told: Mapping[Any, MonthlyBurden], allowed: Mapping[Level, int]
+) -> list[Band]:
+    """Group organisations into bands, each by the cap of its own level."""
+    limits = {kind.value: allowed[form.level] for kind, form in KIND_RULES.items() if form.level in allowed}
+    counts = Counter(_find_third(told[key].minutes if key in told else 0, limits[kind]) for key, kind in places)
+    total = counts.total()
+    return [Band(part, counts[part], total) for part in (*BAND_THIRDS, None)]
+
+
+@page(VIEW_PERMISSION)
+def meter_list(request: PageRequest) -> HttpResponseBase:
+    """List the month of everyone within reach, by name; redirect readers of one organisation to its page."""
+    filters = MeterFilter.from_query(request.GET)
+    month = find_month(request, filters.month)
+    places_then = within_then(request, Placement.objects.all(), until=month.last)
+    rows = places_then.exclude(kind=Kind.DISTRICT).select_related("organization")
+    only = rows.values_list("organization__code", flat=True)[:2]
+    if len(only) == 1 and request.GET.keys() == {"view"}:
+        return HttpResponseRedirect(reverse("burden_organization", args=[only[0]]))
+    burdens = measure_month(month)
+    limits = {level: allowed.minutes for level, allowed in _find_caps(request, month).items()}
+    places = list(filters.apply(rows).order_by().values_list("organization_id", "kind"))
+    listing = Listing(_("Burden"), _build_meter_table(burdens), "forms/meter/list.html")
+    context = {"month": month, "bands": group_by_band(places, burdens, limits), "total": _total(places, burdens)}
+    return render_list(request, listing, filters, rows, options={"month": list_filter_months(request)}, context=context)
+
+
+@page(VIEW_PERMISSION)
+def organization_meter(request: PageRequest, code: str) -> HttpResponse:
+    """Show one organisation: its month and its cap, the causes, the months before, what waits."""
+    month = find_month(request, MeterFilter.from_query(request.GET).month)
+    place = find_organization_or_past(request, code, until=month.last)
+    cap = _find_caps(request, month)[KIND_RULES[Kind(place.kind)].level]
+    burden = measure_month(month, [place.organization_id]).get(place.organization_id, MonthlyBurden())
+    running = month == Period.containing(request.today, Every.MONTH)
+    is_mine = has_permission_over(request, VIEW_PERMISSION, place)
+    waiting = Answer.objects.waiting(request.today).filter(organization=place.organization_id)
+    context = {
+        "place": place,
+        "month": month,
+        "told": burden,
+        "cap": cap,
+        "full": running and is_cap_reached(place.organization_id, cap.minutes, request.today),
+        "causes": find_causes(place.organization_id, month, burden),
+        "trend": measure_trend(place.organization_id, month),
+        "waiting": list(waiting.select_related("sending__form").order_by("sending__due_on")[:20]) if is_mine else [],
+        "words": labels,
+    }
+    return render_page(request, "forms/meter/organization.html", context)
+
+
+def find_month(request: PageRequest, asked: Period | None) -> Period:
+    """Return the requested month, else that of the day."""
+    return asked if asked and asked.kind is Every.MONTH else Period.containing(request.on, Every.MONTH)
+
+
+def list_filter_months(request: PageRequest) -> list[tuple[str, str]]:
+    """List the months of a filter; the default is that of the day."""
+    first = find_month(request, None)
+    return [("", written(first)), *(each for each in list_months(request.today) if each[0] != str(first))]
+
+
+def list_months(today: date) -> list[tuple[str, str]]:
+    """List the months to choose from, the current one first."""
+    periods = [Period.containing(today, Every.MONTH)]
+    while len(periods) < MONTHS_OFFERED:
+        periods.append(periods[-1].previous)
+    return [(str(month), written(month)) for month in periods]
+
+
+@page(VIEW_PERMISSION)
+def issuer_list(request: PageRequest) -> HttpResponseBase:
+    """List every office that asked for something, by code: no list is ordered by the work caused."""
+    filters = IssuerFilter.from_query(request.GET)
+    month = find_month(request, filters.month)
+    found = measure_issued(month, request.on)
+    names = Placement.objects.on(tree_day(request)).filter(organization=OuterRef("pk")).values("name")
+    rows = Organization.objects.filter(pk__in=found).annotate(name=Coalesce(Subquery(names[:1]), F("code")))
+    listing = Listing(_("Who asks"), _build_issuer_table(found), "forms/meter/issuers.html")
+    context = {
+        "month": month,
+        "totals": {key: (minutes(burden.seconds), minutes(burden.assigned)) for key, burden in found.items()},
+    }
+    return render_list(request, listing, filters, rows, options={"month": list_filter_months(request)}, context=context)
+
+
+def _find_third(minutes: int, cap: int) -> int | None:
+    return next((part for part in BAND_THIRDS if minutes * 3 <= cap * part), None)
+
+
+def _build_meter_table(burdens: dict[Any, MonthlyBurden]) -> Table:
+    """Build the table, by name only: a high workload is neither better nor worse than others."""
+
+    def of(name: str) -> Any:
+        return lambda row: getattr(burdens.get(row.organization_id, MonthlyBurden()), name)
+
+    return Table(
+        (
+            Column("name", _("Organisation"), by=("path",), width="wide"),
+            Column("kind", _("Kind"), "get_kind_display", by=("kind",)),
+            Column("minutes", pgettext_lazy("burden", "Minutes"), of("minutes"), align="end"),
+            Column("inputs", _("Inputs typed"), of("inputs"), align="end"),
+            Column("filled", _("Inputs saved"), of("filled"), align="end"),
+            Column("forms", pgettext_lazy("burden", "Forms"), of("forms"), align="end"),
+            Column("circulars", _("Circulars"), of("circulars"), align="end"),
+            Column("assignments", _("Assignments"), of("assignments"), align="end"),
+        ),
+        order=("path", "id"),
+        phone=("forms", "circulars"),
+        state="minutes",
+    )
+
+
+def _total(places: Iterable[tuple[UUID, str]], burdens: dict[Any, MonthlyBurden]) -> Counter[str]:
+    """Return the month of some organisations together."""
+    months = [burdens[key] for key, _kind in places if key in burdens]
+    names = ("minutes", "inputs", "filled", "forms", "circulars")
+    return Counter({name: sum(getattr(month, name) for month in months) for name in names})
+
+
+def _find_caps(request: PageRequest, month: Period) -> dict[Level, AllowedMinutes]:
+    """Return the caps that apply to a month: those of its last day, as far as it has come."""
+    return load_caps(min(month.last, request.on))
+
+
+def _build_issuer_table(found: Mapping[UUID, IssuedBurden]) -> Table:
+    def spent(name: str) -> Any:
+        return lambda row: minutes(getattr(found[row.pk], name))
+
+    return Table(
+        (
+            Column("name", pgettext_lazy("form", "Issued by"), width="wide"),
+            Column("forms", _("Forms sent"), lambda row: found[row.pk].forms, align="end"),
+            Column("circulars", _("Circulars"), lambda row: found[row.pk].circulars, align="end"),
+            Column("measured", _("Measured minutes"), spent("measured"), align="end"),
+            Column("waiting", _("Estimated minutes still to come"), spent("waiting"), align="end"),
+            Column("reading", _("Reading minutes"), spent("reading"), align="end"),
+            Column("all", _("Total minutes"), spent("seconds"), align="end"),
+        ),
+        order=("code", "id"),
+        phone=("forms", "circulars"),
+        state="all",
+    )

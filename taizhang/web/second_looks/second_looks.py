@@ -1,0 +1,108 @@
+"""List the verdicts of second looks, and give and withdraw them."""
+
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict
+from taizhang.domain.cases.queries import find_offices
+from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.actions import objections
+from taizhang.domain.second_looks.actions.quarters import judge_quarter
+from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
+from taizhang.web.cases.forms import clean_form
+from taizhang.web.records.lookups import find_record
+from taizhang.web.records.second_looks import JUDGE, describe_looks
+from taizhang.web.second_looks.forms import QuarterVerdictForm, VerdictForm
+from taizhang.web.second_looks.lists import (
+    VERDICT_LISTING,
+    WAITING_LISTING,
+    VerdictFilter,
+    WaitingFilter,
+    find_judged_organization,
+    find_look,
+    find_quarter_verdicts,
+    find_verdicts,
+    find_waiting_approvals,
+    list_period_options,
+)
+from taizhang.web.ui.http import find_origin, redirect_back, see_other, show_message
+from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
+from taizhang.web.ui.pages import PageRequest, page, within
+from taizhang.web.ui.templating import organization_options
+
+
+@page(JUDGE)
+def waiting_list(request: PageRequest) -> HttpResponseBase:
+    """Export the approvals that wait for a second look, or lead to them on the to-do page."""
+    if request.GET.get("format") not in FILE_FORMATS:
+        query = {**request.GET.dict(), "kind": "second-looks", "all": "1"}
+        return HttpResponseRedirect(reverse("inbox", query=query))
+    asked = WaitingFilter.from_query(request.GET)
+    options = {"period": list_period_options(asked.period, request.today)}
+    return render_list(request, WAITING_LISTING, asked, find_waiting_approvals(request, asked.period), options=options)
+
+
+@page(Permission.SAMPLES_VIEW)
+def verdict_list(request: PageRequest) -> HttpResponseBase:
+    """List the verdicts about the records in the user's scope."""
+    asked = VerdictFilter.from_query(request.GET)
+    options = {
+        "office": organization_options(within(request, find_offices(request.today)).order_by("path"), asked.office),
+        "period": list_period_options(asked.period, request.today),
+    }
+    context = {
+        "may_judge": policy.may(request.account, JUDGE, on=request.today),
+        "quarters": describe_looks(request, find_quarter_verdicts(request, asked)),
+    }
+    return render_list(request, VERDICT_LISTING, asked, find_verdicts(request), options=options, context=context)
+
+
+@page(JUDGE, methods=("POST",))
+def verdict(request: PageRequest, key: UUID) -> HttpResponse:
+    """Uphold or overturn the approval of a record, and return to the list."""
+    activity = find_record(request, key)
+    values = clean_form(VerdictForm(request.POST))
+    entry = VerdictEntry(Verdict(values["verdict"]), values["round"], values["because"])
+    look = give_verdict(activity=activity, entry=entry, by=request.by)
+    _show_verdict(request, look)
+    origin = find_origin(request)
+    queue = reverse("inbox")
+    return see_other(origin if origin.startswith(queue) else f"{queue}?kind=second-looks")
+
+
+@page(JUDGE, methods=("POST",))
+def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Withdraw a verdict, and show what it was about."""
+    look = objections.withdraw_look(find_look(request, key), request.by)
+    if Activity.objects.waiting().filter(second_looks=look.pk).exists():
+        message = gettext("The verdict has been revoked. The record must be approved again; you can do so now.")
+    else:
+        message = gettext("The verdict has been revoked.")
+    show_message(request, message)
+    return see_other(look.get_absolute_url())
+
+
+@page(JUDGE, methods=("POST",))
+def quarter_verdict(request: PageRequest, code: str) -> HttpResponse:
+    """Judge a quarter that an organisation entered in its last days."""
+    organization_id = find_judged_organization(request, code)
+    values = clean_form(QuarterVerdictForm(request.POST))
+    look = judge_quarter(
+        organization_id=organization_id,
+        quarter=values["period"],
+        verdict=Verdict(values["verdict"]),
+        reason=values["because"],
+        by=request.by,
+    )
+    _show_verdict(request, look)
+    return redirect_back(request, look.get_absolute_url())
+
+
+def _show_verdict(request: PageRequest, look: SecondLook | QuarterLook) -> None:
+    message = gettext("{verdict}: {title}.").format(verdict=gettext(look.label), title=look.title)
+    show_message(request, message, undo=reverse("second_look_withdrawal", args=[look.pk]))

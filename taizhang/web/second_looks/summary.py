@@ -1,0 +1,71 @@
+"""Summarise peer reading for the page of inspections."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Count, OuterRef, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import has_left
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.cases.models import Reading, Sample, SampleDraw
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.second_looks.peer_review import PeerAnswers, count_peer_answers
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.duties.labels import short_names
+from taizhang.web.ui.lists.paging import CappedRows, cap_rows
+from taizhang.web.ui.pages import PageRequest, within
+
+MOST_DRAWS = 12
+MOST_OWN = 24
+
+
+@dataclass(frozen=True, slots=True)
+class PeerReading:
+    """The latest draws, what peers said about the records within reach, and what the reader may do."""
+
+    draws: list[SampleDraw]  # each with the numbers `drawn` and `read`
+    answers: list[tuple[str, PeerAnswers]]  # by the name of the requirement
+    own: CappedRows | None  # the readings of the records of the reader's branch
+    is_asked: bool  # a record waits for the reader
+    undrawn: Period | None  # the last month, if the reader may still draw its sample
+
+
+def summarize_peer_reading(request: PageRequest) -> PeerReading:
+    """Summarise it for a reader; one query in a district that has never drawn a sample."""
+    counts = {"drawn": _count_by_draw(Sample.objects.all()), "read": _count_by_draw(Reading.objects.done())}
+    draws = list(SampleDraw.objects.defer("population").annotate(**counts)[:MOST_DRAWS])
+    last = Period.containing(request.today, Kind.MONTH).previous
+    may_draw = policy.may(request.account, Permission.SAMPLES_DRAW, on=request.today)
+    undrawn = last if may_draw and all(draw.month != str(last) for draw in draws) else None
+    if not draws:
+        return PeerReading([], [], None, False, undrawn)
+    is_asked = find_waiting_readings(request).exists()
+    return PeerReading(draws, _list_answers(request), _list_own(request), is_asked, undrawn)
+
+
+def find_waiting_readings(request: PageRequest) -> QuerySet[Reading]:
+    """Find the readings that the reader is asked for."""
+    readings = Reading.objects.waiting().filter(~has_left(request.today), person=request.account.person_id)
+    return readings.select_related("sample__activity", "sample__organization", "draw")
+
+
+def _count_by_draw(rows: QuerySet[Any]) -> Coalesce:
+    """Count the rows that belong to a draw; separately, since two joins would multiply each other."""
+    draw_rows = rows.filter(draw=OuterRef("pk")).order_by().values("draw")
+    return Coalesce(Subquery(draw_rows.annotate(count=Count("pk")).values("count")), 0)
+
+
+def _list_answers(request: PageRequest) -> list[tuple[str, PeerAnswers]]:
+    names = short_names(find_pack(request.today))
+    samples = within(request, Sample.objects.all(), Permission.SAMPLES_VIEW)
+    counted = count_peer_answers(Reading.objects.done().filter(sample__in=samples.values("pk")))
+    return [(names.get(answers.institution, answers.institution), answers) for answers in counted]
+
+
+def _list_own(request: PageRequest) -> CappedRows:
+    organizations = policy.reached(request.account, Permission.RECORDS_WRITE, on=request.today)
+    readings = Reading.objects.done().filter(sample__organization__in=organizations)
+    return cap_rows(readings.select_related("sample__activity").order_by("-read_at"), MOST_OWN)
