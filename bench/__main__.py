@@ -176,8 +176,8 @@ def inside(name: str, *, as_json: bool = False) -> int:
     from bench.district_folders import EMPTY, SMALL, copy_folder
     from taizhang.config import cli
     from taizhang.config.data_folder import find_data_folder
-    from taizhang.config.postgres_server import ensure_running
-    from taizhang.kernel.stack import call_with_room
+    from taizhang.config.postgres.server import ensure_running
+    from taizhang.kernel.system.stack import call_with_room
 
     results = os.fdopen(os.dup(sys.stdout.fileno()), "w")
     if as_json:
@@ -207,7 +207,7 @@ def machine() -> str:
 
 
 def _postgresql() -> str:
-    from taizhang.config.postgres_server import find_binaries
+    from taizhang.config.postgres.server import find_binaries
 
     return subprocess.run(
         [find_binaries() / "postgres", "-V"], capture_output=True, text=True, check=True

@@ -10,7 +10,7 @@ import xlsxwriter
 from bench.measurements import Figure
 from bench.rosters import GIVEN, SURNAMES, actor, district
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.database import analyze
+from taizhang.config.postgres.database import analyze
 from taizhang.config.processes import relax_garbage_collection
 from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.imports.cells import WholeTree

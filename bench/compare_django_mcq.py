@@ -29,9 +29,9 @@ from django.urls import include, path
 from bench import http_load
 from bench.__main__ import machine
 from bench.measurements import Figure
-from taizhang.config import database
 from taizhang.config.machine import measure_machine
-from taizhang.config.postgres_server import ensure_running
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import ensure_running
 from taizhang.config.sizing import THREADS, count_workers
 
 QUIZ = "/q/1/"

@@ -9,9 +9,9 @@ from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
 from psycopg import sql
 
-from taizhang.config import database
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.postgres_server import SUPERUSER, PostgresServer
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import SUPERUSER, PostgresServer
 from taizhang.domain.orgs.models import Organization, Person, Placement
 
 # The digit of an identifier that names its version, 7 in ours, set to another in each copy: references stay whole.

@@ -7,9 +7,9 @@ move to another branch once. A fifth have not paid the last month, and some of t
 import psycopg
 from psycopg import sql
 
-from taizhang.config import database
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.postgres_server import SUPERUSER, PostgresServer
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import SUPERUSER, PostgresServer
 
 SIGNED = "recorded_at, recorded_by_name, withdrawn_by_name"
 STATEMENTS = (

@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from taizhang.config.schema import expected_state
+from taizhang.config.postgres.schema import expected_state
 
 ROOT = Path(__file__).resolve().parents[1]
 TIMES = 10

@@ -16,10 +16,10 @@ import psycopg
 from django.db import connection
 from django.db.models import F
 
-from taizhang.config import database
-from taizhang.config.bulk_loading import SchemaOwner
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.postgres_server import SUPERUSER, PostgresServer
+from taizhang.config.postgres import database
+from taizhang.config.postgres.bulk_loading import SchemaOwner
+from taizhang.config.postgres.server import SUPERUSER, PostgresServer
 from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.core.trusted_day import trust_day
 from taizhang.domain.assessments.actions import assessments

@@ -12,8 +12,8 @@ from django.utils import timezone
 
 from bench import http_load
 from bench.measurements import Figure
-from taizhang.config import database
 from taizhang.config.data_folder import find_data_folder
+from taizhang.config.postgres import database
 from taizhang.core.actor import Actor, system_actor
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people

@@ -13,7 +13,7 @@ import xlsxwriter
 from bench.measurements import Figure
 from bench.rosters import actor, district, roster
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.database import analyze
+from taizhang.config.postgres.database import analyze
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.months import list_begun_months
 from taizhang.domain.duties.packfile.pack import load_pack_file

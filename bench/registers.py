@@ -19,7 +19,7 @@ from psycopg.types.json import Jsonb
 from bench.measurements import Figure
 from bench.rosters import actor, district
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.database import analyze
+from taizhang.config.postgres.database import analyze
 from taizhang.core.bulk import copy_rows
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role

@@ -17,7 +17,7 @@ from bench.earlier_commit import install_with_demo
 from bench.measurements import Figure
 from bench.page_timer import Site
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.database import analyze
+from taizhang.config.postgres.database import analyze
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role

@@ -96,7 +96,7 @@ Load balancers:
   assumption: ask the machine by its address over plain HTTP, and take 200 to 399 for healthy
   source: Kubernetes, Configure Liveness, Readiness and Startup Probes; Django, SECURE_REDIRECT_EXEMPT
   code:
-    - taizhang/config/middleware.py
+    - taizhang/config/requests/middleware.py
   tests:
     - test_a_balancer_that_asks_the_machine_itself_hears_how_the_database_is
 nginx with several machines:
@@ -114,7 +114,7 @@ NFS:
   source: flock(2), NFS details; open(2), O_APPEND; Linux, nfs_dir_operations in fs/nfs/dir.c
   code:
     - taizhang/core/file_locks.py
-    - taizhang/core/witness.py
+    - taizhang/core/verification/witness.py
   tests:
     - test_shared_folder.py
 Patroni:
@@ -137,7 +137,7 @@ PgBouncer:
     PgBouncer, pool_mode, ignore_startup_parameters, max_prepared_statements; pgbouncer/pgbouncer, pull request
     908
   code:
-    - taizhang/config/database.py
+    - taizhang/config/postgres/database.py
   tests:
     - test_where_connections_go_from_hand_to_hand_no_command_starts
 Safari:
@@ -204,7 +204,7 @@ Red heads:
     the issuer, the subject and one of 15 statutory kinds; a document that goes upwards names its signer
   source: GB/T 9704-2012, 7.2.5, 7.2.6 and 7.4.2; 党政机关公文处理工作条例, articles 8 and 9, as others quote them
   code:
-    - taizhang/kernel/document_numbers.py
+    - taizhang/kernel/text/document_numbers.py
     - taizhang/domain/reports/addressing.py
   tests:
     - test_every_usual_spelling_is_the_same_number
@@ -339,7 +339,7 @@ Text files:
   assumption: of Chinese programs are in GB 18030, which holds GB 2312
   source: Python, Modules/cjkcodecs/_codecs_cn.c; Qt, QGb18030Codec
   code:
-    - taizhang/kernel/files.py
+    - taizhang/kernel/file_formats/files.py
   tests:
     - test_text_is_read_in_every_encoding_and_with_every_delimiter
 Identity numbers:
@@ -407,7 +407,7 @@ allauth's rate limits:
   assumption: lock a counter with cache.add, which is not atomic in Django's file cache
   source: allauth, cache_lock in core/internal/ratelimit.py; Django, FileBasedCache.add
   code:
-    - taizhang/config/counter_cache.py
+    - taizhang/config/requests/counter_cache.py
   tests:
     - test_only_one_machine_gets_the_lock_of_a_sign_in_limit
 allauth's socialaccount:
@@ -528,7 +528,7 @@ gunicorn:
   assumption: opens a socket in the home of its account by which it can be ended; takes lines of up to 8,190 bytes
   source: gunicorn, Control Interface; Settings, limit_request_line
   code:
-    - taizhang/config/server.py
+    - taizhang/config/serving/server.py
   tests:
     - test_no_socket_is_open_by_which_the_server_of_another_district_could_be_ended
 gunicorn's threaded worker:
@@ -537,7 +537,7 @@ gunicorn's threaded worker:
     set_accept_enabled(False), answers its connections, and closes its listening sockets only after that
   source: gunicorn 27.0, workers/gthread.py
   code:
-    - taizhang/config/web_worker.py
+    - taizhang/config/serving/web_worker.py
   tests:
     - test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_has_accepted
 prometheus_client:
@@ -546,15 +546,15 @@ prometheus_client:
     a fork, and MultiProcessCollector adds up the files of living and ended processes
   source: prometheus_client 0.27, values.py and multiprocess.py
   code:
-    - taizhang/config/metrics.py
-    - taizhang/config/metrics_folder.py
+    - taizhang/config/requests/metrics.py
+    - taizhang/config/requests/metrics_folder.py
   tests:
     - test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_has_accepted
 Linux TCP_INFO:
   assumption: has the milliseconds since the last received data at byte 52, and counts them before a connection is accepted
   source: Linux, include/uapi/linux/tcp.h, struct tcp_info
   code:
-    - taizhang/config/waiting.py
+    - taizhang/config/requests/waiting.py
   tests:
     - test_the_wait_before_a_connection_is_accepted_counts
 Linux cgroups:
@@ -570,7 +570,7 @@ psycopg_pool:
   assumption: finds broken connections one by one with growing pauses, and all at once when it is asked to check them
   source: psycopg, Connection pools, Connection quality
   code:
-    - taizhang/config/outages.py
+    - taizhang/config/postgres/outages.py
   tests:
     - test_a_pool_is_renewed_without_a_request_finding_its_broken_connections
 procrastinate:
@@ -590,7 +590,7 @@ libpq:
     reads each part of an address from a variable of the environment too; without sslmode it checks no certificate
   source: PostgreSQL, Environment Variables; Database Connection Control Functions
   code:
-    - taizhang/config/dumps.py
+    - taizhang/config/postgres/dumps.py
   tests:
     - test_a_backup_checks_the_server_as_the_site_does
 pg_dump:
@@ -600,8 +600,8 @@ pg_dump:
     writes gzip to its standard output
   source: PostgreSQL, pg_dump (Notes, --compress); COPY, File Formats; release notes of 17.6
   code:
-    - taizhang/config/dumps.py
-    - taizhang/config/postgres_binaries.py
+    - taizhang/config/postgres/dumps.py
+    - taizhang/config/postgres/binaries.py
     - taizhang/config/backups/making.py
   tests:
     - test_a_backup_goes_from_the_oldest_server_to_the_newest_and_back
@@ -611,8 +611,8 @@ PostgreSQL's data folder:
   assumption: only the major version in PG_VERSION opens it; a release of Debian has one major version
   source: PostgreSQL, Upgrading a PostgreSQL Cluster; Debian, postgresql-common, README.Debian
   code:
-    - taizhang/config/takeover.py
-    - taizhang/config/postgres_binaries.py
+    - taizhang/config/postgres/takeover.py
+    - taizhang/config/postgres/binaries.py
   tests:
     - test_a_data_folder_is_taken_over_in_both_directions
     - test_missing_binaries_are_named_with_a_command_of_this_machine
@@ -640,7 +640,7 @@ CPython:
     whose rest later frames use
   source: CPython 3.11, Python/pystate.c, push_chunk and _PyThreadState_PopFrame
   code:
-    - taizhang/kernel/stack.py
+    - taizhang/kernel/system/stack.py
   tests:
     - test_stack.py
 Word files from outside:

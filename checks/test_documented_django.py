@@ -25,7 +25,7 @@ UNDOCUMENTED = frozenset({"in_atomic_block", "sql_with_params", "get_compiler", 
 MODULES = ("django.db.models.sql", "django.db.models.query_utils", "django.utils.translation.trans_real")
 CLASSES = frozenset({"Col", "Ref", "ResolvedOuterRef", "Star"})
 EXCUSED = {
-    "config/counter_cache.py: _cull",  # no setting keeps Django from listing all counters for each new one
+    "config/requests/counter_cache.py: _cull",  # no setting keeps Django from listing all counters for each new one
     "core/models.py: _raw_delete",  # only refuses; nothing relies on its being called
 }
 

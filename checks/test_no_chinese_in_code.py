@@ -17,7 +17,7 @@ CHINESE = re.compile("[\u4e00-\u9fff]+")
 DATA = {
     "config/doctor/checks.py": "rare characters that a font may lack",
     "config/doctor/database.py": "what the database is asked to search",
-    "config/schema.py": "what the database is asked to search",
+    "config/postgres/schema.py": "what the database is asked to search",
     "domain/assessments/facts/measures.py": "names of measures, beside their English",
     "domain/assessments/schemefile/nodes.py": "names of indicators, beside their English",
     "domain/assessments/members.py": "names of classes, grades and measures, beside their English",
@@ -42,7 +42,7 @@ DATA = {
     "domain/orgs/english_names.py": "the parts of the names of organisations",
     "domain/orgs/kinds.py": "how the name of a committee ends",
     "domain/orgs/terms.py": "how the branch of a village is named",
-    "core/editions.py": "the marks around the title of a document",
+    "core/rule_files/editions.py": "the marks around the title of a document",
     "domain/imports/rosters/exchange.py": "headings and cells of the national record",
     "domain/imports/rosters/actions/exchange.py": "yes and no in cells of the national record",
     "domain/orgs/code_lists.py": "values of the national record",

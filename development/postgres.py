@@ -61,7 +61,7 @@ def get_server_of_data() -> None:
 
 
 def _is_found_by_product(major: int) -> bool:
-    search = f"from taizhang.config.postgres_binaries import find_binaries; find_binaries({major})"
+    search = f"from taizhang.config.postgres.binaries import find_binaries; find_binaries({major})"
     return not processes.capture([BIN / "python", "-c", search]).returncode
 
 

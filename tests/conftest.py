@@ -53,7 +53,7 @@ from django.utils import translation
 from pytest_django.live_server_helper import LiveServer
 
 from taizhang.config import catalogues
-from taizhang.kernel.stack import call_with_room
+from taizhang.kernel.system.stack import call_with_room
 from tests.support import databases
 
 pytest_plugins = [
@@ -198,7 +198,7 @@ class KeptFiles(StaticFilesHandler):
 @pytest.fixture(autouse=True)
 def no_witness() -> None:
     """Each test begins without the witness of the last one, whose actions are no longer in the database."""
-    import_module("taizhang.core.witness").witness_path().unlink(missing_ok=True)
+    import_module("taizhang.core.verification.witness").witness_path().unlink(missing_ok=True)
 
 
 @pytest.fixture(autouse=True)

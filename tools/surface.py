@@ -20,7 +20,7 @@ from urllib.parse import parse_qsl, urljoin, urlsplit
 
 from taizhang.config import cli
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.postgres_server import OWNER_ROLE, PostgresServer, find_binaries
+from taizhang.config.postgres.server import OWNER_ROLE, PostgresServer, find_binaries
 
 LANGUAGES = ("zh-hans", "zh-hant", "en")
 PERIODS = ("2018-M04", "2018-Q1", "2018")

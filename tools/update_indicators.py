@@ -11,8 +11,9 @@ from babel.messages.pofile import read_po
 from django.db import connection
 from django.utils import translation
 
-from taizhang.config import catalogues, schema
-from taizhang.config.postgres_server import SERVING_ROLE, PostgresServer
+from taizhang.config import catalogues
+from taizhang.config.postgres import schema
+from taizhang.config.postgres.server import SERVING_ROLE, PostgresServer
 from tools.update_messages import CATALOGUE
 from tools.update_schema import use_temporary_folder
 

@@ -1,4 +1,4 @@
-"""Write taizhang/config/schema.sql from the migrations if they have changed; with --force, also if they have not.
+"""Write schema.sql from the migrations if they have changed; with --force, also if they have not.
 
 `./dev fix` runs this. It migrates a temporary database and dumps the definitions.
 """
@@ -15,12 +15,13 @@ from pathlib import Path
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-from taizhang.config import cli, schema
-from taizhang.config.database import EXTENSIONS_SCHEMA
-from taizhang.config.dumps import HEADING
-from taizhang.config.postgres_binaries import find_binaries
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, PostgresServer
-from taizhang.config.schema_file import SCHEMA_FILE, MigrationHashes, hash_migrations, read_listed_migrations
+from taizhang.config import cli
+from taizhang.config.postgres import schema
+from taizhang.config.postgres.binaries import find_binaries
+from taizhang.config.postgres.database import EXTENSIONS_SCHEMA
+from taizhang.config.postgres.dumps import HEADING
+from taizhang.config.postgres.schema_file import SCHEMA_FILE, MigrationHashes, hash_migrations, read_listed_migrations
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, PostgresServer
 
 TITLE = "-- Generated from the migrations by ./dev fix. Do not edit it; after a merge conflict, generate it again.\n"
 QUALIFIER = re.compile(rf'(?<![\w".])(?:public|{EXTENSIONS_SCHEMA})\.(?=[\w"])')

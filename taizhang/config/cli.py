@@ -25,16 +25,17 @@ from typing import Any
 import psycopg
 from django.db import ProgrammingError
 
-from taizhang.config import catalogues, commands, database, demo, environment, processes
+from taizhang.config import catalogues, commands, demo, environment, processes
+from taizhang.config.command_line.failures import ALL_OR_NOTHING, NOTHING_CHANGED, Interrupted, explain_interruption
 from taizhang.config.data_folder import create_data_folder, find_data_folder, require_data, use_temporary_keys
-from taizhang.config.database import require_own_connections
 from taizhang.config.doctor.requirements import require_suitable_server
-from taizhang.config.failures import ALL_OR_NOTHING, NOTHING_CHANGED, Interrupted, explain_interruption
 from taizhang.config.messages import InstallationError, format_message, operator_language, translate_message
-from taizhang.config.postgres_server import ensure_running
-from taizhang.config.takeover import take_over
+from taizhang.config.postgres import database
+from taizhang.config.postgres.database import require_own_connections
+from taizhang.config.postgres.server import ensure_running
+from taizhang.config.postgres.takeover import take_over
 from taizhang.kernel.errors import N_
-from taizhang.kernel.stack import call_with_room
+from taizhang.kernel.system.stack import call_with_room
 
 FOLDER = Path(commands.__file__).parent
 UNMIGRATED = (psycopg.errors.UndefinedTable, psycopg.errors.UndefinedColumn)
@@ -171,7 +172,7 @@ def _run_with_django(command: ModuleType, options: object) -> int:
         demo.complete(find_data_folder())
 
     from taizhang.config.audit_copy.sending import copy_before_exit
-    from taizhang.config.changes import ChangeWatcher
+    from taizhang.config.command_line.changes import ChangeWatcher
 
     with explain_interruption(getattr(command, "INTERRUPTED", ChangeWatcher().describe_outcome)):
         code: int | None = command.run(options)

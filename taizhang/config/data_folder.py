@@ -10,7 +10,7 @@ from pathlib import Path
 from taizhang.config import environment
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.kernel.errors import N_
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 SOURCE = Path(__file__).resolve().parents[2]
 NAME = "taizhang"

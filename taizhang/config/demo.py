@@ -10,13 +10,13 @@ from pathlib import Path
 import psycopg
 from psycopg import sql
 
-from taizhang.config import database
-from taizhang.config.bulk_loading import SchemaOwner
 from taizhang.config.data_folder import demo_mark, find_data_folder, incomplete_demo_mark
 from taizhang.config.messages import format_message
+from taizhang.config.postgres import database
+from taizhang.config.postgres.bulk_loading import SchemaOwner
+from taizhang.config.postgres.schema import recorded_state
 from taizhang.config.processes import exclusive_lock, run_taizhang, start_taizhang
-from taizhang.config.schema import recorded_state
-from taizhang.config.timing import timed
+from taizhang.config.serving.timing import timed
 from taizhang.kernel.errors import N_, Refused
 from taizhang.seeds import TODAY
 
@@ -180,7 +180,7 @@ def _empty(address: str) -> bool:
 
 def _start_over(owner: str) -> None:
     """Drop the district's schema and create it again, since rows of ledgers cannot be deleted."""
-    from taizhang.core.witness import witness_path
+    from taizhang.core.verification.witness import witness_path
 
     witness_path().unlink(missing_ok=True)
     with psycopg.connect(owner) as connection:

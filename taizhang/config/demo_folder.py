@@ -6,10 +6,10 @@ import sys
 from itertools import count
 from pathlib import Path
 
-from taizhang.config import database
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres_server import PostgresServer
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import PostgresServer
 from taizhang.kernel.bundle import find_bundle
 from taizhang.kernel.errors import N_
 

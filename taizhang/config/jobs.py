@@ -20,9 +20,9 @@ from procrastinate.jobs import Status
 from procrastinate.tasks import Task
 
 from taizhang.core.actor import Channel, system_actor
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.retention import clear_expired
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.assignments.actions.demands import follow_demands, merge_demands
 from taizhang.domain.cases.actions.support import update_offers
 from taizhang.domain.notices.actions.digests import make_digests

@@ -6,7 +6,7 @@ from typing import Any
 
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.kernel.errors import N_
-from taizhang.kernel.web_addresses import is_protected
+from taizhang.kernel.text.web_addresses import is_protected
 
 # `company` says whose people are accepted.
 VARIABLES = {

@@ -17,7 +17,7 @@ from typing import NoReturn
 
 from taizhang.config.messages import format_message
 from taizhang.kernel.errors import N_
-from taizhang.kernel.interpreter import pin_imports
+from taizhang.kernel.system.interpreter import pin_imports
 
 ENDING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 CHINESE_SIGN = chr(0x4E00)

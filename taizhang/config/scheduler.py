@@ -26,12 +26,13 @@ from procrastinate.exceptions import ConnectorException, UniqueViolation
 from procrastinate.jobs import Status
 from procrastinate.periodic import MAX_DELAY, PeriodicDeferrer, PeriodicTask
 
-from taizhang.config import database, jobs, outages
+from taizhang.config import jobs
 from taizhang.config.clock.job_queue import hold_job, prepare_queue
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.messages import InstallationError, format_message, translate_message
-from taizhang.config.postgres_server import PostgresServer
-from taizhang.config.schema import expected_state, recorded_state
+from taizhang.config.postgres import database, outages
+from taizhang.config.postgres.schema import expected_state, recorded_state
+from taizhang.config.postgres.server import PostgresServer
 from taizhang.kernel.errors import N_
 
 TICK = 10  # seconds between two looks at the clock

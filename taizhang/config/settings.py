@@ -9,11 +9,12 @@ from pathlib import Path
 import django_stubs_ext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.config import database, environment
+from taizhang.config import environment
 from taizhang.config.data_folder import demo_day, demo_mode, find_data_folder, incomplete_demo_mark, load_key
 from taizhang.config.installed_apps import LIBRARY_APPS, list_apps, list_modules
 from taizhang.config.outside_services import read_outside_services, read_wecom_domain_code
-from taizhang.config.setup_code import derive_setup_code
+from taizhang.config.postgres import database
+from taizhang.config.serving.setup_code import derive_setup_code
 
 django_stubs_ext.monkeypatch()  # models may say `TextField[str, str]`, as the type checker wants
 PACKAGE = Path(__file__).resolve().parents[1]
@@ -52,24 +53,24 @@ INSTALLED_APPS = [
     *LIBRARY_APPS,
 ]
 MIDDLEWARE = [
-    "taizhang.config.middleware.make_room_on_stack",
-    "taizhang.config.metrics.MetricsMiddleware",
-    "taizhang.config.middleware.trust_only_proxies",
-    "taizhang.config.middleware.refuse_plain_api_calls",
+    "taizhang.config.requests.middleware.make_room_on_stack",
+    "taizhang.config.requests.metrics.MetricsMiddleware",
+    "taizhang.config.requests.middleware.trust_only_proxies",
+    "taizhang.config.requests.middleware.refuse_plain_api_calls",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
-    "taizhang.config.middleware.content_security_policy",
-    "taizhang.config.middleware.answer_health_check",
-    "taizhang.config.middleware.limit_time",
+    "taizhang.config.requests.middleware.content_security_policy",
+    "taizhang.config.requests.middleware.answer_health_check",
+    "taizhang.config.requests.middleware.limit_time",
     "django.contrib.sessions.middleware.SessionMiddleware",
-    "taizhang.config.compression.CompressionMiddleware",  # before the next, whose tags are of the uncompressed page
+    "taizhang.config.requests.compression.CompressionMiddleware",  # The next one tags the uncompressed page.
     "django.middleware.http.ConditionalGetMiddleware",
     "taizhang.web.ui.browsers.vary_on_browser",
     "django.middleware.locale.LocaleMiddleware",
     "django.middleware.common.CommonMiddleware",
     "taizhang.web.ui.former_addresses.redirect_former_addresses",
     "django.middleware.csrf.CsrfViewMiddleware",
-    "taizhang.config.overload.OverloadMiddleware",  # after the CSRF check, and before the first query
+    "taizhang.config.requests.overload.OverloadMiddleware",  # after the CSRF check, and before the first query
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
@@ -92,8 +93,8 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 MEDIA_ROOT = HOME / "files"
 CACHES = {
     # Counters of calls and of wrong codes, which all processes must share.
-    "default": {"BACKEND": "taizhang.config.counter_cache.CounterCache", "LOCATION": HOME / "cache"},
-    "anonymous": {"BACKEND": "taizhang.config.memory_counters.MemoryCounters"},
+    "default": {"BACKEND": "taizhang.config.requests.counter_cache.CounterCache", "LOCATION": HOME / "cache"},
+    "anonymous": {"BACKEND": "taizhang.config.requests.memory_counters.MemoryCounters"},
     # Slow counts (taizhang/core/cache.py), grants and SQL, each with the state it was read in, so that none grows old.
     **{
         name: {
@@ -194,7 +195,7 @@ WECOM_DOMAIN_CODE = read_wecom_domain_code()  # WeCom verifies the domain before
 
 # Safety of the browser's side.
 IDLE_SECONDS = 60 * environment.idle_minutes()  # then the person is signed out
-SESSION_ENGINE = "taizhang.config.sessions"
+SESSION_ENGINE = "taizhang.config.requests.sessions"
 SESSION_COOKIE_AGE = 12 * 3600  # seconds: one working day from signing in, however active
 COOKIE_PREFIX = "__Host-" if HTTPS else ""  # browsers then let no other host of the domain set the cookie
 SESSION_COOKIE_NAME = f"{COOKIE_PREFIX}sessionid"

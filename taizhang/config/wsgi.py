@@ -10,7 +10,7 @@ from django.core.wsgi import get_wsgi_application  # settings are read on import
 
 application = get_wsgi_application()
 
-from taizhang.config.warm_up import warm_up  # noqa: E402  # needs the apps
+from taizhang.config.serving.warm_up import warm_up  # noqa: E402  # needs the apps
 
 warm_up()
 # A page frees most of its objects itself, so at the default of 700 the search took a tenth of its time. At 20,000 and

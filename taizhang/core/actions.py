@@ -17,14 +17,14 @@ from django.db import connection, models, transaction
 from django.dispatch import Signal
 from django.utils import timezone
 
-from taizhang.core import witness
 from taizhang.core.actor import Actor
-from taizhang.core.audit_trail import Probe, hash_entry, lock_chain, lock_chain_and_probe, read_chain_head
 from taizhang.core.bulk import insert_many, uuid_array
-from taizhang.core.digests import write_digests
 from taizhang.core.models import AuditEntry
 from taizhang.core.planner import discard_outdated_plans
 from taizhang.core.tracking import Changes, track_changes
+from taizhang.core.verification import witness
+from taizhang.core.verification.audit_trail import Probe, hash_entry, lock_chain, lock_chain_and_probe, read_chain_head
+from taizhang.core.verification.digests import write_digests
 from taizhang.kernel.identity import mask_numbers
 
 P = ParamSpec("P")

@@ -10,8 +10,8 @@ from django.db import connection, models
 from django.db.models import Max, QuerySet
 from psycopg import sql
 
-from taizhang.core.row_log import log_added, log_changed
 from taizhang.core.tracking import track_copied
+from taizhang.core.undo.row_log import log_added, log_changed
 
 SMALL_BATCH = 8  # rows that one INSERT brings sooner than COPY, which takes two turns more with the server
 

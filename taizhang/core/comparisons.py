@@ -15,7 +15,7 @@ from django.utils.module_loading import autodiscover_modules
 
 from taizhang.core.discrepancy import Discrepancy
 from taizhang.core.models import AuditEntry
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.kernel.errors import N_
 
 FILES = "files"  # the comparison that reads every stored file, which takes as long as the disk

@@ -4,7 +4,7 @@ PostgreSQL ends a query after half of the time. Python cannot end a thread: a wa
 rolls back its transaction as any other would. Commands, jobs and migrations have no such limit.
 
 The same watcher limits the time and memory of analysing an uploaded file where that needs Django, and so cannot run in
-the child process of `taizhang.kernel.isolation`.
+the child process of `taizhang.kernel.system.isolation`.
 """
 
 import ctypes
@@ -25,7 +25,7 @@ from django.db.backends.signals import connection_created
 from django.dispatch import receiver
 from psycopg import pq
 
-from taizhang.kernel.isolation import LEAST_MEMORY, LEAST_SECONDS, MOST_MEMORY
+from taizhang.kernel.system.isolation import LEAST_MEMORY, LEAST_SECONDS, MOST_MEMORY
 from taizhang.kernel.tables.limits import too_costly
 
 LONG = 10  # times the usual limit, for requests that save, or write a file

@@ -10,10 +10,10 @@ from typing import IO, Any
 from django.utils import timezone
 
 from taizhang.core.time_limits import extend_time_limit
-from taizhang.kernel.characters import strip_hidden_characters
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import Percent, ShownMonth
 from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 FORMULA = re.compile(r"[=+\-@\t\r]")  # what programs take for a formula when it is typed
 ESCAPED = re.compile(f"'+{FORMULA.pattern}")  # reading takes one apostrophe off, as other programs add one

@@ -10,9 +10,9 @@ from enum import StrEnum
 from operator import mul
 from urllib.parse import parse_qsl
 
-from taizhang.kernel.characters import normalize_code, strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.language import localize
+from taizhang.kernel.text.characters import normalize_code, strip_hidden_characters
 
 ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY"
 _CREDIT_FORM = re.compile(f"[1-9A-HJ-NPQRTUWXY][1-9A-HJ-NPQRTUWXY][0-9]{{6}}[{ALPHABET}]{{10}}")

@@ -10,11 +10,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum, auto
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import MONTHS_OF_KIND, Period, Span, add_months, month_name
 from taizhang.kernel.tables.values import CLOCK, in_digits
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 FLAGS = re.VERBOSE | re.IGNORECASE
 ENGLISH = [month_name(month).lower() for month in range(1, 13)]

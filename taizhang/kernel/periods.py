@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from datetime import MAXYEAR, MINYEAR, date, timedelta
 from functools import cached_property, total_ordering
 
-from taizhang.kernel.characters import refuse_full_width
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.language import localize
 from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.text.characters import refuse_full_width
 
 _NAMES = (
     "January",

@@ -17,8 +17,8 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
-from taizhang.kernel.ballots import Marks, PaperCount
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Marks, PaperCount
 from taizhang.modules.appraisal.actions import scores, sheets, talks, voting
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, Grade, MemberMark, TalkNote
 from taizhang.modules.appraisal.rules import count_quota

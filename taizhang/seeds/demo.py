@@ -109,7 +109,7 @@ Steps = Iterator[tuple[float, str]]
 
 
 class Owner(Protocol):
-    """What the owner of the schema does for a load; see taizhang/config/bulk_loading.py."""
+    """What the owner of the schema does for a load; see taizhang/config/postgres/bulk_loading.py."""
 
     def analyze(self, tables: Sequence[str]) -> None:
         """Update the query planner's statistics of some tables; without tables, of all."""

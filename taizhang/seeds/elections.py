@@ -12,9 +12,9 @@ from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
-from taizhang.kernel.elections import count_least_candidates
 from taizhang.kernel.errors import N_
-from taizhang.kernel.quorum import FOUR_FIFTHS, MORE_THAN_HALF
+from taizhang.kernel.voting.elections import count_least_candidates
+from taizhang.kernel.voting.quorum import FOUR_FIFTHS, MORE_THAN_HALF
 from taizhang.modules.elections.actions import preparation, voting
 from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.entries import CountEntry, ElectionEntry

@@ -33,10 +33,10 @@ from taizhang.domain.reports.models import LETTERHEAD_KIND, Report, Template
 from taizhang.domain.reports.schedule import MONTHLY_KINDS, POLICY_KIND, QUARTERLY_KINDS, WEEKLY_KINDS
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.wording import parse_wording
-from taizhang.kernel.document_numbers import DocumentNumber
 from taizhang.kernel.errors import N_
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.document_numbers import DocumentNumber
 from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.key_items import close_key_items, enter_key_items

@@ -11,8 +11,8 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.cases.actions.cases import answer_case, rate_answer
 from taizhang.domain.cases.queries import build_anonymous_actor, format_receipt, hash_receipt
 from taizhang.domain.orgs.models import Organization
-from taizhang.kernel.ballots import Choice, Marks, PaperCount
 from taizhang.kernel.errors import N_
+from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.modules.surveys.questions import QUESTION_COUNT, SCALE

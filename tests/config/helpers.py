@@ -7,7 +7,7 @@ import psutil
 from django.contrib.staticfiles.finders import get_finders
 
 from taizhang.config.doctor.remark import Remark, State
-from taizhang.config.static_files import MANIFEST, STAMP, current_static_state
+from taizhang.config.serving.static_files import MANIFEST, STAMP, current_static_state
 
 SERVER = ("postgres", "initdb", "pg_dump")
 

@@ -16,8 +16,8 @@ from django.conf import settings
 from django.db import connection
 
 from taizhang.config.backups.keys import find_keys
-from taizhang.config.key_replacement import replace_installation_keys
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from taizhang.config.keys.key_replacement import replace_installation_keys
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.domain.encryption.key_sets import KeySet
 from taizhang.domain.orgs.field_cipher import FieldCipher
 from taizhang.kernel.errors import Refused

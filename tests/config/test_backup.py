@@ -28,7 +28,7 @@ from taizhang.config.data_folder import KEY_LENGTHS, demo_mark
 from taizhang.config.installed_apps import PACKAGE
 from taizhang.config.messages import InstallationError
 from taizhang.config.processes import exclusive_lock
-from taizhang.core.witness import witness_path
+from taizhang.core.verification.witness import witness_path
 from taizhang.domain.records.evidence import store
 from tests.operation.releases.servers import name_database, read_contents
 from tests.support.factories import orgs

@@ -9,11 +9,11 @@ from tempfile import TemporaryFile
 import psycopg
 import pytest
 
-from taizhang.config import database
 from taizhang.config.backups import reaching
 from taizhang.config.backups.drafts import PREFIX, find_working_folder, remove_abandoned_drafts, write_atomically
 from taizhang.config.backups.spool import Spool
-from taizhang.config.postgres_server import OWNER_ROLE, PostgresServer
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import OWNER_ROLE, PostgresServer
 from tests.support.servers import empty_folder
 
 pytestmark = pytest.mark.slow

@@ -18,8 +18,8 @@ from taizhang.config.backups.encryption import PIECE_BYTES, TAG_BYTES, DamagedBa
 from taizhang.config.backups.keys import VARIABLES, format_key_file
 from taizhang.config.backups.sources import open_source
 from taizhang.config.data_folder import KEY_LENGTHS
-from taizhang.config.dumps import count_dumped_rows, extract_schema
 from taizhang.config.messages import InstallationError
+from taizhang.config.postgres.dumps import count_dumped_rows, extract_schema
 
 pytestmark = pytest.mark.slow
 KEYS = {name: bytes(range(length)) for name, length in KEY_LENGTHS.items()}

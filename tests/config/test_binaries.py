@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config import postgres_binaries
-from taizhang.config.postgres_binaries import NoBinaries, find_binaries, find_client_tools
-from taizhang.config.takeover import take_over
+from taizhang.config.postgres import binaries as postgres_binaries
+from taizhang.config.postgres.binaries import NoBinaries, find_binaries, find_client_tools
+from taizhang.config.postgres.takeover import take_over
 from tests.config.helpers import SERVER, install
 
 CLIENT = ("pg_dump",)

@@ -3,8 +3,8 @@
 import psycopg
 import pytest
 
-from taizhang.config.bulk_loading import SchemaOwner
-from taizhang.config.postgres_server import OWNER_ROLE
+from taizhang.config.postgres.bulk_loading import SchemaOwner
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.seeds.demo import LARGE_TABLES
 from tests.support import databases
 

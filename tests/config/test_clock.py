@@ -14,9 +14,9 @@ from taizhang.config.doctor.clock import check_date, check_future
 from taizhang.config.doctor.district import check_calendar, check_jobs
 from taizhang.config.doctor.remark import State
 from taizhang.core.actions import action
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.access.actions.grants import record_bases
 from taizhang.domain.access.models import Grant, Key
 from taizhang.domain.access.roles import Role

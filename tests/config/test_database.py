@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from django.db import connection
 
-from taizhang.config import database
+from taizhang.config.postgres import database
 
 
 def test_the_only_start_up_parameters_are_the_search_path_and_a_name(monkeypatch: pytest.MonkeyPatch) -> None:

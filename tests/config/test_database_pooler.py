@@ -12,12 +12,12 @@ import psycopg
 import pytest
 from django.db import connections
 
-from taizhang.config import database
-from taizhang.config.database import require_own_connections, shares_connections
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_binaries import find_binaries
-from taizhang.config.postgres_server import PORT as embedded_PORT
-from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, choose_account, socket_folder
+from taizhang.config.postgres import database
+from taizhang.config.postgres.binaries import find_binaries
+from taizhang.config.postgres.database import require_own_connections, shares_connections
+from taizhang.config.postgres.server import PORT as embedded_PORT
+from taizhang.config.postgres.server import SERVING_ROLE, SUPERUSER, choose_account, socket_folder
 from tests.support import databases
 
 pytestmark = pytest.mark.release

@@ -11,7 +11,7 @@ import pytest
 
 from taizhang.config import demo
 from taizhang.config.data_folder import demo_day, demo_mark, demo_mode, find_data_folder
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.seeds import TODAY

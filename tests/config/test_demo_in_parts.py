@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config import cli, database, demo
+from taizhang.config import cli, demo
 from taizhang.config.data_folder import demo_mark, incomplete_demo_mark
+from taizhang.config.postgres import database
 from taizhang.seeds import demo as seeds
 
 pytestmark = pytest.mark.django_db

@@ -12,7 +12,6 @@ import psycopg
 import pytest
 from cryptography.exceptions import UnsupportedAlgorithm
 
-from taizhang.config import database
 from taizhang.config.data_folder import KEY_LENGTHS, load_key
 from taizhang.config.doctor import database as server
 from taizhang.config.doctor import district, machine
@@ -27,8 +26,9 @@ from taizhang.config.doctor.machine import (
     report_unfinished_demo,
 )
 from taizhang.config.doctor.remark import State
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
-from taizhang.config.schema import append_only_tables
+from taizhang.config.postgres import database
+from taizhang.config.postgres.schema import append_only_tables
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
 from tests.config.helpers import told
 from tests.support import databases
 from tests.support.factories import duties, orgs

@@ -12,11 +12,11 @@ from django.db import InterfaceError, connection
 from psycopg_pool import PoolTimeout
 
 from taizhang.config import cli, disks, processes
+from taizhang.config.command_line.failures import NOTHING_CHANGED, Interrupted, explain_interruption
 from taizhang.config.commands import figures, migrate
 from taizhang.config.doctor import checks
-from taizhang.config.failures import NOTHING_CHANGED, Interrupted, explain_interruption
 from taizhang.config.locks import open_lock
-from taizhang.config.postgres_server import CannotStart
+from taizhang.config.postgres.server import CannotStart
 from tests.support.factories import orgs
 
 LOST = "The connection to the database was lost."

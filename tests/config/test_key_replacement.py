@@ -17,21 +17,22 @@ from django.test import Client
 from django.utils import translation
 from django.utils.crypto import salted_hmac
 
-from taizhang.config import database, key_replacement, new_keys
 from taizhang.config.backups import restoring
 from taizhang.config.backups.keys import VARIABLES, find_keys, read_key_file, read_key_sets, write_key_folder
 from taizhang.config.backups.making import back_up, require_keys
 from taizhang.config.backups.sources import open_source
+from taizhang.config.command_line.failures import explain_interruption
 from taizhang.config.doctor.keys import check_key_replacement
-from taizhang.config.failures import explain_interruption
-from taizhang.config.key_check import connect_to_district, hold_keys, require_current_keys
+from taizhang.config.keys import key_replacement, new_keys
+from taizhang.config.keys.key_check import connect_to_district, hold_keys, require_current_keys
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
-from taizhang.core import digests
-from taizhang.core.acceptance import accept_rows
-from taizhang.core.audit_trail import verify_audit_trail
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification import digests
+from taizhang.core.verification.acceptance import accept_rows
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.access.actions.links import hash_identity, link_identity
 from taizhang.domain.access.instruction_hashes import hash_instruction
 from taizhang.domain.access.models import Attempt, Instruction
@@ -50,7 +51,7 @@ from taizhang.domain.orgs.disclosure import reveal_field
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.secrets import blind_index, seal
 from taizhang.domain.registers.actions.entries.entries import change_entry
-from taizhang.kernel.ballots import Choice
+from taizhang.kernel.voting.ballots import Choice
 from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.slips import find_slip
 from tests.config.replacing import Installation, killed_at, list_retired_files

@@ -5,7 +5,7 @@ import sys
 
 FORKING = """
 import os
-from taizhang.config.memory_counters import MemoryCounters
+from taizhang.config.requests.memory_counters import MemoryCounters
 
 for _worker in range(3):
     if not os.fork():

@@ -8,8 +8,8 @@ from django.db import OperationalError, connection
 from django.test import Client
 from psycopg_pool import ConnectionPool, PoolTimeout
 
-from taizhang.config import outages
-from taizhang.config.postgres_server import SERVING_ROLE
+from taizhang.config.postgres import outages
+from taizhang.config.postgres.server import SERVING_ROLE
 from taizhang.web.api.problems import failure_problem
 from tests.support import databases
 from tests.support.factories import access

@@ -11,7 +11,7 @@ from django.test import Client
 from lxml import html
 from playwright.sync_api import expect
 
-from taizhang.config import overload, waiting
+from taizhang.config.requests import overload, waiting
 from taizhang.domain.records.models import Activity
 from tests.journeys.browser.record_screens import go_on, go_to_answers
 from tests.support.scenarios.district import browser_of, district, enter

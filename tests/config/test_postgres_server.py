@@ -13,10 +13,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from taizhang.config import postgres_server
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_binaries import find_binaries
-from taizhang.config.postgres_server import (
+from taizhang.config.postgres import server as postgres_server
+from taizhang.config.postgres.binaries import find_binaries
+from taizhang.config.postgres.server import (
     LONGEST_LOG,
     NOBODY,
     OWNER_ROLE,
@@ -114,7 +114,7 @@ def test_only_the_last_to_leave_stops_it_and_the_data_outlive_a_restart(server: 
     second.leave()
     assert server.answers()
     command = (
-        "from pathlib import Path; from taizhang.config.postgres_server import ensure_running; "
+        "from pathlib import Path; from taizhang.config.postgres.server import ensure_running; "
         f"ensure_running(Path({str(server.home)!r}))"
     )
     subprocess.run([sys.executable, "-c", command], check=True)
@@ -141,7 +141,7 @@ def test_a_killed_server_that_nobody_has_buried_is_no_obstacle(home: Path, stopp
     code = f"""
 import os, signal, time
 from pathlib import Path
-from taizhang.config.postgres_server import PostgresServer
+from taizhang.config.postgres.server import PostgresServer
 server = PostgresServer(Path({str(home)!r}), durable=False)
 server.enter()
 os.kill(int((server.data / "postmaster.pid").read_text().split()[0]), signal.SIGKILL)

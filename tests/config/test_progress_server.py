@@ -9,8 +9,9 @@ import pytest
 from django.test import RequestFactory
 from django.utils import translation
 
-from taizhang.config import demo, server
-from taizhang.config.progress_page import choose_language
+from taizhang.config import demo
+from taizhang.config.serving import server
+from taizhang.config.serving.progress_page import choose_language
 from taizhang.kernel.errors import Refused
 from taizhang.web.api.problems import problem_response
 from tests.support.servers import reserve_port

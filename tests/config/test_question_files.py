@@ -10,7 +10,7 @@ from docx import Document
 from openpyxl import Workbook
 
 from taizhang.config import cli
-from taizhang.config.question_files import run_import
+from taizhang.config.command_line.question_files import run_import
 from taizhang.modules.exams.models import Bank
 from tests.support.factories import orgs
 

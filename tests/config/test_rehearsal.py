@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.db import connection
 
-from taizhang.config import rehearsal
+from taizhang.config.serving import rehearsal
 from taizhang.core.statements.writing import find_writer
 from tests.support.scenarios.district import district
 

@@ -11,7 +11,7 @@ from taizhang.config.doctor.database import CLOSE_SCHEMA, check_schema_rights, m
 from taizhang.config.doctor.remark import State
 from taizhang.config.doctor.requirements import Features, check_end_of_life, check_features, require_suitable_server
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER
+from taizhang.config.postgres.server import SERVING_ROLE, SUPERUSER
 from tests.support import databases
 
 SUITABLE = Features(14, "UTF8", "C.UTF-8", ["btree_gist", "pg_trgm"])

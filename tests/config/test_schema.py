@@ -10,9 +10,9 @@ import psycopg
 import pytest
 from django.db import ProgrammingError, connection, transaction
 
-from taizhang.config import schema
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
-from taizhang.config.schema import TABLE, expected_state
+from taizhang.config.postgres import schema
+from taizhang.config.postgres.schema import TABLE, expected_state
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from tests.support import databases
 from tests.support.servers import wait_until
 

@@ -5,8 +5,8 @@ from django.db import OperationalError, connection
 from django.db.migrations import Migration
 from django.db.migrations.loader import MigrationLoader
 
-from taizhang.config import schema_file
-from taizhang.config.schema_file import SCHEMA_FILE, can_skip, hash_migrations, read_listed_migrations
+from taizhang.config.postgres import schema_file
+from taizhang.config.postgres.schema_file import SCHEMA_FILE, can_skip, hash_migrations, read_listed_migrations
 
 FIRST = ("sessions", "0001_initial")
 ADDED = ("honours", "0001_initial")

@@ -7,8 +7,8 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from taizhang.config.postgres_server import OWNER_ROLE
-from taizhang.config.schema_file import SCHEMA_FILE, read_listed_migrations
+from taizhang.config.postgres.schema_file import SCHEMA_FILE, read_listed_migrations
+from taizhang.config.postgres.server import OWNER_ROLE
 from tests.support import databases
 
 pytestmark = pytest.mark.slow

@@ -16,8 +16,8 @@ import psycopg
 import pytest
 from django.utils import timezone
 
-from taizhang.config.postgres_server import PostgresServer
-from taizhang.config.setup_code import derive_setup_code
+from taizhang.config.postgres.server import PostgresServer
+from taizhang.config.serving.setup_code import derive_setup_code
 from tests.config.helpers import is_job_worker, is_running
 from tests.support.servers import ENOUGH, Served, empty_folder, reserve_port, start_taizhang, wait_until
 

@@ -17,7 +17,7 @@ import pytest
 from django.conf import settings
 
 from taizhang.config.data_folder import demo_mark
-from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
+from taizhang.config.postgres.server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
 from tests.config.helpers import is_job_worker, is_running, pretend_collected
 from tests.support import databases

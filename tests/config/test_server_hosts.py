@@ -5,7 +5,7 @@ import logging
 import pytest
 from django.test import Client
 
-from taizhang.config.server import find_host_names
+from taizhang.config.serving.server import find_host_names
 
 
 def test_an_address_answers_by_itself_and_all_addresses_by_each_and_by_the_name_of_the_machine(monkeypatch):

@@ -6,10 +6,11 @@ from ipaddress import ip_network
 import pytest
 from django.test import Client
 
-from taizhang.config import cli, environment, server
+from taizhang.config import cli, environment
 from taizhang.config.doctor.database import check_transport
 from taizhang.config.doctor.remark import State
 from taizhang.config.messages import InstallationError
+from taizhang.config.serving import server
 from tests.web.cast import browser_of, someone
 
 pytestmark = pytest.mark.slow

@@ -3,7 +3,7 @@
 import pytest
 from django.contrib.sessions.backends.base import UpdateError
 
-from taizhang.config.sessions import SessionStore
+from taizhang.config.requests.sessions import SessionStore
 
 
 def test_a_changed_session_is_saved_but_an_ended_one_does_not_come_back(db):

@@ -14,10 +14,11 @@ from uuid import uuid4
 import pytest
 from django.core.cache import cache
 
-from taizhang.config import counter_cache, static_files
 from taizhang.config.audit_copy.position import lock_position
 from taizhang.config.data_folder import load_key
-from taizhang.core import witness
+from taizhang.config.requests import counter_cache
+from taizhang.config.serving import static_files
+from taizhang.core.verification import witness
 from taizhang.domain.archives import storage
 from taizhang.domain.records.evidence import store
 from taizhang.web.ui.http import count_recent

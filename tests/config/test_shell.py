@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.config import shell
+from taizhang.config.command_line import shell
 
 ADDRESS = (
     "postgresql://taizhang_app:word@%2Fno%2Fsocket:5433/taizhang"

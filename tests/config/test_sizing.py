@@ -7,9 +7,10 @@ import psutil
 import psycopg
 import pytest
 
-from taizhang.config import cli, machine, postgres_server, sizing
+from taizhang.config import cli, machine, sizing
 from taizhang.config.machine import Machine
-from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, PostgresServer
+from taizhang.config.postgres import server as postgres_server
+from taizhang.config.postgres.server import SERVING_ROLE, SUPERUSER, PostgresServer
 from tests.support import databases
 from tests.support.servers import empty_folder
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config.static_files import MANIFEST, STAMP, collected_static_state
+from taizhang.config.serving.static_files import MANIFEST, STAMP, collected_static_state
 from tests.config.helpers import pretend_collected
 
 DAMAGES = {

@@ -7,10 +7,10 @@ from pathlib import Path
 import psycopg
 import pytest
 
-from taizhang.config import takeover
 from taizhang.config.data_folder import require_data
-from taizhang.config.postgres_binaries import SYSTEM, find_binaries
-from taizhang.config.postgres_server import OWNER_ROLE, SUPERUSER, PostgresServer
+from taizhang.config.postgres import takeover
+from taizhang.config.postgres.binaries import SYSTEM, find_binaries
+from taizhang.config.postgres.server import OWNER_ROLE, SUPERUSER, PostgresServer
 
 DEBIAN_POSTGRES = 15
 OLD_SERVER = SYSTEM / f"lib/postgresql/{DEBIAN_POSTGRES}/bin"

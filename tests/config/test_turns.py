@@ -5,8 +5,8 @@ from threading import Event, Thread
 
 import pytest
 
+from taizhang.config.requests.turns import Turns
 from taizhang.config.sizing import THREADS
-from taizhang.config.turns import Turns
 from tests.support.servers import wait_until
 
 PATIENCE = 30  # seconds

@@ -5,7 +5,7 @@ from argparse import Namespace
 
 import psycopg
 
-from taizhang.config.postgres_server import OWNER_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE
 from tests.support import databases
 
 

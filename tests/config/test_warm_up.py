@@ -1,6 +1,6 @@
 """The server prepares the daily pages before its processes part."""
 
-from taizhang.config.warm_up import DAILY, TEMPLATES, warm_up
+from taizhang.config.serving.warm_up import DAILY, TEMPLATES, warm_up
 
 
 def test_warming_up_needs_no_database_whose_connection_the_processes_would_share():

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 import pytest
 from django.db import connection
 
-from taizhang.config.postgres_server import SERVING_ROLE
+from taizhang.config.postgres.server import SERVING_ROLE
 from tests.support import databases
 from tests.support.servers import ENOUGH, wait_until
 

@@ -4,8 +4,8 @@ from threading import Barrier, Thread
 
 from django.db import connection
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from tests.support.factories.audit import act
 
 THREADS = 4

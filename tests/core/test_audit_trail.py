@@ -10,10 +10,10 @@ import pytest
 from django.db import connection, transaction
 from django.db.utils import ProgrammingError
 
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.core.actions import Note, action, note
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.kernel.errors import Refused
 from tests.support import databases

@@ -4,7 +4,7 @@ import psycopg
 import pytest
 from django.db import connection, transaction
 
-from taizhang.config.postgres_server import SUPERUSER
+from taizhang.config.postgres.server import SUPERUSER
 from taizhang.core.cache import cached, cached_as, per_request, request_cache
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations

@@ -11,16 +11,16 @@ from django.db import connection, transaction
 from django.utils import translation
 
 from taizhang.config.commands import verify_accept
-from taizhang.config.postgres_server import OWNER_ROLE
-from taizhang.core import witness
-from taizhang.core.acceptance import accept_rows
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.core.actions import Note, action, attempt, note
-from taizhang.core.audit_trail import hash_entry, verify_audit_trail
 from taizhang.core.bulk import SMALL_BATCH, insert_many
 from taizhang.core.comparisons import find_discrepancies
-from taizhang.core.digests import track_migration
 from taizhang.core.models import AuditDigest, AuditEntry
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification import witness
+from taizhang.core.verification.acceptance import accept_rows
+from taizhang.core.verification.audit_trail import hash_entry, verify_audit_trail
+from taizhang.core.verification.digests import track_migration
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.orgs.models import CalendarDay, Person
 from tests.domain.refusals import refused
 from tests.support import databases
@@ -256,7 +256,7 @@ def test_a_migration_keeps_what_differs_and_makes_nothing_else_differ(owner):
 
 
 def test_the_rows_that_a_migration_adds_and_deletes_are_recorded_in_parts(db, monkeypatch):
-    monkeypatch.setattr("taizhang.core.digests.LINES_AT_MOST", 1)
+    monkeypatch.setattr("taizhang.core.verification.digests.LINES_AT_MOST", 1)
     holiday()
     holiday(SECOND)
     with track_migration():

@@ -11,10 +11,10 @@ import psycopg
 import pytest
 from psycopg import sql
 
-from taizhang.config.postgres_server import OWNER_ROLE
-from taizhang.core.audit_trail import verify_audit_trail
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.core.comparisons import find_discrepancies
-from taizhang.core.witness import witness_path
+from taizhang.core.verification.audit_trail import verify_audit_trail
+from taizhang.core.verification.witness import witness_path
 from taizhang.domain.access.actions.accounts import set_password
 from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.points.actions.entries import reverse_entry

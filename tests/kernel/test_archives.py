@@ -17,10 +17,16 @@ from taizhang.domain.records.evidence.formats import detect_file_kind
 from taizhang.domain.reports import pdf_reader
 from taizhang.domain.reports.files import find_code, has_same_content
 from taizhang.domain.reports.word_file import read_wording_file
-from taizhang.kernel import isolation
-from taizhang.kernel.archives import MOST_LISTED, ArchiveError, OversizedArchive, UnreadableArchive, open_archive
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.origins import read_origin
+from taizhang.kernel.file_formats.archives import (
+    MOST_LISTED,
+    ArchiveError,
+    OversizedArchive,
+    UnreadableArchive,
+    open_archive,
+)
+from taizhang.kernel.file_formats.origins import read_origin
+from taizhang.kernel.system import isolation
 from taizhang.kernel.tables import workbooks
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
@@ -36,7 +42,7 @@ METHODS = {"bzip2": zipfile.ZIP_BZIP2, "lzma": zipfile.ZIP_LZMA, "deflate": zipf
 # Whatever unpacks by itself, with the only files that may use it.
 UNPACKERS = {
     "zipfile": {
-        "kernel/archives.py",
+        "kernel/file_formats/archives.py",
         "kernel/filling/workbooks/package.py",  # writes
         "domain/imports/storage.py",  # writes
         "web/assignments/files.py",  # writes

@@ -4,7 +4,8 @@ from itertools import combinations, combinations_with_replacement, product
 
 import pytest
 
-from taizhang.kernel.ballots import (
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting.ballots import (
     Choice,
     Item,
     Marks,
@@ -16,7 +17,6 @@ from taizhang.kernel.ballots import (
     mark_choice,
     require_items,
 )
-from taizhang.kernel.errors import Refused
 
 NAMES = (Option("a", "安宁"), Option("b", "白露"), Option("c", "程远"))
 ONE = Item("q", "书记", NAMES)

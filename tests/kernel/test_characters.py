@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel.characters import refuse_hidden_characters, strip_hidden_characters, strip_zero_width
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.text.characters import refuse_hidden_characters, strip_hidden_characters, strip_zero_width
 
 TURNING = [*range(0x202A, 0x202F), *range(0x2066, 0x206A)]
 NO_WIDTH = [0x00AD, 0x061C, 0x200B, 0x200E, 0x200F, 0x2060, 0xFEFF]

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel.conditions import Condition
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.expressions import Fact
+from taizhang.kernel.rules.conditions import Condition
+from taizhang.kernel.rules.expressions import Fact
 
 FACTS = {
     "category": Fact(str, "组织类别", "category", {"A": ("街道社区", "community"), "B": ("乡镇农村", "rural")}),

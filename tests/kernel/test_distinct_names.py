@@ -1,6 +1,6 @@
 """An organisation is called by the shortest name that no other one has."""
 
-from taizhang.kernel.distinct_names import NamedPlace, choose_distinct_names
+from taizhang.kernel.text.distinct_names import NamedPlace, choose_distinct_names
 
 
 def places(*rows: str) -> list[NamedPlace]:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.kernel.document_numbers import DocumentNumber, read_document_number, read_issue_number
+from taizhang.kernel.text.document_numbers import DocumentNumber, read_document_number, read_issue_number
 
 
 @pytest.mark.parametrize(

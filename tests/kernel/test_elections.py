@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from taizhang.kernel import elections
-from taizhang.kernel.elections import Papers, Result, TermOfOffice, decide_round
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting import elections
+from taizhang.kernel.voting.elections import Papers, Result, TermOfOffice, decide_round
 
 CASES = 1500
 

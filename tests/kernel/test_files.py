@@ -8,7 +8,7 @@ import xlsxwriter
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel.files import file_name, sheet_name
+from taizhang.kernel.file_formats.files import file_name, sheet_name
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula, Function, Variable
+from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, TEXT, Formula, Function, Variable
 
 NAMES = {
     "cost": Variable(NUMBER, label="造价"),

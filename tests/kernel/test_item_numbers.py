@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.kernel.item_numbers import join_headings, number_items, read_headings, remove_number
+from taizhang.kernel.text.item_numbers import join_headings, number_items, read_headings, remove_number
 
 
 @pytest.mark.parametrize(

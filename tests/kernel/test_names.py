@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 
 
 @pytest.mark.parametrize("dot", ["·", "•", "．", "・", "‧", "∙", "･", ".", "。", "｡", "﹒", "⋅", "˙"])

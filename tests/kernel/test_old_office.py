@@ -4,7 +4,7 @@ from struct import pack
 
 import pytest
 
-from taizhang.kernel.old_office import detect_old_office_format
+from taizhang.kernel.file_formats.old_office import detect_old_office_format
 
 pytestmark = pytest.mark.child_process
 END = -2
@@ -29,7 +29,7 @@ def build_file(*, next_sector: int = END, sibling: int = FREE) -> bytes:
     ("damage", "expected"), [({}, "excel"), ({"next_sector": 0}, "locked"), ({"sibling": 1}, "locked")]
 )
 def test_a_circle_ends_the_reading(tmp_path, monkeypatch, damage, expected):
-    monkeypatch.setattr("taizhang.kernel.old_office.MOST_SECONDS", 1)
+    monkeypatch.setattr("taizhang.kernel.file_formats.old_office.MOST_SECONDS", 1)
     path = tmp_path / "名单.xls"
     path.write_bytes(build_file(**damage))
     assert detect_old_office_format(path) == expected

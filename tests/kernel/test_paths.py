@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 import pytest
 
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 
 @pytest.mark.parametrize(("name", "expected"), [("key", True), ("other", False), ("key/below", False)])

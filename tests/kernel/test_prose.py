@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from taizhang.kernel import prose
+from taizhang.kernel.text import prose
 
 FORBIDDEN = [
     ("report", "请于6月10日前报送贯彻落实情况。"),

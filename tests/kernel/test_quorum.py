@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.quorum import (
+from taizhang.kernel.voting.quorum import (
     FOUR_FIFTHS,
     HALF_OR_MORE,
     MORE_THAN_HALF,
@@ -16,7 +16,7 @@ from taizhang.kernel.quorum import (
     passed,
     present,
 )
-from taizhang.kernel.share import Share
+from taizhang.kernel.voting.share import Share
 
 SHARES = st.tuples(st.integers(1, 9), st.integers(1, 9), st.booleans()).filter(
     lambda parts: parts[0] < parts[1] or (parts[0] == parts[1] and not parts[2])

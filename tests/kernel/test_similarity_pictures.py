@@ -2,7 +2,7 @@
 
 from random import Random
 
-from taizhang.kernel.similarity import BLANK, SIDE, fingerprint, fingerprint_distance, picture_similarity
+from taizhang.kernel.text.similarity import BLANK, SIDE, fingerprint, fingerprint_distance, picture_similarity
 
 
 def scene(seed: int) -> list[int]:

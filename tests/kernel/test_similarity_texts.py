@@ -1,6 +1,6 @@
 """Copied texts are found; what a circular made everybody write is not."""
 
-from taizhang.kernel.similarity import Copy, Text, find_copies
+from taizhang.kernel.text.similarity import Copy, Text, find_copies
 
 OWN = "三楼活动室漏雨，党员老周带着两名青年把书搬到二楼，并请物业在周五以前补好屋顶，费用由楼院公共收益支付。"
 OTHER = "王桂兰同志提出加装扶手，会上九人同意，由支部书记联系街道城建办，六月底以前答复并在公开栏张贴结果。"

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from taizhang.kernel.stack import call_with_room
+from taizhang.kernel.system.stack import call_with_room
 
 
 def test_arguments_and_answer_pass_through():

@@ -13,7 +13,7 @@ from taizhang.domain.assessments.actions.review_reports import comment_on_report
 from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.ballots.models import Ballot, Entitlement
 from taizhang.domain.ballots.queries import find_entitlement, list_asked_items
-from taizhang.kernel.ballots import Choice
+from taizhang.kernel.voting.ballots import Choice
 from taizhang.modules.appraisal.actions import voting as appraisal_voting
 from taizhang.modules.elections.actions import voting as election_voting
 from tests.domain.assessments import reviewed

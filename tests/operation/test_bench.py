@@ -32,7 +32,7 @@ from bench.later_parts import HTMX, list_later_parts, read_fields
 from bench.measurements import Figure
 from bench.retired import RETIRED
 from bench.timing import interleaved
-from taizhang.config.postgres_server import SUPERUSER
+from taizhang.config.postgres.server import SUPERUSER
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests.support import databases
 from tests.support.factories import inspections

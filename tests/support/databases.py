@@ -16,8 +16,8 @@ import psycopg
 from django.conf import settings
 from django.db import connections
 
-from taizhang.config.postgres_binaries import find_binaries
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER, PostgresServer, ensure_running
+from taizhang.config.postgres.binaries import find_binaries
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, SUPERUSER, PostgresServer, ensure_running
 
 TEMPLATE = "migrated"
 FIRST_WITH_STRATEGIES = 150_000  # Earlier servers always copy a database file by file.

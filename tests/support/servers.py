@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 
-from taizhang.config.postgres_server import PostgresServer
+from taizhang.config.postgres.server import PostgresServer
 
 ENOUGH = 240  # seconds on a busy machine; it takes some ten
 RESERVED: list[socket.socket] = []

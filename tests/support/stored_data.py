@@ -7,7 +7,7 @@ from pathlib import Path
 from django.contrib.sessions.models import Session
 from django.db import connection
 
-from taizhang.core.witness import witness_path
+from taizhang.core.verification.witness import witness_path
 
 
 def read_tables() -> dict[str, bytes]:

@@ -35,7 +35,7 @@ def test_a_changed_module_chooses_its_own_rows_of_the_permission_matrix() -> Non
 
 
 def test_a_changed_file_chooses_the_fast_tests_and_the_rows_of_the_apps_that_import_it() -> None:
-    choice = choose_tests(["taizhang/kernel/elections.py"])
+    choice = choose_tests(["taizhang/kernel/voting/elections.py"])
     assert "tests/modules/elections" in set(choice.paths) - set(choice.paths_with_slow)
     assert "taizhang.modules.elections" in choice.matrix_apps
 

@@ -10,7 +10,7 @@ from django.template.loader import get_template
 from django.utils import translation
 from playwright.sync_api import Page, Route
 
-from taizhang.config.middleware import POLICY
+from taizhang.config.requests.middleware import POLICY
 from taizhang.web.ui.gallery import context
 from taizhang.web.ui.navigation import MenuLine
 from tests.journeys.browser.loading import wait_until_loaded

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.core.cache import cache
 from django.test import Client
 
-from taizhang.config.setup_code import derive_setup_code
+from taizhang.config.serving.setup_code import derive_setup_code
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.duties.models import Pack

@@ -12,7 +12,7 @@ from django.conf import settings
 from taizhang.config.audit_copy.receiver import Receiver
 from taizhang.core.file_locks import hold_lock
 from taizhang.core.models import AuditEntry
-from taizhang.core.witness import witness_path
+from taizhang.core.verification.witness import witness_path
 
 
 @dataclass(frozen=True, slots=True)

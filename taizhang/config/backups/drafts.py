@@ -18,7 +18,7 @@ from tempfile import NamedTemporaryFile
 from typing import IO
 
 from taizhang.config.backups.archive import make_folders
-from taizhang.config.postgres_server import PostgresServer, socket_folder
+from taizhang.config.postgres.server import PostgresServer, socket_folder
 
 PREFIX = f".taizhang-{sha256(socket.gethostname().encode()).hexdigest()[:8]}-"
 SUFFIX = ".partial"

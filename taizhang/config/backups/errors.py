@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 import psycopg
 
-from taizhang.config.failures import is_interruption
+from taizhang.config.command_line.failures import is_interruption
 from taizhang.config.messages import InstallationError, format_message
 
 

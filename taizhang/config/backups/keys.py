@@ -13,7 +13,7 @@ from taizhang.config.messages import InstallationError, format_message
 from taizhang.config.private_files import write_private_file
 from taizhang.domain.encryption.key_sets import KeySet
 from taizhang.kernel.errors import N_
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 VARIABLES = {name: f"TAIZHANG_{name.upper()}_KEY" for name in KEY_LENGTHS}
 HEADING = "# Keys of a Taizhang district. Its backups cannot be read without them: keep this file elsewhere.\n"

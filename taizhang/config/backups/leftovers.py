@@ -8,9 +8,9 @@ from pathlib import Path
 
 import psycopg
 
-from taizhang.config import database
 from taizhang.config.backups.schemas import drop_schema
 from taizhang.config.locks import open_lock
+from taizhang.config.postgres import database
 
 RESTORING_FOLDER = "restore.new"
 EARLIER_BACKUP_FOLDER = "backup.new"  # in which earlier versions wrote the unencrypted dump

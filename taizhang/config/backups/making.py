@@ -14,7 +14,7 @@ from typing import TypeVar
 import psycopg
 from psycopg import sql
 
-from taizhang.config import database, demo
+from taizhang.config import demo
 from taizhang.config.backups.archive import DATABASE, FILES, WITNESS, ArchiveWriter, Manifest
 from taizhang.config.backups.drafts import find_working_folder, remove_abandoned_drafts, write_atomically
 from taizhang.config.backups.keys import VARIABLES, Keys, add_to_key_file, check_key_file, find_keys
@@ -23,14 +23,15 @@ from taizhang.config.backups.reaching import reach_database
 from taizhang.config.backups.record import record_backup
 from taizhang.config.backups.spool import Spool
 from taizhang.config.data_folder import demo_mark, require_data
-from taizhang.config.dumps import ClientFailed, count_dumped_rows, stream_client
-from taizhang.config.key_check import hold_keys
+from taizhang.config.keys.key_check import hold_keys
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres_binaries import find_client_tools
+from taizhang.config.postgres import database
+from taizhang.config.postgres.binaries import find_client_tools
+from taizhang.config.postgres.dumps import ClientFailed, count_dumped_rows, stream_client
+from taizhang.config.postgres.schema import MIGRATING
 from taizhang.config.processes import exclusive_lock
-from taizhang.config.schema import MIGRATING
 from taizhang.kernel.errors import N_
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 SESSIONS = "django_session"  # whoever reads a row can act as that user
 # Rosters that wait for their import hold identity numbers in the clear, and are deleted soon. Archives of a
@@ -110,7 +111,7 @@ def _check_places(target: Path, key_file: Path) -> None:
 
 def _write_district(archive: ArchiveWriter, folder: Path, address: str, work: Path, made_at: datetime) -> None:
     """Read witness, database and uploads in this order: each holds everything that the one before refers to."""
-    from taizhang.core.witness import witness_path
+    from taizhang.core.verification.witness import witness_path
     from taizhang.domain.records.evidence import store
 
     with _if_writable(store.keep_discarded()) as discarded:

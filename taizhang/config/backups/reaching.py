@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from taizhang.config import database
 from taizhang.config.backups.archive import make_folders
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres_server import CannotStart, PostgresServer, ensure_running
+from taizhang.config.postgres import database
+from taizhang.config.postgres.server import CannotStart, PostgresServer, ensure_running
 from taizhang.kernel.errors import N_
 
 MEGABYTE = 1_000_000

@@ -4,8 +4,8 @@ import sys
 from datetime import datetime
 from pathlib import Path
 
-from taizhang.config.database import schema_name
 from taizhang.config.messages import format_message
+from taizhang.config.postgres.database import schema_name
 from taizhang.config.private_files import write_private_file
 from taizhang.kernel.errors import N_
 

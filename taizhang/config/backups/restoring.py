@@ -12,7 +12,7 @@ from pathlib import Path
 import psycopg
 from psycopg import sql
 
-from taizhang.config import database, demo
+from taizhang.config import demo
 from taizhang.config.backups.archive import DATABASE, FILES, WITNESS, make_folders
 from taizhang.config.backups.encryption import DamagedBackup
 from taizhang.config.backups.keys import (
@@ -35,16 +35,17 @@ from taizhang.config.backups.schemas import (
     replace_contents,
 )
 from taizhang.config.backups.sources import Source
+from taizhang.config.command_line.failures import explain_interruption
 from taizhang.config.data_folder import create_data_folder, demo_mark, incomplete_demo_mark
 from taizhang.config.doctor.requirements import require_suitable_server
-from taizhang.config.dumps import Connection, extract_schema, load_dump
-from taizhang.config.failures import explain_interruption
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres_server import ensure_running
+from taizhang.config.postgres import database
+from taizhang.config.postgres.dumps import Connection, extract_schema, load_dump
+from taizhang.config.postgres.schema import MIGRATING, create_extensions
+from taizhang.config.postgres.server import ensure_running
+from taizhang.config.postgres.takeover import take_over
 from taizhang.config.processes import call_taizhang, exclusive_lock
-from taizhang.config.schema import MIGRATING, create_extensions
-from taizhang.config.takeover import take_over
-from taizhang.core.witness_files import find_witness_file, list_witness_files
+from taizhang.core.verification.witness_files import find_witness_file, list_witness_files
 from taizhang.kernel.errors import N_
 
 NOT_RESTORED = N_("Nothing was restored, and no data was changed.")

@@ -2,7 +2,7 @@
 
 from psycopg import sql
 
-from taizhang.config.dumps import Connection
+from taizhang.config.postgres.dumps import Connection
 
 # Whoever has set up a district has rows in one of these.
 MAIN_TABLES = ("access_account", "orgs_organization")

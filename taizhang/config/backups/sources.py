@@ -15,7 +15,6 @@ from typing import IO, Any
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 from cryptography.hazmat.primitives.padding import PKCS7
 
-from taizhang.config import database
 from taizhang.config.backups.archive import DATABASE, FILES, MANIFEST, PARTS, Manifest, read_manifest, unpack
 from taizhang.config.backups.encryption import (
     PIECE_BYTES,
@@ -27,9 +26,10 @@ from taizhang.config.backups.encryption import (
 )
 from taizhang.config.backups.keys import VARIABLES, Keys, find_keys, read_key_folder, read_key_sets, read_retired_keys
 from taizhang.config.backups.schemas import MAIN_TABLES
-from taizhang.config.dumps import list_schemas, run_client
 from taizhang.config.messages import InstallationError, format_message
-from taizhang.config.postgres_binaries import WHEEL_POSTGRES, find_client_tools
+from taizhang.config.postgres import database
+from taizhang.config.postgres.binaries import WHEEL_POSTGRES, find_client_tools
+from taizhang.config.postgres.dumps import list_schemas, run_client
 from taizhang.kernel.errors import N_
 
 ENDINGS = ("", ".gz", ".xz", ".gz.enc")

@@ -36,9 +36,9 @@ def run(options: Namespace) -> int:
 
 def _list_remarks() -> Iterator[Remark]:
     """Yield the remarks of all checks; a failure of the database or of a disk becomes the last."""
+    from taizhang.config.command_line.failures import find_cause
     from taizhang.config.data_folder import find_data_folder
     from taizhang.config.doctor.checks import run_checks
-    from taizhang.config.failures import find_cause
 
     try:
         yield from run_checks(find_data_folder())

@@ -5,7 +5,7 @@ What each file is, its headings say; the order does not matter.
 
 from argparse import ArgumentParser, Namespace
 
-from taizhang.config import file_imports
+from taizhang.config.command_line import file_imports
 
 
 def arguments(parser: ArgumentParser) -> None:

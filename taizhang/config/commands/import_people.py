@@ -3,7 +3,7 @@
 from argparse import Namespace
 from functools import partial
 
-from taizhang.config import file_imports
+from taizhang.config.command_line import file_imports
 
 arguments = partial(file_imports.add_arguments, about=("member",))
 

@@ -40,7 +40,7 @@ def run(options: Namespace) -> int:
     """Imports the questions of a file, or says how they are read."""
     from django.utils.translation import gettext
 
-    from taizhang.config.question_files import describe_import, run_import
+    from taizhang.config.command_line.question_files import describe_import, run_import
     from taizhang.kernel.errors import Refused
 
     try:

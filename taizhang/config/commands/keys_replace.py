@@ -26,8 +26,8 @@ def arguments(parser: ArgumentParser) -> None:
 def run(options: Namespace) -> None:
     """Replace the keys, and say what the operator must do next."""
     from taizhang.config.data_folder import find_data_folder
-    from taizhang.config.key_replacement import replace_installation_keys
-    from taizhang.config.new_keys import find_retired_key_file
+    from taizhang.config.keys.key_replacement import replace_installation_keys
+    from taizhang.config.keys.new_keys import find_retired_key_file
 
     folder = find_data_folder()
     print(format_message(CONSEQUENCES), flush=True)

@@ -17,9 +17,10 @@ def arguments(parser: ArgumentParser) -> None:
 
 def run(options: Namespace) -> None:
     """Migrates, grants, and notes the state it brought the schema to."""
-    from taizhang.config import database, demo, processes, schema
+    from taizhang.config import demo, processes
     from taizhang.config.data_folder import find_data_folder
-    from taizhang.config.schema import record_state
+    from taizhang.config.postgres import database, schema
+    from taizhang.config.postgres.schema import record_state
 
     processes.relax_garbage_collection()
     serving = database.database_settings(find_data_folder(), "app", pool=False)["USER"]

@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser, Namespace
 
-from taizhang.config import file_imports
+from taizhang.config.command_line import file_imports
 
 
 def arguments(parser: ArgumentParser) -> None:

@@ -37,8 +37,8 @@ def run(options: Namespace) -> None:
     from taizhang.config.backups.errors import explain_failure
     from taizhang.config.backups.restoring import NOT_RESTORED, restore
     from taizhang.config.backups.sources import open_source
+    from taizhang.config.command_line.failures import explain_interruption
     from taizhang.config.data_folder import find_data_folder
-    from taizhang.config.failures import explain_interruption
     from taizhang.config.processes import run_taizhang
 
     folder = find_data_folder()

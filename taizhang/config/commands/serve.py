@@ -24,7 +24,7 @@ def arguments(parser: ArgumentParser) -> None:
 
 def run(options: Namespace) -> int:
     """Serve until stopped."""
-    from taizhang.config.server import serve
+    from taizhang.config.serving.server import serve
 
     if options.workers:  # Any process that starts the embedded database must know the number.
         os.environ["TAIZHANG_WORKERS"] = str(options.workers)

@@ -2,7 +2,7 @@
 
 from argparse import REMAINDER, ArgumentParser, Namespace
 
-from taizhang.config.failures import NOTHING_CHANGED
+from taizhang.config.command_line.failures import NOTHING_CHANGED
 
 DJANGO = False
 INTERRUPTED = NOTHING_CHANGED  # only starting the command can fail here
@@ -15,6 +15,6 @@ def arguments(parser: ArgumentParser) -> None:
 
 def run(options: Namespace) -> int:
     """Runs it and answers its exit code."""
-    from taizhang.config import shell
+    from taizhang.config.command_line import shell
 
     return shell.run_with_database(options.words)

@@ -10,7 +10,7 @@ def run(options: Namespace) -> None:
     from django.conf import settings
     from django.core.management import call_command
 
-    from taizhang.config.static_files import MANIFEST
+    from taizhang.config.serving.static_files import MANIFEST
 
     (settings.HOME / MANIFEST).unlink(missing_ok=True)  # Django would refuse to replace a damaged one
     call_command("collectstatic", interactive=False, verbosity=0, clear=True)

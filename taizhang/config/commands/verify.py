@@ -42,7 +42,7 @@ def _audit(*, say: bool) -> dict[str, Any]:
     from django.utils.timezone import localtime
     from django.utils.translation import gettext
 
-    from taizhang.core.audit_trail import verify_audit_trail
+    from taizhang.core.verification.audit_trail import verify_audit_trail
 
     verified = verify_audit_trail()
     broken = verified.broken

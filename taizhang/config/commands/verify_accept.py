@@ -12,10 +12,10 @@ def run(options: Namespace) -> None:
     """Names each row that differs, and takes it as it is from now on."""
     from django.utils.translation import gettext
 
-    from taizhang.core.acceptance import accept_rows
     from taizhang.core.actor import system_actor
     from taizhang.core.comparisons import snapshot
-    from taizhang.core.row_comparison import compare_rows
+    from taizhang.core.verification.acceptance import accept_rows
+    from taizhang.core.verification.row_comparison import compare_rows
     from taizhang.web.ui.clock import now
 
     with snapshot():

@@ -3,10 +3,10 @@
 import asyncio
 from argparse import ArgumentParser, Namespace
 
-from taizhang.config import database
 from taizhang.config.cli import prepare
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.outages import wait_for_database
+from taizhang.config.postgres import database
+from taizhang.config.postgres.outages import wait_for_database
 from taizhang.config.processes import end_with_parent
 
 DJANGO = False  # it is set up once the database answers

@@ -7,9 +7,8 @@ from pathlib import Path
 
 import psycopg
 
-from taizhang.config import catalogues, database, demo
+from taizhang.config import catalogues, demo
 from taizhang.config.backups.record import read_last_backup
-from taizhang.config.database import shares_connections
 from taizhang.config.doctor import database as server
 from taizhang.config.doctor import district, machine
 from taizhang.config.doctor.access import check_access
@@ -30,12 +29,14 @@ from taizhang.config.doctor.remark import Remark, State, failed
 from taizhang.config.doctor.requirements import check_end_of_life, check_requirements
 from taizhang.config.doctor.storage import check_data_folder
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_binaries import NoBinaries
-from taizhang.config.postgres_server import CannotStart, ensure_running
-from taizhang.config.schema import expected_state, recorded_state
-from taizhang.config.static_files import collected_static_state, current_static_state
+from taizhang.config.postgres import database
+from taizhang.config.postgres.binaries import NoBinaries
+from taizhang.config.postgres.database import shares_connections
+from taizhang.config.postgres.schema import expected_state, recorded_state
+from taizhang.config.postgres.server import CannotStart, ensure_running
+from taizhang.config.serving.static_files import collected_static_state, current_static_state
 from taizhang.kernel.errors import N_
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 USED = ("static.sha256", "files", "cache", "demo")  # what serving leaves: from then on there are data
 RARE = "㛃㑇㙍"  # in names of some people, and in no font that comes along
@@ -117,7 +118,7 @@ def _check_with_django(connection: server.Connection) -> Iterator[Remark]:
 
     from taizhang.config import today
     from taizhang.config.cli import prepare
-    from taizhang.config.schema import append_only_tables
+    from taizhang.config.postgres.schema import append_only_tables
     from taizhang.domain.reports.typesetting.pdf import find_missing_characters
 
     catalogues.compile_stale()

@@ -8,9 +8,9 @@ from typing import Any
 import psycopg
 from psycopg import sql
 
-from taizhang.config.database import MIXED, REMEDY, schema_name
 from taizhang.config.doctor.remark import Remark, failed, notice, passed
-from taizhang.config.schema import CREATE_DATABASE, EXTENSIONS, NEW_DATABASE, NO_TRIGRAMS
+from taizhang.config.postgres.database import MIXED, REMEDY, schema_name
+from taizhang.config.postgres.schema import CREATE_DATABASE, EXTENSIONS, NEW_DATABASE, NO_TRIGRAMS
 from taizhang.kernel.errors import N_
 
 DATABASE = "database"

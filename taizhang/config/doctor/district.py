@@ -64,8 +64,8 @@ def check_calendar(on: date) -> Remark:
 
 def check_audit_trail() -> Remark:
     """Check the chain at the end of the audit trail; a nightly job reads all of it."""
-    from taizhang.core.audit_trail import find_first_break
     from taizhang.core.models import AuditEntry
+    from taizhang.core.verification.audit_trail import find_first_break
 
     rows = list(AuditEntry.objects.order_by("-number")[: LAST_ROWS + 1])[::-1]
     before = rows.pop(0) if len(rows) > LAST_ROWS else None

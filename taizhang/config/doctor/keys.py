@@ -5,9 +5,9 @@ from pathlib import Path
 
 from taizhang.config.doctor.district import SAFETY
 from taizhang.config.doctor.remark import Remark, failed
-from taizhang.config.key_check import require_current_keys
+from taizhang.config.keys.key_check import require_current_keys
+from taizhang.config.keys.new_keys import find_new_key_file
 from taizhang.config.messages import InstallationError
-from taizhang.config.new_keys import find_new_key_file
 from taizhang.kernel.errors import N_
 
 

@@ -18,10 +18,10 @@ from taizhang.config.catalogues import compiled, current, sources
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.config.doctor.remark import Remark, failed, notice, passed
 from taizhang.config.installed_apps import PACKAGE
-from taizhang.config.postgres_binaries import REPAIR_BUNDLE
+from taizhang.config.postgres.binaries import REPAIR_BUNDLE
 from taizhang.kernel.bundle import find_bundle
 from taizhang.kernel.errors import N_
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 OLDEST = (3, 11)
 GIGABYTE = 1_000_000_000

@@ -9,8 +9,8 @@ import psycopg
 from taizhang.config.doctor.database import DATABASE, check_chinese_search
 from taizhang.config.doctor.remark import Remark, State, failed, notice, passed
 from taizhang.config.messages import InstallationError, operator_language
-from taizhang.config.postgres_binaries import OLDEST_POSTGRES
-from taizhang.config.schema import CREATE_DATABASE, EXTENSIONS, NEW_DATABASE
+from taizhang.config.postgres.binaries import OLDEST_POSTGRES
+from taizhang.config.postgres.schema import CREATE_DATABASE, EXTENSIONS, NEW_DATABASE
 from taizhang.kernel.errors import N_
 
 ASCII_LOCALES = ("C", "POSIX")  # in which no Chinese character is a letter

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from pathlib import Path
 
+from taizhang.config.command_line.failures import describe_disk_error
 from taizhang.config.disks import find_write_error
 from taizhang.config.doctor.remark import Remark
-from taizhang.config.failures import describe_disk_error
 
 
 def check_data_folder(home: Path) -> Iterator[Remark]:

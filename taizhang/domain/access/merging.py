@@ -6,8 +6,8 @@ from django.db.models import QuerySet
 
 from taizhang.core.actions import Note, note
 from taizhang.core.cache_states import LOOKS
-from taizhang.core.journal import changed_since_error
 from taizhang.core.models import AuditEntry, AuditSubject
+from taizhang.core.undo.journal import changed_since_error
 from taizhang.domain.access.actions.grants import build_grant_note
 from taizhang.domain.access.actions.keys import revoke_all_keys
 from taizhang.domain.access.models import Account, Grant, Key, Recovery, not_ended

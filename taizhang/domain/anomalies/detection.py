@@ -29,7 +29,7 @@ from taizhang.domain.records.models import (
 )
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.kernel.similarity import (
+from taizhang.kernel.text.similarity import (
     BLANK,
     SIDE,
     Text,

@@ -23,8 +23,8 @@ from django.utils import timezone
 from django.utils.translation import gettext, override
 
 from taizhang.core.actor import Actor
-from taizhang.core.audit_trail import read_chain_head
 from taizhang.core.cache import request_cache
+from taizhang.core.verification.audit_trail import read_chain_head
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.archives import actions, storage
 from taizhang.domain.archives.books.orders import BookOrder

@@ -3,7 +3,7 @@
 import re
 from pathlib import PurePosixPath
 
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 
 # Explorer unpacks paths of up to 260 characters, including the folder into which it unpacks.
 # characters.

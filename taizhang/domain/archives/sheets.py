@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from taizhang.core.workbooks import CellWriter
-from taizhang.kernel.files import sheet_name
+from taizhang.kernel.file_formats.files import sheet_name
 
 A4 = 9  # in the numbering of paper sizes in workbooks
 

@@ -13,8 +13,8 @@ from zipfile import BadZipFile, ZipFile
 
 from django.utils.translation import gettext
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.archives.actions import FINISH_VERB
 from taizhang.domain.archives.packing import CHAIN_HEAD, CHECKSUMS, CHUNK
 from taizhang.kernel.errors import N_, Refused

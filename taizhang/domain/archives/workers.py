@@ -16,7 +16,7 @@ from typing import TypeVar
 import django
 from django.db import connection
 
-from taizhang.kernel.stack import call_with_room
+from taizhang.kernel.system.stack import call_with_room
 
 Task = TypeVar("Task")
 Answer = TypeVar("Answer")

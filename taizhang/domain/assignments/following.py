@@ -13,10 +13,10 @@ from django.db.models import Exists, Expression, F, OuterRef, Q, QuerySet
 
 from taizhang.core.actions import Follower, Note
 from taizhang.core.actor import Actor, system_actor
-from taizhang.core.audit_trail import Probe
 from taizhang.core.bulk import update_many, uuid_array
 from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
 from taizhang.core.tracking import Changes
+from taizhang.core.verification.audit_trail import Probe
 from taizhang.domain.assignments.models import WatchedRow
 from taizhang.domain.assignments.watches import WATCHES, find_open_rows
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil

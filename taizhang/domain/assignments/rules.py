@@ -12,9 +12,9 @@ from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.domain.orgs.names import placement
-from taizhang.kernel import prose
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.text import prose
 
 LONGEST_TIME = timedelta(days=366)
 ATTACHMENT_SECONDS = 120  # to open and read it

@@ -8,7 +8,7 @@ from django.db.models import F, Q
 
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import Organization
-from taizhang.kernel.ballots import FEWEST_ANSWERS, Item, Marks, Option
+from taizhang.kernel.voting.ballots import FEWEST_ANSWERS, Item, Marks, Option
 
 LONGEST_KEY = 40
 LONGEST_TEXT = 200

@@ -8,8 +8,8 @@ from django.db import models
 
 from taizhang.domain.ballots.codes import list_code_hashes, list_device_hashes
 from taizhang.domain.ballots.models import Ballot, BallotStage, Count, Entitlement, Question
-from taizhang.kernel.ballots import Item, Marks, PaperCount
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.voting.ballots import Item, Marks, PaperCount
 
 
 @dataclass(frozen=True, slots=True)

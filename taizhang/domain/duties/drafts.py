@@ -7,7 +7,7 @@ from typing import Any
 
 from django.utils.functional import cached_property
 
-from taizhang.core.versions import require_near_start
+from taizhang.core.rule_files.versions import require_near_start
 from taizhang.domain.duties.models import Pack, PackDraft, Standard
 from taizhang.domain.duties.packfile.additions import Content, add_requirement, has_requirement, load_supplied_pack
 from taizhang.domain.duties.packfile.cells import Cell, list_cells

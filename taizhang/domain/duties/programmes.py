@@ -10,8 +10,8 @@ from uuid import UUID
 from django.db.models import Q
 
 from taizhang import packs
-from taizhang.core.yaml_cursor import Cursor, read_file
-from taizhang.core.yaml_syntax import ProblemLog, YamlItem
+from taizhang.core.rule_files.yaml_cursor import Cursor, read_file
+from taizhang.core.rule_files.yaml_syntax import ProblemLog, YamlItem
 from taizhang.domain.duties.models import Pack, ProgrammeRevision
 from taizhang.domain.duties.packfile.definitions import ProgrammeEntry
 from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, calculate_digest, load_shipped_pack

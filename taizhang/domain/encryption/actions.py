@@ -5,9 +5,9 @@ from psycopg import sql
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.digests import restart_digests
-from taizhang.core.row_comparison import compare_rows
 from taizhang.core.tracking import use_index_key
+from taizhang.core.verification.digests import restart_digests
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.encryption.ciphertexts import encrypt_again
 from taizhang.domain.encryption.guard import exclude_others
 from taizhang.domain.encryption.key_sets import KeySet

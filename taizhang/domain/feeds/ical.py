@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from icalendar import Calendar, Event, Timezone, TimezoneStandard, vUri
 
 from taizhang.domain.feeds.entries import Entry
-from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 ZONE_NAME = "Asia/Shanghai"
 ZONE: tzinfo = ZoneInfo(ZONE_NAME)

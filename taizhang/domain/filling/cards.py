@@ -12,8 +12,8 @@ from taizhang.domain.filling.parts import Part
 from taizhang.domain.filling.rows import filter_rows, load_rows, select_period
 from taizhang.domain.filling.sources.source import Row, group_by_place
 from taizhang.kernel import trees
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.cells import shown_text
+from taizhang.kernel.text.names import normal_name
 
 KEY = "card"
 EACH = "each"

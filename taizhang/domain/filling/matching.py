@@ -23,11 +23,11 @@ from taizhang.domain.orgs.secrets import blind_index
 from taizhang.domain.registers.indicators.subjects import NOUN as ENTRY_NOUN
 from taizhang.kernel import trees
 from taizhang.kernel.filling.fitting import Kind
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.cells import filled, shown_text
 from taizhang.kernel.tables.columns import IDENTITY
 from taizhang.kernel.tables.corrections import Role
 from taizhang.kernel.tables.vocabulary import plain_word
+from taizhang.kernel.text.names import normal_name
 
 TELLING = ("id_number", "born_on", "held_on")  # sources that tell namesakes apart
 MOST_OPTIONS = 200

@@ -13,7 +13,6 @@ from taizhang.domain.filling.catalogue import RowKind
 from taizhang.domain.filling.proposals import Proposal
 from taizhang.domain.filling.sources.source import Row, Source
 from taizhang.domain.filling.words import get_pattern, normalize_heading, strip_asides
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.filling.layout import YEAR, is_placeholder
 from taizhang.kernel.filling.structure import (
     Blank,
@@ -26,6 +25,7 @@ from taizhang.kernel.filling.structure import (
     Slot,
 )
 from taizhang.kernel.tables.cells import is_empty
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 # What a column has instead of a source.
 TYPED = "typed"

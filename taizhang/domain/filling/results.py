@@ -5,9 +5,9 @@ from pathlib import Path
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.imports import storage
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.archives import pack_archive
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.kernel.filling.files import require_writable, write_form_files
 from taizhang.kernel.identity import mask_numbers
 

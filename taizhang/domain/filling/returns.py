@@ -27,9 +27,9 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel import trees
-from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.archives import pack_archive
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.kernel.filling.files import require_writable, write_form_files
 from taizhang.kernel.filling.structure import SheetChanges
 

@@ -12,8 +12,8 @@ from taizhang.domain.filling.matrices import AXIS, list_axes
 from taizhang.domain.filling.parts import TYPED, Part
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
 from taizhang.domain.registers.models import Entry
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 MOST_COLUMNS = 500  # of all tables, with the single cells
 # characters.

@@ -38,9 +38,9 @@ from taizhang.domain.orgs.kinds import DistrictWord, Kind, Level
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reviews.corrections import find_correction_deadline
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 MAX_ANSWER_SIZE = 200_000  # characters of a draft
 OPENED = "opened"  # when the form was first opened; stored with its draft to measure the time

@@ -16,8 +16,8 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.switches.definitions import Switch
 from taizhang.domain.switches.queries import is_on
 from taizhang.kernel import trees
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 OPTION = Line(N_("Option"), 60)
 ISSUERS = (Kind.DISTRICT, Kind.STREET, Kind.UNIT)

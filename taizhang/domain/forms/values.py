@@ -8,11 +8,11 @@ from typing import Any
 
 from taizhang.domain.forms.models import Question, Total
 from taizhang.domain.forms.quantities import is_count, is_share
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.units import NOT_ADDED, find_factor
 from taizhang.kernel.tables.values import is_zero, names_unit, read_amount, read_exact_day, read_number
 from taizhang.kernel.tables.vocabulary import choices, plain_word
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 MAX_TEXT_LENGTH = 300  # characters of a text
 LARGEST_NUMBER = Decimal(10) ** 12

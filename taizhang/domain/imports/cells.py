@@ -16,15 +16,15 @@ from taizhang.domain.orgs.fields import require_past
 from taizhang.domain.orgs.inputs import ADDRESS, FULL_NAME, GROUP_NAME
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.plain_detail import PlainDetail
-from taizhang.kernel.characters import normalize_code, refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, MaskedNumber, check_phone, mask_numbers
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.cells import EXACT, Sheet, cell_text, is_blank
 from taizhang.kernel.tables.corrections import Role, list_roles
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import KnownDay, read_day, read_exact_day
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
+from taizhang.kernel.text.characters import normalize_code, refuse_hidden_characters
+from taizhang.kernel.text.names import normal_name
 
 # Of organisations that are not in the register.
 ARE_NEW = "new"

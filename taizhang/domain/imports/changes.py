@@ -14,7 +14,7 @@ from psycopg import sql
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import copy_rows
 from taizhang.core.language import in_site_language
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.organizations.division_plan import TreePlan
 from taizhang.domain.imports.rosters.members import (
     MemberChange,

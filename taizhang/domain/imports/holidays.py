@@ -11,7 +11,6 @@ from typing import Any
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.imports.cells import describe_left_out, describe_reading
 from taizhang.domain.orgs.calendar import DayEntry
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import filled, is_blank, shown_text
 from taizhang.kernel.tables.files import read_sheets
@@ -21,6 +20,7 @@ from taizhang.kernel.tables.sheets import Table, find_tables, list_skipped_table
 from taizhang.kernel.tables.shown import ShownDay, ShownMonth
 from taizhang.kernel.tables.values import read_exact_day
 from taizhang.kernel.tables.vocabulary import Headings, choices, items, plain_word, row_words
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 WORKDAY_WORDS = {"free": False, "worked": True, "week": None}  # None: the day follows the week again
 GAPS = re.compile(r"[\t,;\s]+|、(?!\d)")  # 、 between days lists them

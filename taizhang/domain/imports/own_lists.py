@@ -5,7 +5,7 @@ from pathlib import Path
 from taizhang.domain.imports.loading import open_files
 from taizhang.domain.imports.storage import PACKED
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.origins import Origin, read_origin
+from taizhang.kernel.file_formats.origins import Origin, read_origin
 
 OF_DISTRICTS = frozenset({PACKED, "people", "organizations", "secretaries", "divisions"})
 

@@ -20,7 +20,7 @@ from taizhang.domain.imports.storage import PACKED
 from taizhang.domain.imports.workbooks import NUMBER_TITLE, SentSheet, list_sent_sheets, write_sheets
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.kernel.origins import read_origin
+from taizhang.kernel.file_formats.origins import read_origin
 from taizhang.kernel.tables.cells import Merged, Sheet, is_blank, readable_text
 from taizhang.kernel.tables.corrections import is_correction, make_key
 from taizhang.kernel.tables.files import read_sheets

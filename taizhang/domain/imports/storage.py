@@ -21,8 +21,8 @@ from django.core.files.uploadedfile import UploadedFile
 
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.kernel.archives import OversizedArchive, UnreadableArchive, is_archive, open_archive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import OversizedArchive, UnreadableArchive, is_archive, open_archive
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_UNPACKED, too_large, too_large_unpacked
 
 CHUNK = 1024 * 1024  # bytes

@@ -15,8 +15,8 @@ from taizhang.domain.imports.recording import Record
 from taizhang.domain.imports.rosters.roster import ERROR_TITLE, EXPLANATION_SHEET
 from taizhang.domain.orgs.details import list_headings
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.kernel.files import sheet_name
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.files import sheet_name
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import CellError, Sheet, shown_text
 from taizhang.kernel.tables.corrections import SKIP, Role, list_roles
 from taizhang.kernel.tables.shown import Formatted

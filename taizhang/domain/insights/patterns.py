@@ -8,7 +8,7 @@ from typing import Any
 
 from taizhang import packs
 from taizhang.core.language import localized
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 
 PATTERNS_FOLDER = Path(packs.__file__).parent / "insights"  # Its files are merged part by part.
 PARTS = ("thresholds", "watches", "phrases", "kinds")

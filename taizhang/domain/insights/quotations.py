@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 
 from taizhang.domain.insights.patterns import get_thresholds
 from taizhang.domain.orgs.models import Person, Placement
-from taizhang.kernel import prose
+from taizhang.kernel.text import prose
 
 KIND_SUFFIX = re.compile(r"(第[一二三四五六七八九十\d]+)?(联合)?(党?支部|党总支|总支|党工委|党委)$")
 MARKS_A_PERSON = re.compile(r"同志|某|\d{7}")  # also a phone or an identity number

@@ -12,8 +12,8 @@ from taizhang.domain.notices.models.notice import Weight
 from taizhang.domain.orgs.kinds import Category, PostKind
 from taizhang.domain.orgs.kinds import Kind as Form
 from taizhang.domain.orgs.models import Organization, Placement, Post
-from taizhang.kernel import prose
 from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.text import prose
 
 LENGTH_LIMITS = {Weight.SINGLE: 4000, Weight.OVERALL: 5000}  # characters; rules on relieving the grassroots (2024)
 

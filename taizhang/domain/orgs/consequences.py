@@ -10,7 +10,7 @@ from django.db.models import Max, Min, Q
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry
 from taizhang.domain.orgs.endings import REGISTRATIONS
 from taizhang.domain.orgs.fields import ONE_DAY

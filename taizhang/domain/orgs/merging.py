@@ -3,7 +3,7 @@
 from datetime import date
 from uuid import UUID
 
-from taizhang.core.journal import changed_since_error
+from taizhang.core.undo.journal import changed_since_error
 from taizhang.domain.orgs import models
 from taizhang.domain.orgs.consequences import NO_ENDING
 from taizhang.domain.orgs.fields import ONE_DAY

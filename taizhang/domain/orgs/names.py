@@ -18,8 +18,8 @@ from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.domain.orgs.spelling import plain, search_text, sort_key
 from taizhang.kernel import trees
-from taizhang.kernel.characters import refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import refuse_hidden_characters
 
 BY_NAME = ("sort_key", "path")
 REVIEWING = tuple(kind for kind, form in KIND_RULES.items() if form.reviews)

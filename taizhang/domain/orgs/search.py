@@ -18,7 +18,7 @@ from taizhang.domain.orgs.past_places import ended_before
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.domain.orgs.spelling import plain_words
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 
 MOST_WORDS = 5
 EXACT, BEGINS, INITIALS, CONTAINS = range(4)

@@ -5,7 +5,7 @@ from functools import cache, lru_cache
 from pathlib import Path
 
 from taizhang.kernel.language import simplified
-from taizhang.kernel.names import DOT, normal_name
+from taizhang.kernel.text.names import DOT, normal_name
 
 KEY_LENGTH = 120
 DIGITS = "零一二三四五六七八九"

@@ -9,8 +9,8 @@ from datetime import date, datetime
 from uuid import UUID
 
 from taizhang.core.actor import Actor
-from taizhang.core.journal import changed_since_error
 from taizhang.core.language import in_site_language
+from taizhang.core.undo.journal import changed_since_error
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.merges.merge import Merge, Undoing

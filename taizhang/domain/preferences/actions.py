@@ -14,9 +14,9 @@ from taizhang.core.trusted_day import find_clock_jump
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.preferences.models import ReadingLanguage, SavedFilter, Tour
-from taizhang.kernel.characters import refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import has_personal_number, is_personal_query
+from taizhang.kernel.text.characters import refuse_hidden_characters
 
 LONGEST_NAME = 60
 LONGEST_QUERY = 2000

@@ -17,9 +17,9 @@ from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.models import Activity, Presence, RollKind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.kernel.quorum import HALF_OR_MORE, MORE_THAN_HALF, Tally, Verdict
-from taizhang.kernel.share import Question, Share
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words, says_nothing
+from taizhang.kernel.voting.quorum import HALF_OR_MORE, MORE_THAN_HALF, Tally, Verdict
+from taizhang.kernel.voting.share import Question, Share
 
 LEAST_MEETING = 2  # One person meets every quorum, but holds no meeting.
 REASON_FOR_ABSENCE = Line(N_("Reason for absence"), 80)

@@ -11,7 +11,7 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.comparisons import last_recorded_details
-from taizhang.core.journal import changed_since_error
+from taizhang.core.undo.journal import changed_since_error
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.merges.merge import REPEATED, Merge, Option, Undoing, word_openly

@@ -27,8 +27,8 @@ from taizhang.domain.records.roll_kinds import RollKind as RollKind
 from taizhang.domain.records.roll_kinds import RollNumbers
 from taizhang.domain.reviews.models import Submission, has_state, select_state
 from taizhang.kernel.ids import uuid7
-from taizhang.kernel.item_numbers import number_items
 from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.text.item_numbers import number_items
 from taizhang.kernel.workflow import State
 
 STANDING_STATES = (State.SUBMITTED, State.APPROVED)  # handed in, and neither returned nor withdrawn

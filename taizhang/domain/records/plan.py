@@ -36,7 +36,7 @@ from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.queries import RECORDED_STATES, WITHOUT_POINTS, find_duplicates
 from taizhang.domain.records.validation import find_problems
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.quorum import Verdict
+from taizhang.kernel.voting.quorum import Verdict
 
 # A record that is submitted more days after its gathering is stamped. The stamp changes no number: whether a duty was
 # recorded in time depends on its recording deadline (duties/timeliness.py).

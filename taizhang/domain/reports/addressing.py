@@ -7,8 +7,8 @@ import re
 from dataclasses import dataclass, replace
 
 from taizhang.domain.reports.typesetting.document import Cover, Document, Form, Imprint
-from taizhang.kernel.characters import refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import refuse_hidden_characters
 
 LONGEST_LIST = 300  # characters of the addressees, and of the recipients of copies
 LONGEST_SIGNER = 12  # characters that fit beside the number

@@ -19,9 +19,9 @@ from django.utils.translation import override
 from taizhang import packs
 from taizhang.core.actor import Actor
 from taizhang.core.days import cut_off_after
+from taizhang.core.rule_files.yaml_cursor import Cursor, read_file
+from taizhang.core.rule_files.yaml_syntax import FileRefused
 from taizhang.core.statements import prepare
-from taizhang.core.yaml_cursor import Cursor, read_file
-from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.access.models import Account, Key
 from taizhang.domain.duties.corrections import Aspect, describe_corrected_view, describe_correction, is_after_lock
 from taizhang.domain.duties.packfile.definitions import Wording as Words
@@ -68,10 +68,10 @@ from taizhang.domain.reports.wording import (
     parse_wording,
     unpack_wording,
 )
-from taizhang.kernel.document_numbers import DocumentNumber
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.document_numbers import DocumentNumber
 
 KINDS_FOLDER = Path(packs.__file__).parent / "documents"
 REQUIRED_KEYS = ("document", "name", "about", "form", "title", "text")

@@ -15,8 +15,8 @@ from django.utils.translation import gettext
 
 from taizhang import packs
 from taizhang.core.cache import request_cache
-from taizhang.core.yaml_cursor import Cursor, read_file
-from taizhang.core.yaml_syntax import FileRefused
+from taizhang.core.rule_files.yaml_cursor import Cursor, read_file
+from taizhang.core.rule_files.yaml_syntax import FileRefused
 from taizhang.domain.duties import measures as duties
 from taizhang.domain.duties.indicators.programme import find_records_start
 from taizhang.domain.duties.packfile.definitions import Wording

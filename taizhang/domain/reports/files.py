@@ -39,8 +39,8 @@ from taizhang.domain.reports.typesetting.document import (
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, require_file_type, typeset
 from taizhang.domain.reports.word_file import find_word_code, hash_word_content
 from taizhang.domain.reports.wording import fill_wording, list_cited_keys, strip_line
-from taizhang.kernel.archives import is_archive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import is_archive
 from taizhang.kernel.periods import Period
 
 PROOF_TITLE = "数据核对页"

@@ -12,7 +12,7 @@ from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.names import ancestors
 from taizhang.domain.orgs.past_places import find_nearest_place, nearest_day
 from taizhang.domain.reports.models import LETTERHEAD_KIND, Template
-from taizhang.kernel.document_numbers import DocumentNumber
+from taizhang.kernel.text.document_numbers import DocumentNumber
 
 LONGEST_NAME = 60
 LONGEST_SERIES = 10

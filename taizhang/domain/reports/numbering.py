@@ -20,14 +20,14 @@ from taizhang.domain.reports.letterheads import find_letterhead, list_confirmati
 from taizhang.domain.reports.models import Report, ReportQuerySet
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import Form
-from taizhang.kernel.document_numbers import (
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.document_numbers import (
     DocumentNumber,
     IssueNumber,
     read_document_number,
     read_issue_number,
     write_example,
 )
-from taizhang.kernel.errors import N_, Refused
 
 LETTER_KIND = "letter"  # stands for the letters about findings, which have no kind of document
 

@@ -9,7 +9,7 @@ from hashlib import sha256
 from tempfile import TemporaryFile
 from typing import IO
 
-from taizhang.kernel.isolation import MOST_SECONDS, ReaderFailed, read_isolated
+from taizhang.kernel.system.isolation import MOST_SECONDS, ReaderFailed, read_isolated
 
 # Some programs escape the quotes again.
 CODE_PATTERN = re.compile(rb'(?:"|&quot;)code(?:"|&quot;): (?:"|&quot;)([0-9a-f]{64})')

@@ -9,8 +9,8 @@ from string import whitespace
 from typing import IO
 
 from taizhang.domain.reports.pdf_reader import CODE_PATTERN
-from taizhang.kernel.archives import ArchiveError, open_archive
 from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.file_formats.archives import ArchiveError, open_archive
 from taizhang.kernel.word.document import Document, read_document
 from taizhang.kernel.word.limits import Limits, read_within_limits
 

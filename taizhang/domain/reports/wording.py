@@ -44,7 +44,7 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.zero_parts import add_rare_outcomes, drop_zero_parts, list_rare_fields
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.item_numbers import join_headings, read_headings, remove_number
+from taizhang.kernel.text.item_numbers import join_headings, read_headings, remove_number
 
 FIELD = re.compile(r"\{\{\s*+([^{}]*[^{}\s]|)\s*\}\}")  # blanks can be matched in one way only, so it is fast
 OPTIONAL_HINT = re.compile(r"（选填[：:][^{}]*）")  # stands for a paragraph that may stay empty, and is never printed

@@ -10,9 +10,9 @@ from django.db.models import F, Q
 
 from taizhang.core.actor import Actor
 from taizhang.core.models import BaseModel
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 MAX_OBJECTION_LENGTH = 2000  # of an objection, and of its answer
 AWAITS_ANSWER = Q(upheld__isnull=True, withdrawn_at__isnull=True)

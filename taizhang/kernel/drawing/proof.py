@@ -13,7 +13,7 @@ from pathlib import Path
 
 from taizhang.kernel.drawing.frame import Drawn, draw
 from taizhang.kernel.errors import N_, Refused, Word
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 
 SCRIPT = Path(__file__).with_name("verify_draw.py")
 PUBLISHED = {"frame": N_("the frame"), "secret": N_("the secret"), "list": N_("the list of those drawn")}

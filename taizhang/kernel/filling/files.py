@@ -9,8 +9,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar
 
-from taizhang.kernel.archives import ArchiveError, open_archive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import ArchiveError, open_archive
+from taizhang.kernel.file_formats.old_office import detect_old_office_format
 from taizhang.kernel.filling.documents.reading import describe_document
 from taizhang.kernel.filling.documents.rules import check_document_changes
 from taizhang.kernel.filling.documents.writing import fill_document
@@ -20,8 +21,7 @@ from taizhang.kernel.filling.workbooks.protection import check_changes
 from taizhang.kernel.filling.workbooks.reading import read_blank
 from taizhang.kernel.filling.workbooks.writing import write_copies, write_filled
 from taizhang.kernel.identity import mask_numbers
-from taizhang.kernel.isolation import MOST_SECONDS, ReaderExhausted, ReaderFailed, call_isolated
-from taizhang.kernel.old_office import detect_old_office_format
+from taizhang.kernel.system.isolation import MOST_SECONDS, ReaderExhausted, ReaderFailed, call_isolated
 from taizhang.kernel.tables.files import OLD_WORKBOOK
 from taizhang.kernel.tables.limits import check_size
 from taizhang.kernel.word.limits import MOST_SECONDS as READING_SECONDS

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
-from taizhang.kernel.characters import strip_hidden_characters
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.values import in_digits
 from taizhang.kernel.tables.vocabulary import row_words, says_nothing
+from taizhang.kernel.text.characters import strip_hidden_characters
+from taizhang.kernel.text.names import normal_name
 
 REMEMBERED_NAMES = 2048  # The meetings of a branch repeat the same names.
 NUMBER = r"[^\d,;、]{0,4}(\d{1,5})(?![\d.+%])"

@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import cell_text, shown_text
@@ -22,6 +21,7 @@ from taizhang.kernel.tables.values import (
     read_exact_day,
     read_time,
 )
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 NO_YEAR = "imports.no-year"
 LONGEST_CELL = 100  # characters

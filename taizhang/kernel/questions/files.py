@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import IO
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.questions.gift import is_gift, read_gift
 from taizhang.kernel.questions.limits import FILE_LIMITS
 from taizhang.kernel.questions.markup import MARKDOWN_LEAD
 from taizhang.kernel.questions.papers import read_paper
 from taizhang.kernel.questions.question import Reading
 from taizhang.kernel.questions.word_lines import list_word_lines
+from taizhang.kernel.text.characters import strip_hidden_characters
 from taizhang.kernel.word.document import read_document
 
 

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
 from typing import Any, cast
 
-from taizhang.kernel.characters import strip_zero_width
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.display import EXACT as EXACT
 from taizhang.kernel.tables.display import display_number, display_time
@@ -17,6 +16,7 @@ from taizhang.kernel.tables.shown import Formatted, ShownFraction
 from taizhang.kernel.tables.shown import Percent as Percent
 from taizhang.kernel.tables.shown import ShownDay as ShownDay
 from taizhang.kernel.tables.shown import ShownMonth as ShownMonth
+from taizhang.kernel.text.characters import strip_zero_width
 
 ESCAPED = re.compile(r"'(?='*[=+\-@\t\r])")  # our workbooks write it before a text that could be a formula
 NO_VALUE = "="  # in the place of an error: a formula that was never calculated

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import IO
 
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.kernel.tables import old_workbooks, web_pages, workbooks, xml_workbooks
 from taizhang.kernel.tables.cells import Sheet, is_blank
 from taizhang.kernel.tables.extents import check_extents

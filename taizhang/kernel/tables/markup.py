@@ -13,8 +13,8 @@ from functools import lru_cache
 from typing import Any
 from xml.etree import ElementTree
 
-from taizhang.kernel.archives import Archive, UnreadableArchive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import Archive, UnreadableArchive
 from taizhang.kernel.tables.cells import NO_VALUE
 from taizhang.kernel.tables.format_codes import BUILT_IN
 from taizhang.kernel.tables.formats import EPOCH, EPOCH_OF_1904, is_general

@@ -6,10 +6,10 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.night import read_time_of_night
 from taizhang.kernel.tables.values import AFTER_NOON, BEFORE_NOON, NOON, read_exact_day
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 # seconds.
 MINUTE = 60

@@ -4,8 +4,8 @@ import re
 import unicodedata
 from datetime import time
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.tables.values import read_time
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 NEXT_DAY = re.compile(r"^(?:次日|翌日|第二天)")
 AT_NIGHT = re.compile(r"^(?:晚上|晚|夜里|夜间|深夜|半夜|午夜)")

@@ -9,7 +9,7 @@ from contextlib import suppress
 from itertools import islice
 from typing import IO
 
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.rectangles import build_rectangle
 

@@ -9,12 +9,12 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from typing import Any
 
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import CellError, Percent, ShownMonth, cell_text, is_empty, show_number
 from taizhang.kernel.tables.units import find_factor, find_unit
 from taizhang.kernel.tables.vocabulary import choices, row_words
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 SHOWN = 20  # characters of a cell that a sentence repeats
 CLOCK = re.compile(r"(?:T|(?<!\s)\s|(?<=日))\s*+\d{1,2}:\d{2}(?::\d{2})?(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)?$")

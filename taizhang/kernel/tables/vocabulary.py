@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 FILE = Path(__file__).with_name("vocabulary.toml")
 BRACKETS = re.compile(r"\([^()]*\)|\[[^\[\]]*\]|【[^【】]*】|〔[^〔〕]*〕|\([^()]*$")

@@ -8,7 +8,7 @@ from typing import IO, Any
 
 from lxml import etree
 
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.kernel.tables.cells import Merged, Sheet
 from taizhang.kernel.tables.limits import MOST_COLUMNS, MOST_ROWS, damaged, too_many_columns
 from taizhang.kernel.tables.rectangles import build_rectangle

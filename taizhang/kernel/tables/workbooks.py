@@ -7,8 +7,14 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
-from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive, open_repacked
-from taizhang.kernel.isolation import ReaderExhausted, ReaderFailed, read_isolated
+from taizhang.kernel.file_formats.archives import (
+    Archive,
+    OversizedArchive,
+    UnreadableArchive,
+    open_archive,
+    open_repacked,
+)
+from taizhang.kernel.system.isolation import ReaderExhausted, ReaderFailed, read_isolated
 from taizhang.kernel.tables.cell_values import read_values
 from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.formats import apply_format

@@ -8,7 +8,7 @@ from tempfile import TemporaryFile
 from typing import IO, TypeVar
 
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.isolation import ReaderExhausted, read_isolated
+from taizhang.kernel.system.isolation import ReaderExhausted, read_isolated
 
 MOST_SECONDS = 20  # of the processor
 MOST_COLUMNS = 100  # Word itself allows 63

@@ -10,8 +10,8 @@ from typing import Any
 
 from lxml import etree
 
-from taizhang.kernel.archives import Archive, ArchiveError, OversizedArchive, open_archive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import Archive, ArchiveError, OversizedArchive, open_archive
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 VALUE = f"{W}val"

@@ -10,9 +10,9 @@ from typing import IO
 
 from lxml import etree
 
-from taizhang.kernel.archives import OversizedArchive, UnreadableArchive, open_archive, pack_archive
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.isolation import LEAST_SECONDS, ReaderExhausted, call_isolated
+from taizhang.kernel.file_formats.archives import OversizedArchive, UnreadableArchive, open_archive, pack_archive
+from taizhang.kernel.system.isolation import LEAST_SECONDS, ReaderExhausted, call_isolated
 from taizhang.kernel.word.limits import read_within_limits
 from taizhang.kernel.word.package import PARSER_OPTIONS, Element, W, open_package
 

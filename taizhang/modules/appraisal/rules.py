@@ -7,8 +7,8 @@ from datetime import date
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_, Refused, Word
-from taizhang.kernel.quorum import ONE_THIRD, most_allowed
-from taizhang.kernel.share import Share
+from taizhang.kernel.voting.quorum import ONE_THIRD, most_allowed
+from taizhang.kernel.voting.share import Share
 from taizhang.modules.appraisal.models import AppraisalLine, Grade
 
 LAST_MONTH_FOR_LAST_YEAR = 3  # until the end of March an appraisal usually looks back on the year before

@@ -13,7 +13,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import BY_NAME
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.item_numbers import number_items
+from taizhang.kernel.text.item_numbers import number_items
 from taizhang.modules.committees.entries import SheetEntry
 from taizhang.modules.committees.labels import describe_meeting
 from taizhang.modules.committees.models import MeetingSheet, Resolution

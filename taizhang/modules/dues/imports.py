@@ -18,7 +18,7 @@ from taizhang.kernel.dues.repeated_payments import MonthComparison, is_listed_tw
 from taizhang.kernel.dues.sheets import Paid, Row, sheet_key
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 from taizhang.modules.dues.accounts import find_booking_day, find_first_open_day
 from taizhang.modules.dues.doubts import find_assessment_doubts, find_payment_doubts
 from taizhang.modules.dues.members import Member, load_branch, refuse_temporary

@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.ballots.models import Ballot, BallotStage
 from taizhang.domain.ballots.queries import Result, read_all_results
-from taizhang.kernel.elections import decide_round
+from taizhang.kernel.voting.elections import decide_round
 from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.models import DeletedRound, Election, ElectionRound
 from taizhang.modules.elections.proceedings import Proceedings

@@ -16,8 +16,8 @@ from taizhang.domain.orgs.models.person import PostQuerySet, Registration, Stand
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinct_names, distinguish_names
 from taizhang.domain.orgs.terms import get_term_years
 from taizhang.domain.records.attendance import build_roll_line
-from taizhang.kernel.ballots import normalize_name
-from taizhang.kernel.elections import TermOfOffice
+from taizhang.kernel.voting.ballots import normalize_name
+from taizhang.kernel.voting.elections import TermOfOffice
 
 WITHOUT_RIGHTS = (Registration.SUSPENDED, Registration.EXPELLED)
 REGISTER_COLUMNS = ("standing", "ground", "person__registration", "person__lost_contact_on", "person__floating_since")

@@ -14,9 +14,9 @@ from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import choose_nearest
-from taizhang.kernel.ballots import Marks
-from taizhang.kernel.elections import Papers, Result, decide_round, find_entitled, may_leave_empty
-from taizhang.kernel.quorum import FOUR_FIFTHS, MORE_THAN_HALF
+from taizhang.kernel.voting.ballots import Marks
+from taizhang.kernel.voting.elections import Papers, Result, decide_round, find_entitled, may_leave_empty
+from taizhang.kernel.voting.quorum import FOUR_FIFTHS, MORE_THAN_HALF
 from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.members import Member, find_named, load_members

@@ -13,8 +13,8 @@ from taizhang.domain.orgs.belonging import find_non_members
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.terms import get_term_years
-from taizhang.kernel.elections import TermOfOffice, count_least_candidates, require_quorum
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting.elections import TermOfOffice, count_least_candidates, require_quorum
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions.preparation import check_candidates
 from taizhang.modules.elections.choices import ElectionStage

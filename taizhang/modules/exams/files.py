@@ -7,7 +7,6 @@ from pathlib import Path
 from taizhang.core.import_questions import Answers
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.imports.answers import clean_answers
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.questions.files import read_markdown_questions, read_text_questions, read_word_questions
 from taizhang.kernel.questions.marks import find_truth
@@ -17,6 +16,7 @@ from taizhang.kernel.tables.corrections import correct_sheets, is_correction
 from taizhang.kernel.tables.files import read_sheets, read_text
 from taizhang.kernel.tables.limits import check_size
 from taizhang.kernel.tables.values import read_exact_day
+from taizhang.kernel.text.characters import strip_hidden_characters
 from taizhang.kernel.word.limits import read_within_limits
 from taizhang.modules.exams.entries import QuestionEntry
 from taizhang.modules.exams.models.banks import Question as QuestionRow

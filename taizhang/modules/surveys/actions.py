@@ -33,10 +33,10 @@ from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import Membership, Organization, Post
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
-from taizhang.kernel.ballots import Choice, PaperCount
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Choice, PaperCount
 from taizhang.modules.surveys.models import Audience, Survey, SurveyCase
 from taizhang.modules.surveys.queries import measure_satisfaction, require_accepting
 from taizhang.modules.surveys.questions import FEWEST_ANSWERS, QUESTION_COUNT, STANDARD_QUESTIONS, build_items

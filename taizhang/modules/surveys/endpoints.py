@@ -9,7 +9,7 @@ from pydantic import Field
 
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import list_items
-from taizhang.kernel.ballots import Item
+from taizhang.kernel.voting.ballots import Item
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.lookups import HOLD, MARK, VIEW, find_survey, find_surveys
 from taizhang.modules.surveys.models import Audience, Survey

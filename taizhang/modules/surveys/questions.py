@@ -8,7 +8,7 @@ from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
-from taizhang.kernel.ballots import Item, Option
+from taizhang.kernel.voting.ballots import Item, Option
 from taizhang.modules.surveys.models import Audience
 
 QUESTION_COUNT = 5  # a minute on a phone

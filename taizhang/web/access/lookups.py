@@ -16,7 +16,7 @@ from taizhang.domain.orgs.merges.likeness import find_namesakes
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 from taizhang.web.ui import clock
 from taizhang.web.ui.shortcuts import first_or_refuse
 

@@ -36,8 +36,8 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import GUESTS, REASON_FOR_ABSENCE, Absence, BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.models import Evidence
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 from taizhang.web.api.responses import api_address
 from taizhang.web.ui.pages import PageRequest
 

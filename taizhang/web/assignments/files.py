@@ -11,7 +11,7 @@ from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.records.evidence import served
 from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.web.assignments.lists import RecipientFilter
 from taizhang.web.assignments.lookups import VIEW, find_assignment, find_visible_duties
 from taizhang.web.ui.http import file_response

@@ -11,8 +11,8 @@ from django.core.validators import RegexValidator
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.kernel.ballots import Choice, Item, Marks, PaperCount, mark_choice
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting.ballots import Choice, Item, Marks, PaperCount, mark_choice
 from taizhang.web.ballots.last_look import Answer
 from taizhang.web.ui.forms import add_refusal
 

@@ -5,7 +5,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.web.help.topics import MEMBER, HelpText, Topic, list_topics_for_post
 
 CHAPTERS_FILE = Path(__file__).with_name("chapters.yaml")

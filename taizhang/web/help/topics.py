@@ -13,7 +13,7 @@ from django_stubs_ext import StrPromise
 from markupsafe import Markup, escape
 
 from taizhang.core.language import in_words, localized
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kinds import DistrictWord

@@ -17,7 +17,7 @@ from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.web.imports.forms import read_answers
 from taizhang.web.imports.lookups import get_import, get_own_import, get_undoable_import, import_rights
 from taizhang.web.imports.shown import refuse_stale, show_import

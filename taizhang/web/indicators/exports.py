@@ -9,8 +9,8 @@ from django.http import HttpResponse
 
 from taizhang.core.language import join_sentences
 from taizhang.core.workbooks import CellWriter, Formatted, create_workbook, show_places, to_cell_text
-from taizhang.kernel.files import sheet_name
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.files import sheet_name
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.indicators.addresses import TABLE_PATH
 from taizhang.web.indicators.grids import Cell, Content, Grid, add_details
 from taizhang.web.indicators.headings import Heading, list_flat_headings, list_heading_rows, name_flat

@@ -12,7 +12,7 @@ from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.numbers import PART, WHOLE, Number
 from taizhang.domain.indicators.places import CHILDREN
 from taizhang.domain.indicators.query import Query
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.indicators.addresses import RowAddresses, build_table_url
 from taizhang.web.indicators.labels import describe_time, format_amount, name_role
 from taizhang.web.indicators.reminders import counts_behind, list_behind

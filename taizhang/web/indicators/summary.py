@@ -23,8 +23,8 @@ from taizhang.domain.indicators.unit import Amount
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.points.models import PointEntry
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.measures import Light
-from taizhang.kernel.origins import Origin
 from taizhang.web.duties.lists import DECISION, DutyFilter, count_states
 from taizhang.web.indicators.lookups import Inquiry
 from taizhang.web.orgs.context import has_permission_over

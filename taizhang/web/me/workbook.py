@@ -34,8 +34,8 @@ from taizhang.domain.records.attendance import RecordRequirements
 from taizhang.domain.records.entry import ABSENCE_REASONS
 from taizhang.domain.records.models import Mention
 from taizhang.kernel.errors import N_
-from taizhang.kernel.files import sheet_name
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.files import sheet_name
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.access.outside.registry import name_service
 from taizhang.web.me.cards import Sheet, list_module_sheets
 from taizhang.web.me.lists import describe_presence, find_attendances

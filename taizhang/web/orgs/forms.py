@@ -26,7 +26,7 @@ from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.orgs.models.placement import MOST_TERM_YEARS, UnitSituation
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.names import DOT
+from taizhang.kernel.text.names import DOT
 from taizhang.web.orgs.lookups import find_organization_in_reach, find_person_in_reach, suggest_people_in_reach
 from taizhang.web.ui.forms import DayField, EntryForm, add_refusal, build_input_field
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message

@@ -14,7 +14,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.orgs.search import matches_words
-from taizhang.kernel.names import DOT, normal_name
+from taizhang.kernel.text.names import DOT, normal_name
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.typed_names import NAMED, build_not_one_error, find_meant_organization, match_places

@@ -44,8 +44,8 @@ from taizhang.domain.records.models import (
 from taizhang.domain.records.queries import WITHOUT_POINTS
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.quorum import Tally
-from taizhang.kernel.share import Share
+from taizhang.kernel.voting.quorum import Tally
+from taizhang.kernel.voting.share import Share
 from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail
 from taizhang.web.duties.lookups import describe_current_duties

@@ -18,8 +18,8 @@ from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry, Headcount, RecordEntry, build_absence
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.quorum import Tally
 from taizhang.kernel.tables.vocabulary import says_nothing
+from taizhang.kernel.voting.quorum import Tally
 from taizhang.web.ui.forms import EntryForm
 from taizhang.web.ui.merging import clean_text
 

@@ -43,8 +43,8 @@ from taizhang.domain.reports.wording import (
     table_marker,
     wording_as_text,
 )
-from taizhang.kernel.item_numbers import HEADING_PATTERNS, Item, read_headings
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.item_numbers import HEADING_PATTERNS, Item, read_headings
 from taizhang.web.reports.field_names import NAMED_TERM, list_field_names, name_fields
 
 NAME = re.compile(r"(〖[^〖〗]+〗)")

@@ -17,10 +17,10 @@ from taizhang.domain.reports.files import LARGEST_REPORT
 from taizhang.domain.reports.letterheads import LONGEST_NAME, LONGEST_SERIES
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.schedule import list_periods
-from taizhang.kernel.document_numbers import LONGEST_NUMBER
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.document_numbers import LONGEST_NUMBER
 from taizhang.web.notices.forms import AudienceForm
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.periods import PeriodField

@@ -17,7 +17,7 @@ from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.actions.founding import FirstDistrict, FirstPerson
 from taizhang.domain.orgs.kinds import parse_level
 from taizhang.domain.orgs.models import Person
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 from taizhang.packs import DEFAULT, NATIONAL, SHIPPED
 from taizhang.web.ui.forms import DayField
 

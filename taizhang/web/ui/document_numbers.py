@@ -6,7 +6,7 @@ from datetime import date
 from django.utils.translation import gettext
 
 from taizhang.domain.reports.numbering import DocumentNumbers, IssueNumbers
-from taizhang.kernel.document_numbers import write_example
+from taizhang.kernel.text.document_numbers import write_example
 
 
 @dataclass(frozen=True, slots=True)

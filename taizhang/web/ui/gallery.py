@@ -12,7 +12,7 @@ from django.conf import settings
 from django.http import Http404, HttpResponse
 from django.utils.translation import gettext
 
-from taizhang.kernel.quorum import MORE_THAN_HALF, TWO_THIRDS
+from taizhang.kernel.voting.quorum import MORE_THAN_HALF, TWO_THIRDS
 from taizhang.web.ui.editing import Conflict
 from taizhang.web.ui.pages import PageRequest, page, render_page
 

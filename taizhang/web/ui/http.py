@@ -18,10 +18,10 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.orgs.fields import FIELD_LABELS, field_label
-from taizhang.kernel.characters import refuse_hidden_characters, strip_hidden_characters, strip_zero_width
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.kernel.identity import is_personal_query
+from taizhang.kernel.text.characters import refuse_hidden_characters, strip_hidden_characters, strip_zero_width
 from taizhang.web.ui import clock
 
 TYPED = "typed:"  # before what comes back with a refusal
@@ -256,7 +256,7 @@ def count_recent(name: str, seconds: int, now: float | None = None) -> int:
     """Count one more within the seconds since the first; return how many that makes."""
     at = time.time() if now is None else now
     key = f"often-{name}"
-    with cache.lock(key):  # type: ignore[attr-defined]  # see config/counter_cache.py
+    with cache.lock(key):  # type: ignore[attr-defined]  # see config/requests/counter_cache.py
         count, until = cache.get(key, (0, 0.0))
         if until <= at:  # checked here, since a cache that increments by itself may restart the time
             count = 0

@@ -12,7 +12,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext
 
-from taizhang.kernel.characters import strip_zero_width
+from taizhang.kernel.text.characters import strip_zero_width
 from taizhang.web.ui.formats import format_day
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?")

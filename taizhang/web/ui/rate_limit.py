@@ -31,7 +31,7 @@ SENTENCES = {
 
 def limit_rate(request: HttpRequest, what: str, *, scope: str = "") -> None:
     """Refuse when an address has done something too often within the hour; each `scope` is counted by itself."""
-    counters: Any = caches["anonymous"]  # See config/memory_counters.py.
+    counters: Any = caches["anonymous"]  # See config/requests/memory_counters.py.
     address = get_adapter().get_client_ip(request)
     if counters.count(f"{what} {scope} {address}", ONE_HOUR) > LIMITS[what]:
         raise Refused(*SENTENCES.get(what, CASES), code="cases.flood", most=LIMITS[what])

@@ -8,7 +8,7 @@ from math import ceil
 from pathlib import Path
 from typing import TypeVar
 
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 
 FOLDER = Path(__file__).with_name("cartograms")
 REST = ""  # the code of the one cell for everything that is no street

@@ -7,7 +7,7 @@ import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
-from taizhang.config.postgres_server import OWNER_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.domain.assessments.actions.review_meetings import close_voting
 from taizhang.domain.assessments.actions.review_reports import cast_ballot, find_ballot, find_voting_seat
 from taizhang.domain.assessments.models import ReviewMeeting

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from django.core.files.base import ContentFile
 
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.assignments.actions.answers import answer_assignment, return_answer, withdraw_answer
 from taizhang.domain.assignments.actions.assignments import add_recipients, extend_assignment, withdraw_assignment
 from taizhang.domain.assignments.models import Assignment, Origin

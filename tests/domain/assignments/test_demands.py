@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.assignments.actions.demands import follow_demands, merge_demands, withdraw_demands
 from taizhang.domain.assignments.demands import find_owed_demands
 from taizhang.domain.assignments.models import Assignment, WatchedRow

@@ -5,7 +5,7 @@ from django.db import connection, models
 
 from taizhang.core.comparisons import load_comparisons
 from taizhang.core.models import AuditDigest, AuditEntry
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.ballots.actions.holding import (
     cancel_ballot,
     close_ballot,
@@ -19,8 +19,8 @@ from taizhang.domain.ballots.actions.voting import vote_by_code, vote_by_link
 from taizhang.domain.ballots.comparisons import compare_ballots
 from taizhang.domain.ballots.models import Ballot, Count, Entitlement
 from taizhang.domain.ballots.queries import Turnout, count_turnout, read_paper_count, read_results
-from taizhang.kernel.ballots import Choice, Marks, PaperCount
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
 from tests.support.factories import ballots as make
 from tests.support.factories.orgs import SEED
 

@@ -28,7 +28,7 @@ from taizhang.domain.ballots.queries import (
 )
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.secrets import blind_index
-from taizhang.kernel.ballots import Choice, Marks, PaperCount
+from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
 from tests.domain.refusals import refused
 from tests.support.factories import ballots
 from tests.support.factories.duties import stand

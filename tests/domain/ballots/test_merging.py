@@ -8,7 +8,7 @@ from taizhang.domain.ballots.queries import list_items, read_results
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.merges.merge import Merge
 from taizhang.domain.orgs.models import Person
-from taizhang.kernel.ballots import Item, Marks, Option
+from taizhang.kernel.voting.ballots import Item, Marks, Option
 from tests.domain.orgs.merges.merging import merge
 from tests.domain.refusals import refused
 from tests.support.factories import ballots, orgs

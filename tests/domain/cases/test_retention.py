@@ -9,9 +9,9 @@ from django.core.cache import cache
 from django.utils import timezone
 
 from taizhang.core.actor import Actor, Channel, system_actor
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import MINIMUM_AUDIT_DAYS, RETENTION_RULES, SWEEPS, clear_expired, find_retention_rule
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.assessments.models import Mark, Result, SchemeDraft
 from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.kinds import CaseKind, CaseMove

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.duties.packfile.definitions import FACTS
-from taizhang.kernel.conditions import Condition
+from taizhang.kernel.rules.conditions import Condition
 
 
 @pytest.mark.parametrize(

@@ -6,9 +6,9 @@ from uuid import UUID
 
 import pytest
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.comparisons import load_comparisons
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.audit_trail import verify_audit_trail
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import (
     continue_pack,

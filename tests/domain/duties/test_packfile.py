@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from django.utils.translation import gettext, override
 
-from taizhang.core.yaml_syntax import MOST_PROBLEMS
+from taizhang.core.rule_files.yaml_syntax import MOST_PROBLEMS
 from taizhang.domain.duties.packfile.pack import PackRefused, build_pack, check_pack_file, load_pack_file
 from taizhang.kernel.points import Kind
 from tests.domain.refusals import refused

@@ -9,7 +9,7 @@ from taizhang.domain.duties.packfile.pack import check_pack_file, load_pack_file
 from taizhang.domain.duties.packfile.sections import is_picture
 from taizhang.domain.orgs import kinds
 from taizhang.kernel.periods import Period
-from taizhang.kernel.quorum import most_allowed
+from taizhang.kernel.voting.quorum import most_allowed
 from taizhang.kernel.workdays import Calendar
 from taizhang.packs import DEFAULT
 from tests.domain.duties.helpers import BRANCH

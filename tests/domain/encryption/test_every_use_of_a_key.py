@@ -48,7 +48,7 @@ USES = {
         "web/access/lookups.py": "blind_index",
     },
     "all rows are hashed and signed again": {
-        "core/digests.py": "derive_key",
+        "core/verification/digests.py": "derive_key",
         "core/tracking.py": "INDEX_KEY derive_key",
     },
     "the stored hash is hashed with the new key": {"domain/access/instruction_hashes.py": "salted_hmac"},
@@ -64,7 +64,7 @@ USES = {
     },
     "it is the password of a workbook, not a key of ours": {"kernel/tables/old_workbooks.py": "load_key"},
     "it is not stored, and is issued again with the next page or sign-in": {
-        "config/setup_code.py": "load_key",
+        "config/serving/setup_code.py": "load_key",
         "core/doubts.py": "salted_hmac",
         "web/access/lockout.py": "set_signed_cookie",
         "web/access/outside/providers/oidc.py": "salted_hmac",

@@ -8,7 +8,7 @@ import pytest
 
 from taizhang.domain.filling.cells import AS_RECORDED
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.isolation import ReaderFailed
+from taizhang.kernel.system.isolation import ReaderFailed
 from tests.domain.filling.clerks import Desk
 from tests.support.factories.filling import blank_form
 from tests.support.factories.word_forms import blank_document, read_paragraphs

@@ -15,7 +15,7 @@ from taizhang.domain.imports.answers import describe_unused
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.workbooks import write_sheets
 from taizhang.domain.orgs.models import ImportRun, Person
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import Sheet
 from tests.domain.imports.helpers import sent_back
 from tests.domain.imports.offering import BORN, member, numbers, offer, sheet, workbook

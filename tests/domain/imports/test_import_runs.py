@@ -9,8 +9,8 @@ import pytest
 from django.apps import apps
 from django.db import connection
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.imports.actions.runs import Progress, apply_import, run_import
 from taizhang.domain.imports.cells import WholeTree

@@ -8,7 +8,7 @@ import zipfile
 import pytest
 
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.kernel.archives import MOST_PARTS, SMALL
+from taizhang.kernel.file_formats.archives import MOST_PARTS, SMALL
 from tests.domain.imports.offering import TITLES, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
 

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config import cli, file_imports
+from taizhang.config import cli
+from taizhang.config.command_line import file_imports
 from taizhang.config.commands import import_district, import_divisions, import_people, import_undo
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role

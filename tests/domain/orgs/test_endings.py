@@ -7,7 +7,7 @@ import pytest
 from django.db import connection
 
 from taizhang.config.doctor.access import check_deceased
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.access.actions.accounts import close_account, reopen_account
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Role

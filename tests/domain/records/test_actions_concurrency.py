@@ -2,8 +2,8 @@
 
 import pytest
 
-from taizhang.core.audit_trail import find_first_break
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import find_first_break
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.points.actions.entries import reverse_entry
 from taizhang.domain.points.balances import organization_balance

@@ -10,7 +10,7 @@ from taizhang.domain.records.entry import BallotEntry, find_shares
 from taizhang.domain.records.models import Ballot
 from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.quorum import FOUR_FIFTHS, MORE_THAN_HALF
+from taizhang.kernel.voting.quorum import FOUR_FIFTHS, MORE_THAN_HALF
 from tests.support.factories import duties, records
 from tests.support.factories.records import EVENING
 

@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import pytest
 
-from taizhang.core.audit_trail import find_first_break
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import find_first_break
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.orgs.models import Exemption

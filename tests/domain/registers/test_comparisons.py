@@ -6,7 +6,7 @@ import pytest
 from django.db import connection, transaction
 
 from taizhang.core.retention import clear_expired
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.models import Membership, Post

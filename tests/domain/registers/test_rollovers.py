@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.imports.actions import runs as import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization, Placement

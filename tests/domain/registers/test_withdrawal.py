@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.core.row_comparison import compare_rows
+from taizhang.core.verification.row_comparison import compare_rows
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.registers.actions.entries.entries import change_entry, restore_entry

@@ -21,11 +21,11 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.paper.workbook import read_workbook
 from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.reports.statistics.returns import read_return_workbook
-from taizhang.kernel import isolation
-from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.file_formats.archives import pack_archive
 from taizhang.kernel.filling.layout import outline_form
 from taizhang.kernel.filling.workbooks.reading import read_blank
+from taizhang.kernel.system import isolation
 from taizhang.kernel.tables import files, workbooks
 from taizhang.kernel.tables.cells import Merged, Sheet
 from taizhang.kernel.tables.extents import check_extents

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 from django.db import transaction
 
-from taizhang.core.audit_trail import verify_audit_trail
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.points.balances import organization_balance

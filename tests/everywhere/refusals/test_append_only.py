@@ -10,10 +10,10 @@ from django.db import ProgrammingError, connection, transaction
 from django.db.models import ProtectedError
 
 from taizhang.config.commands import verify
-from taizhang.config.postgres_server import SUPERUSER
-from taizhang.config.schema import append_only_tables
-from taizhang.core.audit_trail import hash_entry, verify_audit_trail
+from taizhang.config.postgres.schema import append_only_tables
+from taizhang.config.postgres.server import SUPERUSER
 from taizhang.core.models import AppendOnly, AuditDigest, AuditEntry, AuditSubject
+from taizhang.core.verification.audit_trail import hash_entry, verify_audit_trail
 from taizhang.domain.anomalies.models import Anomaly, Clarification
 from taizhang.domain.assessments.models import FrozenFacts, Result, SchemeVersion
 from taizhang.domain.encryption.models import KeyReplacement

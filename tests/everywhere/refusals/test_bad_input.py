@@ -23,7 +23,7 @@ from taizhang.domain.orgs.models import ImportRun, Membership
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry
 from taizhang.domain.records.evidence import keep
-from taizhang.kernel.archives import SMALL
+from taizhang.kernel.file_formats.archives import SMALL
 from taizhang.kernel.ids import uuid7
 from taizhang.web.api import problems
 from tests.domain.imports.offering import TITLES, divisions, member, offer, sheet, workbook

@@ -2,7 +2,7 @@
 
 import psycopg
 
-from taizhang.config.postgres_server import OWNER_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.domain.inspections.models import Visit
 from tests.domain.refusals import refused
 from tests.support import databases

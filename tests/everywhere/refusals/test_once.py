@@ -3,7 +3,7 @@
 import pytest
 from django.db import connection
 
-from taizhang.core.audit_trail import verify_audit_trail
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Fulfilment

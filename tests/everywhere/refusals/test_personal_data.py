@@ -8,8 +8,8 @@ from datetime import date
 import pytest
 from django.conf import settings
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.access.actions.accounts import close_account, open_account
 from taizhang.domain.access.actions.grants import end_grant, give_grant
 from taizhang.domain.access.models import Grant

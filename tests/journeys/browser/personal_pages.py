@@ -18,8 +18,8 @@ from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, PaperUpload
 from taizhang.domain.registers.models import Register
-from taizhang.kernel.ballots import Item, Marks
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.voting.ballots import Item, Marks
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
 from taizhang.web.assessments.schemes.content import order_bands
 from tests.everywhere.authorization.apps.burden import draft as checked_in

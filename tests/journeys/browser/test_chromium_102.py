@@ -11,8 +11,8 @@ from taizhang.domain.ballots.models import Count
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.actions.reports import draft_report
-from taizhang.kernel.ballots import Marks
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Marks
 from tests.domain.imports.offering import BORN, member, workbook
 from tests.journeys.browser.chromium_102 import open_chromium_102
 from tests.journeys.browser.record_screens import go_on

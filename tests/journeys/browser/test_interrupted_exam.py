@@ -11,7 +11,7 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Page, expect
 
-from taizhang.config.postgres_server import SERVING_ROLE
+from taizhang.config.postgres.server import SERVING_ROLE
 from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.models import Sitting
 from tests.support import databases

@@ -9,8 +9,8 @@ from threading import Thread
 import pytest
 from playwright.sync_api import Page, expect
 
-from taizhang.config.progress_page import Progress
-from taizhang.config.progress_server import ProgressServer
+from taizhang.config.serving.progress_page import Progress
+from taizhang.config.serving.progress_server import ProgressServer
 from tests.support.servers import reserve_port
 from tests.web.axe import violations
 

@@ -11,8 +11,8 @@ import psycopg
 import pytest
 from playwright.sync_api import Browser
 
-from taizhang.config.postgres_server import DATABASE, OWNER_ROLE, SUPERUSER, PostgresServer, ensure_running
-from taizhang.core.witness_files import list_witness_files
+from taizhang.config.postgres.server import DATABASE, OWNER_ROLE, SUPERUSER, PostgresServer, ensure_running
+from taizhang.core.verification.witness_files import list_witness_files
 from tests.journeys.daily_work.hand import Hand
 from tests.support import databases
 from tests.support.servers import Served, empty_folder, reserve_port, start_taizhang

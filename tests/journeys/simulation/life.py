@@ -16,10 +16,11 @@ from django.core.cache import caches
 from django.test import override_settings
 from django.utils import timezone, translation
 
-from taizhang.core import cache, witness
+from taizhang.core import cache
 from taizhang.core.statements.writing import find_writer
-from taizhang.kernel import isolation
+from taizhang.core.verification import witness
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.system import isolation
 from tests.journeys.simulation.checks import (
     balances,
     indicators,

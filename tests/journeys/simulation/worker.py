@@ -9,7 +9,7 @@ from collections import Counter
 from dataclasses import dataclass
 from multiprocessing.util import Finalize
 
-from taizhang.kernel.stack import call_with_room
+from taizhang.kernel.system.stack import call_with_room
 
 TEST = """\
 def test_seed_{script.seed}(replay):

@@ -7,12 +7,12 @@ from io import BytesIO
 import pytest
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.isolation import ReaderExhausted
 from taizhang.kernel.questions import limits
 from taizhang.kernel.questions.files import read_text_questions
 from taizhang.kernel.questions.keys import read_key
 from taizhang.kernel.questions.papers import read_paper
 from taizhang.kernel.questions.sheets import read_workbook
+from taizhang.kernel.system.isolation import ReaderExhausted
 from taizhang.kernel.tables.cells import Merged, Sheet
 from taizhang.kernel.word import limits as word_limits
 from taizhang.kernel.word.document import read_document

@@ -7,8 +7,8 @@ from docx import Document
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls
 
-from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.file_formats.archives import pack_archive
 from taizhang.kernel.word.placeholders import MOST_PLACEHOLDERS, fill_placeholders, list_placeholders
 from tests.kernel.word.helpers import unpack
 

@@ -13,9 +13,9 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Standing
-from taizhang.kernel.ballots import Choice, Marks, PaperCount
-from taizhang.kernel.quorum import ONE_THIRD
 from taizhang.kernel.scoring import POINT
+from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
+from taizhang.kernel.voting.quorum import ONE_THIRD
 from taizhang.modules.appraisal.actions import scores, sheets, talks, voting
 from taizhang.modules.appraisal.facts import classify
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, TalkNote

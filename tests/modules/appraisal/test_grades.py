@@ -11,13 +11,13 @@ from taizhang.domain.records.actions.records import withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.records.models import Activity
-from taizhang.kernel.ballots import Marks, PaperCount
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.kernel.quorum import ONE_THIRD
 from taizhang.kernel.scoring import ByRate, Label, Scheme
+from taizhang.kernel.voting.ballots import Marks, PaperCount
+from taizhang.kernel.voting.quorum import ONE_THIRD
 from taizhang.modules.appraisal import rules
 from taizhang.modules.appraisal.actions import sheets, voting
 from taizhang.modules.appraisal.facts import MemberFacts, classify, find_members, load_facts

@@ -23,9 +23,9 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.kernel.ballots import Choice
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Choice
 from taizhang.modules.elections import grounds, wording
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.choices import Contest

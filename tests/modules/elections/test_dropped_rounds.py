@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.domain.ballots.models import Ballot, BallotStage
-from taizhang.kernel.ballots import Marks
+from taizhang.kernel.voting.ballots import Marks
 from taizhang.modules.elections.actions import preparation
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.models import Election

@@ -9,7 +9,7 @@ from taizhang.domain.access import staffing
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.typesetting.document import Paragraph, Table
-from taizhang.kernel.elections import count_least_candidates
+from taizhang.kernel.voting.elections import count_least_candidates
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.ballot_paper import ROWS, lay_out_paper
 from taizhang.modules.elections.documents import compose_document

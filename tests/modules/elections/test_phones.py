@@ -8,7 +8,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.ballots.models import Question
 from taizhang.domain.orgs.models import Person
-from taizhang.kernel.ballots import Choice
+from taizhang.kernel.voting.ballots import Choice
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions import preparation, voting
 from taizhang.modules.elections.answers import build_whole

@@ -13,8 +13,8 @@ from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.fields.scope import Scope
-from taizhang.kernel.ballots import Marks, PaperCount
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Marks, PaperCount
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.modules.surveys.queries import count_cases, count_members, find_linked_survey, find_previous

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from cryptography.exceptions import UnsupportedAlgorithm
 
-from taizhang.config import postgres_binaries
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.demo_folder import set_demo_aside
 from taizhang.config.doctor import machine
 from taizhang.config.locks import open_lock
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres_binaries import NoBinaries, find_binaries, find_client_tools
+from taizhang.config.postgres import binaries as postgres_binaries
+from taizhang.config.postgres.binaries import NoBinaries, find_binaries, find_client_tools
 from taizhang.domain.assessments.engine.spark import start_local_session
 from taizhang.kernel.bundle import MARK, RUNTIME
 from taizhang.kernel.errors import Refused

@@ -9,8 +9,8 @@ from threading import Thread
 import pytest
 import yaml
 
-from taizhang.config.database import database_settings
-from taizhang.core.witness_files import find_witness_file
+from taizhang.config.postgres.database import database_settings
+from taizhang.core.verification.witness_files import find_witness_file
 from tests.operation.deploy.helpers import ANALYZE, PROGRAM, read_page
 from tests.operation.deploy.sites import DEPLOY, MAIN_FILE, NGINX
 from tests.support import programs

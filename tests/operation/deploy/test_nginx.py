@@ -9,7 +9,7 @@ import pytest
 from django.conf import settings
 from django.contrib.staticfiles import finders
 
-from taizhang.config.postgres_server import OWNER_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE
 from taizhang.domain.ballots.actions.holding import issue_codes, open_ballot
 from taizhang.domain.ballots.queries import count_turnout
 from taizhang.domain.cases.actions.cases import answer_case

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from taizhang.config import cli
-from taizhang.config.postgres_server import socket_folder
+from taizhang.config.postgres.server import socket_folder
 from tests.operation.deploy.helpers import ANALYZE, PROGRAM
 from tests.operation.deploy.sites import DEPLOY, read_example_settings
 from tests.support import programs

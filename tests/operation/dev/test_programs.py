@@ -10,7 +10,7 @@ import pytest
 from bundle import runtime
 from development import chromium, interpreters, postgres, processes, start
 from development.needs import list_needs
-from taizhang.config import postgres_binaries
+from taizhang.config.postgres import binaries as postgres_binaries
 
 DNF = "sudo dnf install -y python3.12 postgresql-server postgresql-contrib chromium-headless"
 

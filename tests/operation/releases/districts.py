@@ -14,7 +14,7 @@ from django.test import override_settings
 from taizhang.config.backups.restoring import restore
 from taizhang.config.backups.sources import open_source
 from taizhang.config.data_folder import load_key
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from tests.operation.releases.servers import create_empty_database
 from tests.operation.releases.stored import STORED_RELEASES
 from tests.settings import REAL_CACHES

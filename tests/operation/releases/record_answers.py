@@ -9,7 +9,7 @@ import yaml
 
 from taizhang.config import cli
 from taizhang.config.data_folder import find_data_folder
-from taizhang.config.postgres_server import ensure_running
+from taizhang.config.postgres.server import ensure_running
 from taizhang.config.processes import run_taizhang
 
 

@@ -2,7 +2,7 @@
 
 import psycopg
 
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, SUPERUSER
 from tests.support import databases
 
 # Sessions are left out of backups; the state is that of the version which restores.

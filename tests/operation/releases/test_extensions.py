@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.domain.notices.connectors import opening
 from taizhang.domain.notices.deliveries import Run, deliver
 from tests.domain.notices.helpers import MORNING, waiting

@@ -14,9 +14,9 @@ import psycopg
 import pytest
 
 from taizhang.config.data_folder import demo_mark
-from taizhang.config.postgres_binaries import SYSTEM, find_binaries
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, PostgresServer
-from taizhang.config.takeover import take_over
+from taizhang.config.postgres.binaries import SYSTEM, find_binaries
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, PostgresServer
+from taizhang.config.postgres.takeover import take_over
 from tests.operation.releases.servers import name_database, read_contents
 from tests.operation.releases.stored import STORED_RELEASES
 from tests.support import databases, programs

@@ -3,8 +3,8 @@
 from datetime import UTC, datetime
 
 from taizhang.domain.records.models import Activity
-from taizhang.kernel.ballots import Marks, PaperCount
 from taizhang.kernel.periods import Period
+from taizhang.kernel.voting.ballots import Marks, PaperCount
 from taizhang.modules.appraisal import models
 from taizhang.modules.appraisal.actions import scores, sheets, talks, voting
 from tests.support.factories import records

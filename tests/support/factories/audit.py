@@ -3,11 +3,11 @@
 from datetime import date
 from uuid import UUID
 
-from taizhang.core.acceptance import accept_rows
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditDigest, AuditEntry, AuditSubject, TrustedDay
 from taizhang.core.trusted_day import trust_day
+from taizhang.core.verification.acceptance import accept_rows
 from taizhang.domain.orgs.models import CalendarDay
 from taizhang.kernel.ids import uuid7
 from tests.support.factories.orgs import SEED

@@ -11,7 +11,7 @@ from taizhang.domain.ballots.actions.holding import (
 )
 from taizhang.domain.ballots.models import Ballot, Count, Entitlement, Question
 from taizhang.domain.orgs.models import Organization
-from taizhang.kernel.ballots import Item, Marks, Option, PaperCount
+from taizhang.kernel.voting.ballots import Item, Marks, Option, PaperCount
 from tests.support.factories.orgs import SEED, branch
 
 GRADE = Item("work", "支部工作", (Option("good", "好"), Option("poor", "差")))

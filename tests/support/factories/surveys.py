@@ -7,7 +7,7 @@ from uuid import uuid4
 from taizhang.core.actor import Actor
 from taizhang.domain.cases.queries import build_anonymous_actor
 from taizhang.domain.orgs.models import Organization
-from taizhang.kernel.ballots import Choice, Marks, PaperCount
+from taizhang.kernel.voting.ballots import Choice, Marks, PaperCount
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.models import Audience, Survey, SurveyCase
 from tests.support.factories.orgs import SEED, branch

@@ -11,7 +11,7 @@ from typing import IO
 
 import pytest
 
-from taizhang.kernel import isolation
+from taizhang.kernel.system import isolation
 
 
 @pytest.hookimpl(wrapper=True)

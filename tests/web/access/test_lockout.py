@@ -9,7 +9,7 @@ from django.core.cache import cache, caches
 from django.db.models import F
 from django.test import Client
 
-from taizhang.config.counter_cache import CounterCache
+from taizhang.config.requests.counter_cache import CounterCache
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.recoveries import issue_code
 from taizhang.domain.access.models import Attempt

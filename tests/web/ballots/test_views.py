@@ -8,7 +8,7 @@ from taizhang.domain.ballots.actions.holding import issue_codes, open_ballot
 from taizhang.domain.ballots.codes import hash_code
 from taizhang.domain.ballots.models import Count
 from taizhang.domain.ballots.queries import count_turnout
-from taizhang.kernel.ballots import Marks, PaperCount
+from taizhang.kernel.voting.ballots import Marks, PaperCount
 from taizhang.web.ballots.forms import PaperCountForm
 from tests.support.factories import ballots as make
 from tests.support.factories.orgs import SEED

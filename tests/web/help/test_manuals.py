@@ -4,7 +4,7 @@ import lxml.html
 import pytest
 from django.test import Client
 
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.web.help.manuals import CHAPTERS_FILE, PICTURE_FOLDER, POSTS_WITH_MANUAL, build_manual
 from taizhang.web.help.topics import get_topic, list_topics_for_post
 from tools.screenshots import PICTURES

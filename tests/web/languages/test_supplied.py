@@ -8,7 +8,7 @@ from typing import Any
 import openpyxl
 import pytest
 
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.packs import FOLDER, QUESTIONS
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Column, Table

@@ -32,9 +32,9 @@ from taizhang.domain.orgs.kinds import DistrictWord, PostKind
 from taizhang.domain.orgs.models import Organization, Placement, Post
 from taizhang.domain.orgs.names import placement, right_under
 from taizhang.kernel import trees
-from taizhang.kernel.ballots import Item, Option
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.voting.ballots import Item, Option
 
 MEETING_STAGE_NAMES = {
     ReviewStage.PREPARING: N_("is being prepared"),

@@ -22,8 +22,8 @@ from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.ballots.codes import list_code_hashes
 from taizhang.domain.ballots.models import Entitlement
 from taizhang.domain.ballots.queries import find_entitlement
-from taizhang.kernel.ballots import Choice
 from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.voting.ballots import Choice
 
 # characters; ten minutes of speech are some 2,500.
 LONGEST_REPORT = 5000

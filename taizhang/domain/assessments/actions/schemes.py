@@ -11,7 +11,12 @@ from django.db.models import QuerySet
 
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
-from taizhang.core.versions import find_published, require_free_number, require_highest_number, require_near_start
+from taizhang.core.rule_files.versions import (
+    find_published,
+    require_free_number,
+    require_highest_number,
+    require_near_start,
+)
 from taizhang.domain.assessments.models import Assessment, SchemeDraft, SchemeVersion, SchemeWithdrawal
 from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content
 from taizhang.domain.assessments.succession import build_successor, find_series, may_withdraw

@@ -20,9 +20,9 @@ from taizhang.domain.assessments.engine.batch import RangeMarks, Scores, grade_m
 from taizhang.domain.assessments.facts.table import METADATA_KEY, from_arrow, read_parquet
 from taizhang.kernel.bundle import find_bundle
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.interpreter import pin_imports
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
+from taizhang.kernel.system.interpreter import pin_imports
 
 Batches: TypeAlias = Iterable[pa.RecordBatch]
 SPARK_SCHEMA = "key binary, units long, complete boolean, cap byte"

@@ -9,8 +9,8 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
-from taizhang.core.yaml_cursor import Cursor
-from taizhang.core.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, parse_yaml, read_yaml
+from taizhang.core.rule_files.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, parse_yaml, read_yaml
 from taizhang.domain.assessments.members import MEMBER_CLASSES
 from taizhang.domain.assessments.schemefile.leaves import (
     MEMBERS,

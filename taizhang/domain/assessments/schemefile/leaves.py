@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from math import gcd
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.assessments.facts.measures import RECOUNT_MEASURES, REVIEW_GRADES, SHARED_MARKS, is_measure
 from taizhang.domain.assessments.members import list_member_measures
 from taizhang.domain.duties.packfile.definitions import Basis, Document

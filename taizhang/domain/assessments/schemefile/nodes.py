@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.assessments.schemefile.leaves import (
     MEMBERS,
     PERIOD_NAMES,

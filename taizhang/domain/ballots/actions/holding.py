@@ -17,7 +17,8 @@ from taizhang.domain.ballots.models import (
 from taizhang.domain.ballots.queries import count_turnout
 from taizhang.domain.ballots.rules import hash_counts, require_second_person
 from taizhang.domain.orgs.models import Organization
-from taizhang.kernel.ballots import (
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.voting.ballots import (
     FEWEST_ANSWERS,
     Item,
     PaperCount,
@@ -26,7 +27,6 @@ from taizhang.kernel.ballots import (
     is_possible,
     require_items,
 )
-from taizhang.kernel.errors import N_, Refused
 
 MOST_CODES = 1000
 COUNTED = ("asked", "votes", "write_ins", "abstained")

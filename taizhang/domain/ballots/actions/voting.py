@@ -8,8 +8,8 @@ from taizhang.domain.ballots.actions.holding import COUNTED, lock_ballot
 from taizhang.domain.ballots.codes import hash_device, list_device_hashes
 from taizhang.domain.ballots.models import Ballot, BallotStage, Count, Entitlement
 from taizhang.domain.ballots.queries import count_turnout, find_entitlement
-from taizhang.kernel.ballots import OPEN_AGAIN, Choice, mark_choice
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.voting.ballots import OPEN_AGAIN, Choice, mark_choice
 
 
 @transaction.atomic

@@ -4,7 +4,12 @@ from datetime import date, timedelta
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.versions import find_published, require_free_number, require_highest_number, require_near_start
+from taizhang.core.rule_files.versions import (
+    find_published,
+    require_free_number,
+    require_highest_number,
+    require_near_start,
+)
 from taizhang.domain.duties.actions.replanning import replan_duties
 from taizhang.domain.duties.models import Pack, ProgrammeItem, Standard
 from taizhang.domain.duties.notifications import notify_pack_published, withdraw_pack_notices

@@ -10,7 +10,7 @@ from typing import Any, TypedDict
 
 from django.utils.translation import gettext, override
 
-from taizhang.core.yaml_syntax import ProblemLog, read_yaml
+from taizhang.core.rule_files.yaml_syntax import ProblemLog, read_yaml
 from taizhang.domain.duties.packfile.definitions import CATEGORIES
 from taizhang.domain.duties.packfile.institutions import HOLDERS
 from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, build_pack

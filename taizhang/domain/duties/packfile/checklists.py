@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import CATEGORIES, METHODS, Basis, Wording
 from taizhang.domain.duties.packfile.sections import Documents, is_picture, read_basis, read_wording
 from taizhang.kernel.errors import N_

@@ -7,13 +7,13 @@ from dataclasses import dataclass, replace
 from functools import cache
 
 from taizhang.domain.orgs.kinds import district_text
-from taizhang.kernel.conditions import Condition
-from taizhang.kernel.expressions import Fact, Values
 from taizhang.kernel.language import localize
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.points import Rule
 from taizhang.kernel.recurrence import Rhythm
-from taizhang.kernel.share import Share
+from taizhang.kernel.rules.conditions import Condition
+from taizhang.kernel.rules.expressions import Fact, Values
+from taizhang.kernel.voting.share import Share
 
 CATEGORIES = {
     "A": ("街道社区", "streets and communities"),

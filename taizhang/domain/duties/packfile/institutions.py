@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import (
     ASKS,
     ASKS_BY_ATTENDEES,
@@ -23,12 +23,12 @@ from taizhang.domain.duties.packfile.definitions import (
     Wording,
 )
 from taizhang.domain.duties.packfile.sections import Documents, read_basis, read_code, read_evidence, read_wording
-from taizhang.kernel.conditions import Condition
 from taizhang.kernel.errors import N_
-from taizhang.kernel.expressions import Comparison, Literal, Name, Together
 from taizhang.kernel.points import Book, Kind, Rule
 from taizhang.kernel.recurrence import Every, Rhythm
-from taizhang.kernel.share import Share
+from taizhang.kernel.rules.conditions import Condition
+from taizhang.kernel.rules.expressions import Comparison, Literal, Name, Together
+from taizhang.kernel.voting.share import Share
 
 GROUNDS = ("article_23", "floating", "abroad")
 HOLDERS = ("organization", "member")

@@ -13,8 +13,8 @@ from typing import Any
 
 import yaml
 
-from taizhang.core.yaml_cursor import Cursor
-from taizhang.core.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, read_yaml
+from taizhang.core.rule_files.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, read_yaml
 from taizhang.domain.duties.packfile.checklists import Checklist, read_checklists
 from taizhang.domain.duties.packfile.definitions import (
     CATEGORIES,

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from typing import Any
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import CATEGORIES, InstitutionRule, LineRule, ProgrammeEntry, Wording
 from taizhang.domain.duties.packfile.sections import (
     Documents,

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from string import Formatter
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import (
     GRADES,
     KINDS,

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import RED_THEME, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_wording, require_distinct_codes
 

@@ -25,9 +25,9 @@ from taizhang.domain.orgs.kinds import Category, PostKind
 from taizhang.domain.orgs.models import Placement, Post
 from taizhang.domain.orgs.terms import build_term_years
 from taizhang.kernel import trees
-from taizhang.kernel.elections import TermOfOffice
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.voting.elections import TermOfOffice
 
 PLACE_CODES = ("organization", "code", "parent", "community", "street")  # from the nearest to the furthest
 NUMBER = "number"  # the source of running numbers

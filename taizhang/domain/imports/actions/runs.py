@@ -17,7 +17,7 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
-from taizhang.core.row_log import log_rows
+from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.imports import storage
 from taizhang.domain.imports.answers import (
     AnswerMemory,

@@ -6,8 +6,8 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
-from taizhang.core.row_log import Changes
-from taizhang.core.undoing import refuse_later_acts, undo_changes
+from taizhang.core.undo.row_log import Changes
+from taizhang.core.undo.undoing import refuse_later_acts, undo_changes
 from taizhang.domain.imports.actions.runs import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState

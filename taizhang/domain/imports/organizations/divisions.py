@@ -15,13 +15,13 @@ from taizhang.domain.imports.cells import CellParser, describe_reading, format_r
 from taizhang.domain.imports.loading import load_sheets
 from taizhang.domain.imports.table_questions import ask_about_tables
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.kernel.characters import normalize_code, refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import CellError, Sheet, cell_text
 from taizhang.kernel.tables.limits import refuse_empty
 from taizhang.kernel.tables.rows import Entry
 from taizhang.kernel.tables.sheets import Table, find_tables
 from taizhang.kernel.tables.vocabulary import items
+from taizhang.kernel.text.characters import normalize_code, refuse_hidden_characters
 
 # What the public lists write behind the name of a community or village.
 SUFFIX = re.compile(r"(居民管理委员会|居民委员会|村民委员会|管理委员会|委员会|拟居委会|居委会|村委会|委会)$")

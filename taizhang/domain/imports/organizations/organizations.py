@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, sort_parents_first
 from taizhang.domain.imports.finder.names import (
     parse_category,

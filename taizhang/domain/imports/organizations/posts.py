@@ -29,7 +29,7 @@ from taizhang.domain.orgs.post_starts import DAY, MONTH
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 
 PLACES = ("organization", "above")  # where a row says that a post is, from the closest
 NAME_SEPARATORS = re.compile(r"[、,，;；/\n]+")  # names in one cell

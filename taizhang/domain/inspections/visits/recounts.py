@@ -8,9 +8,9 @@ from django.db.models import Count, F, Q, Sum
 from django.db.models.functions import Least
 from django.utils import timezone
 
-from taizhang.core.audit_trail import GENESIS
 from taizhang.core.cache import per_request
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import GENESIS
 from taizhang.domain.inspections.models import RecountQuerySet, Visit
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.kernel.drawing import smallest

@@ -19,8 +19,8 @@ from taizhang.domain.notices.connectors.robot_formats import (
     build_wecom_request,
 )
 from taizhang.domain.notices.models.delivery import Door
-from taizhang.kernel.characters import normalize_code
 from taizhang.kernel.identity import mask_phone
+from taizhang.kernel.text.characters import normalize_code
 
 MOBILE = re.compile(r"(?:(?:\+|00)?86)?(1[3-9][0-9]{9})")
 ROBOT_HOSTS: dict[str, Door] = {

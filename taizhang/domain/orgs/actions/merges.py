@@ -6,10 +6,10 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, attempt, note
 from taizhang.core.actor import Actor, Channel
-from taizhang.core.journal import undo_steps
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import require_reason
 from taizhang.core.retention import find_retention_rule
+from taizhang.core.undo.journal import undo_steps
 from taizhang.domain.orgs.merges.merge import Merge, Outcome, Undoing
 from taizhang.domain.orgs.merges.places import find_places
 from taizhang.domain.orgs.merges.rules import load_rules

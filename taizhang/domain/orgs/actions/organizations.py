@@ -27,10 +27,10 @@ from taizhang.domain.orgs.names import OrganizationNames, build_organization_nam
 from taizhang.domain.orgs.reorganizations import Lock, find_first_open_day, list_locks
 from taizhang.domain.orgs.terms import election_day_changed, term_changed
 from taizhang.kernel import trees
-from taizhang.kernel.characters import refuse_full_width
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import CreditCode
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.text.characters import refuse_full_width
 
 PLACEMENT_COLUMNS = [
     field.attname for field in Placement._meta.concrete_fields if field.attname not in ("id", "starts_on")

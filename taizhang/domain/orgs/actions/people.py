@@ -42,10 +42,10 @@ from taizhang.domain.orgs.models.person import Ending, Registration, Sex, Standi
 from taizhang.domain.orgs.names import first_day, not_standing
 from taizhang.domain.orgs.person_entry import PersonEntry as PersonEntry
 from taizhang.domain.orgs.spelling import search_text, sort_key
-from taizhang.kernel.characters import refuse_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.characters import refuse_hidden_characters
+from taizhang.kernel.text.names import normal_name
 
 PROTECTED_FIELDS = ("id_number", "phone", "address")
 PLAIN_FIELDS = {name: item for name, item in list_inputs(PersonDetails).items() if name not in PROTECTED_FIELDS}

@@ -12,7 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.doubts import report_doubts
 from taizhang.core.models import AuditEntry
 from taizhang.core.reasons import require_reason
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.first_days import save_first_days
 from taizhang.domain.orgs.actions.memberships import (
     end_dated_rows,

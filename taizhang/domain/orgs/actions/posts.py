@@ -10,7 +10,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.doubts import report_doubts
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.people import hash_ids
 from taizhang.domain.orgs.doubts import find_person_doubts, refuse_days_before_birth
 from taizhang.domain.orgs.endings import deceased_error, read_departure

@@ -12,8 +12,8 @@ from typing import Any
 from django.utils.functional import cached_property
 
 from taizhang import packs
-from taizhang.core.yaml_cursor import Cursor, read_file
-from taizhang.core.yaml_syntax import FileRefused
+from taizhang.core.rule_files.yaml_cursor import Cursor, read_file
+from taizhang.core.rule_files.yaml_syntax import FileRefused
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.sections import read_wording
 from taizhang.domain.orgs.indicators.movements import BEFORE

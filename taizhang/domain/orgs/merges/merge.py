@@ -15,7 +15,7 @@ from django.db.models import Model, QuerySet
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.core.journal import Journal
+from taizhang.core.undo.journal import Journal
 from taizhang.domain.orgs.merges.topics import Reader, Topic
 from taizhang.domain.orgs.models import Membership, Person, PersonMerge
 from taizhang.kernel.errors import N_

@@ -1,7 +1,7 @@
 from django.db import migrations
 
 from taizhang.domain.orgs.spelling import plain, search_text, sort_key
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 
 BATCH = 2000
 

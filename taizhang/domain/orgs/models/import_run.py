@@ -90,7 +90,7 @@ class ImportUndo(BaseModel):
     """What an import did to its rows, to take it back; protected columns as they were stored."""
 
     run = models.OneToOneField(ImportRun, models.CASCADE, related_name="undo")
-    changes = models.JSONField(default=dict)  # by model: {added, changed, deleted} (core/row_log.py)
+    changes = models.JSONField(default=dict)  # by model: {added, changed, deleted} (core/undo/row_log.py)
     notes = models.JSONField(default=list)  # how the files were read, and why rows had no effect
 
     def __str__(self) -> str:

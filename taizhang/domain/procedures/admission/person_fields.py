@@ -19,8 +19,8 @@ from taizhang.domain.registers.values.protected_numbers import JOINT, LOCAL, ope
 from taizhang.domain.registers.values.written_texts import find_written, is_given, is_same, written_key
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, mask_numbers
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.values import KnownDay, read_day
+from taizhang.kernel.text.names import normal_name
 
 NUMBER = "id_number"
 BIRTH = "born_on"

@@ -21,7 +21,7 @@ from taizhang.domain.records.evidence.formats import TEXT_FILE, detect_file_kind
 from taizhang.domain.records.evidence.pictures import remove_metadata
 from taizhang.domain.records.models import Evidence, StoredFile
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 
 
 class Upload(Protocol):

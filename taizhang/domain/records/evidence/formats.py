@@ -6,10 +6,10 @@ from pathlib import Path
 from typing import Literal
 
 from taizhang.domain.records.evidence.file_kind import FileKind
-from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import decode_text
-from taizhang.kernel.old_office import detect_old_office_format
+from taizhang.kernel.file_formats.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
+from taizhang.kernel.file_formats.files import decode_text
+from taizhang.kernel.file_formats.old_office import detect_old_office_format
 
 MOST_UNPACKED = 150 * 1024 * 1024  # bytes
 

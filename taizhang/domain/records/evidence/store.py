@@ -16,7 +16,7 @@ from django.conf import settings
 
 from taizhang.core.file_locks import hold_lock
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.paths import is_present
+from taizhang.kernel.system.paths import is_present
 
 LIMIT = 20 * 1024 * 1024  # bytes, unless EVIDENCE_LIMIT says otherwise
 _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)  # no space, no quota, no larger files

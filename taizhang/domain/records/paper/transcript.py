@@ -31,9 +31,9 @@ from taizhang.domain.records.paper.workbook import FilledSheet
 from taizhang.domain.records.validation import invalid_served_error, unknown_theme_error
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.values import read_exact_day, read_number, read_time
 from taizhang.kernel.tables.vocabulary import plain_word, row_words, says_nothing
+from taizhang.kernel.text.names import normal_name
 
 SHOWN = 20  # characters of a box that a sentence repeats
 MOST_VOTES = 999_999

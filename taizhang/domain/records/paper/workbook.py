@@ -28,14 +28,14 @@ from taizhang.domain.records.paper.layout import (
     mark_text,
 )
 from taizhang.domain.records.paper.slot import Slot
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused, Word
-from taizhang.kernel.files import sheet_name
+from taizhang.kernel.file_formats.files import sheet_name
 from taizhang.kernel.tables.cells import Sheet, cell_text, is_blank
 from taizhang.kernel.tables.files import OLD_WORKBOOK, read_sheets
 from taizhang.kernel.tables.limits import refuse_empty
 from taizhang.kernel.tables.markup import check_parts
 from taizhang.kernel.tables.workbooks import open_workbook
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 MOST_BYTES = 5 * 1024 * 1024
 MOST_UNPACKED = 60 * 1024 * 1024  # bytes; a form of eighty people unpacks to about 60 kB

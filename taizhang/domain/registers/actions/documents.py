@@ -19,8 +19,8 @@ from taizhang.domain.registers.papers.plan import FormPlan, Remark, choose_entri
 from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber
 from taizhang.domain.registers.values.queries import find_register
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
-from taizhang.kernel.archives import pack_archive
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.archives import pack_archive
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.word.placeholders import fill_copies
 

@@ -9,8 +9,8 @@ from taizhang.domain.registers.definitions.register import MeasureDefinition, Re
 from taizhang.domain.registers.models import EntryQuerySet, LogRow
 from taizhang.domain.registers.values.stored_forms import is_unreadable
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.formulas import TEXT, Formula
-from taizhang.kernel.terms import NAME, SUMS, Term
+from taizhang.kernel.rules.formulas import TEXT, Formula
+from taizhang.kernel.rules.terms import NAME, SUMS, Term
 
 HIDDEN = "***"  # in place of a personal detail: these sentences reach the readers of figures and documents
 

@@ -35,9 +35,9 @@ from taizhang.domain.registers.models import LogRow, StepTaken, has_ended
 from taizhang.domain.registers.values.stored_forms import any_of, find_readable_form
 from taizhang.domain.registers.values.written_texts import is_misfit
 from taizhang.domain.reviews.corrections import select_correction_end, select_decisive_day
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula
 from taizhang.kernel.periods import add_months
-from taizhang.kernel.terms import CALL, LITERAL, NAME, SUMS, Term
+from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula
+from taizhang.kernel.rules.terms import CALL, LITERAL, NAME, SUMS, Term
 
 LENGTH = "(CASE jsonb_typeof({}) WHEN 'array' THEN jsonb_array_length({}) ELSE 0 END)::numeric"
 HOURS = "(EXTRACT(EPOCH FROM {}::interval)::numeric(60, 24) / 3600)"

@@ -6,7 +6,7 @@ from taizhang.domain.registers.calculation.expressions import EntryExpressions, 
 from taizhang.domain.registers.calculation.states import iterate_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 from taizhang.kernel.trees import ROOT
 
 

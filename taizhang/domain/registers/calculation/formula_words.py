@@ -10,9 +10,9 @@ from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.calculation.states import EntryState, RowState
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import TODAY
-from taizhang.kernel.formulas import FLAG, NUMBER, Formula
 from taizhang.kernel.language import localize
-from taizhang.kernel.terms import CALL, LITERAL, NAME, Term
+from taizhang.kernel.rules.formulas import FLAG, NUMBER, Formula
+from taizhang.kernel.rules.terms import CALL, LITERAL, NAME, Term
 
 Texts = tuple[str, str]  # in Chinese and in English; {0}, {1} and {2} are the operands
 PLACES = 6  # of a number

@@ -1,4 +1,4 @@
-"""The operators of formulas in the database, with the results that `taizhang.kernel.terms` gives in Python.
+"""The operators of formulas in the database, with the results that `taizhang.kernel.rules.terms` gives in Python.
 
 Each operand is written once, so that a query grows no faster than its formula.
 """
@@ -9,8 +9,8 @@ from typing import Any, TypeAlias
 
 from django.db.models import BooleanField, DateField, DecimalField, ExpressionWrapper, Field, Func, Q, TextField, Value
 
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT
-from taizhang.kernel.terms import LARGEST_RESULT, MOST_DAYS, Term
+from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT
+from taizhang.kernel.rules.terms import LARGEST_RESULT, MOST_DAYS, Term
 
 SUMMED_PLACES = 10  # decimals of a sum: three thirds are one
 Built: TypeAlias = Any  # an expression; Django's own types differ by what they return

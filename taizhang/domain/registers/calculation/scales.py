@@ -18,8 +18,8 @@ from taizhang.domain.registers.values.quantities import (
     is_amount,
 )
 from taizhang.domain.registers.values.units import BRACKETS_AT_END, find_factor
+from taizhang.kernel.rules.terms import NAME
 from taizhang.kernel.tables.units import find_scale, is_unit
-from taizhang.kernel.terms import NAME
 
 ONE = Decimal(1)
 PLACES = 4  # so that a number in ten thousands loses nothing

@@ -1,8 +1,8 @@
 """Find what settles the rates of an entry where a dated table does not say as of which day it is read."""
 
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.kernel.formulas import COMPARISONS
-from taizhang.kernel.terms import CALL, NAME, Term
+from taizhang.kernel.rules.formulas import COMPARISONS
+from taizhang.kernel.rules.terms import CALL, NAME, Term
 
 OPPOSING = frozenset({"-", "/", *COMPARISONS.values()})  # operators that set one amount against another
 

@@ -42,9 +42,9 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Regis
 from taizhang.domain.registers.values.queries import load_known
 from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.formulas import NUMBER
+from taizhang.kernel.rules.formulas import NUMBER
+from taizhang.kernel.rules.terms import TOO_LARGE, Scope, Value
 from taizhang.kernel.tables.moments import count_hours, read_duration
-from taizhang.kernel.terms import TOO_LARGE, Scope, Value
 from taizhang.kernel.workdays import Calendar
 
 Number: TypeAlias = Decimal | None

@@ -9,11 +9,11 @@ from taizhang.domain.registers.columns.columns import Column, has_identity_numbe
 from taizhang.domain.registers.columns.headings import ends_with, is_called, pattern, speaks_of
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.values.validation import TEN_YEARS
-from taizhang.kernel.characters import normalize_code
 from taizhang.kernel.tables.cells import readable_text, shown_text
 from taizhang.kernel.tables.units import find_factor, find_unit
 from taizhang.kernel.tables.values import is_percentage, names_unit
 from taizhang.kernel.tables.vocabulary import plain_heading
+from taizhang.kernel.text.characters import normalize_code
 
 # Words of a proposed choice, and the characters of each.
 FEW_OPTIONS = 12

@@ -8,8 +8,8 @@ from django.utils.functional import cached_property
 
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.kernel.formulas import DAY, Formula
-from taizhang.kernel.terms import CALL, NAME, Term
+from taizhang.kernel.rules.formulas import DAY, Formula
+from taizhang.kernel.rules.terms import CALL, NAME, Term
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,9 +12,9 @@ from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fillers import Filler
 from taizhang.domain.registers.definitions.references import Among, Party
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.language import localize
+from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, TEXT, Formula
 from taizhang.kernel.tables.moments import write_hours
 
 LARGEST = 10**14  # of any number

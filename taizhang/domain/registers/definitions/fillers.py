@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.duties.packfile.definitions import KINDS

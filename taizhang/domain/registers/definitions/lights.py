@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from taizhang.domain.duties.packfile.definitions import Wording
-from taizhang.kernel.formulas import FLAG, Formula
-from taizhang.kernel.terms import Term
+from taizhang.kernel.rules.formulas import FLAG, Formula
+from taizhang.kernel.rules.terms import Term
 
 PLACEHOLDER = re.compile(r"\{(\w+)\}")
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.steps import Interval
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 
 
 class Source(NamedTuple):

@@ -3,7 +3,7 @@
 from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 
 
 def find_changing_step(definition: RegisterDefinition, change: Change) -> StepDefinition | None:

@@ -11,7 +11,7 @@ from typing import Any
 
 from django.utils.functional import cached_property
 
-from taizhang.core.editions import Edition
+from taizhang.core.rule_files.editions import Edition
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -20,10 +20,10 @@ from taizhang.domain.registers.definitions.fillers import Filler
 from taizhang.domain.registers.definitions.lights import LightRule, join_conditions
 from taizhang.domain.registers.definitions.papers import PaperDefinition
 from taizhang.domain.registers.definitions.steps import Repetition, StageDefinition, StepDefinition
-from taizhang.kernel.formulas import Formula
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.kernel.terms import Term
+from taizhang.kernel.rules.formulas import Formula
+from taizhang.kernel.rules.terms import Term
 
 DURATION = "duration"  # in the formulas of a log with a presence: the hours from its beginning to its end
 TODAY = "today"  # the day of the page

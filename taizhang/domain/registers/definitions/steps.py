@@ -7,9 +7,9 @@ from enum import StrEnum
 from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.fillers import Filler
-from taizhang.kernel.formulas import Formula
 from taizhang.kernel.periods import add_months
-from taizhang.kernel.share import Share
+from taizhang.kernel.rules.formulas import Formula
+from taizhang.kernel.voting.share import Share
 from taizhang.kernel.workdays import Calendar
 
 NEAREST = "nearest"  # the office above, of whatever kind

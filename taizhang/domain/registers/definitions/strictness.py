@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from taizhang.domain.registers.definitions.fields import REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 
 Fields = Mapping[str, FieldDefinition]
 

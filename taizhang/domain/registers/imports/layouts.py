@@ -8,7 +8,7 @@ from uuid import UUID
 from django.db.models import F, Func, Q
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -7,7 +7,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.changes import ImportSummary, Step
 from taizhang.domain.imports.writing import ImportKind
 from taizhang.domain.orgs.models import Membership

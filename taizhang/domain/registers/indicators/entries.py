@@ -26,9 +26,9 @@ from taizhang.domain.registers.definitions.register import MeasureDefinition, Re
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended
 from taizhang.domain.registers.values.stored_forms import any_of, is_unreadable
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.formulas import FLAG, NUMBER, TEXT, Formula
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Span
+from taizhang.kernel.rules.formulas import FLAG, NUMBER, TEXT, Formula
 
 SQL_TYPES = {NUMBER: "numeric", TEXT: "text", FLAG: "boolean"}
 

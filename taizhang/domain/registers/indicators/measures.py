@@ -27,9 +27,9 @@ from taizhang.domain.registers.values.quantities import list_added
 from taizhang.domain.registers.values.queries import find_version
 from taizhang.domain.reports.figure_source import Source, Value
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.formulas import NUMBER, Formula
 from taizhang.kernel.periods import Span
-from taizhang.kernel.terms import NAME, Term
+from taizhang.kernel.rules.formulas import NUMBER, Formula
+from taizhang.kernel.rules.terms import NAME, Term
 from taizhang.kernel.trees import ROOT
 
 # What a formula raises over values that it cannot calculate with, in the database and in Python.

@@ -13,7 +13,7 @@ from taizhang.domain.registers.calculation.past_values import annotate_past
 from taizhang.domain.registers.indicators.entries import Entries, multiply
 from taizhang.domain.registers.models import Entry, EntryQuerySet, has_ended, is_left_behind
 from taizhang.domain.registers.values.written_texts import is_misfit
-from taizhang.kernel.formulas import NUMBER
+from taizhang.kernel.rules.formulas import NUMBER
 
 
 class PeriodEntries(Entries):

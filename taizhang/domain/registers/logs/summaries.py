@@ -19,7 +19,7 @@ from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.values.quantities import PLANNED, is_added, label_with_unit
 from taizhang.domain.registers.values.units import BRACKETS_AT_END, find_factor
-from taizhang.kernel.terms import CALL
+from taizhang.kernel.rules.terms import CALL
 
 LATEST_TYPES = frozenset({*MEASURED, FieldType.CHOICE})
 

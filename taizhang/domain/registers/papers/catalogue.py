@@ -21,8 +21,8 @@ from taizhang.domain.reports.documents import KINDS_FOLDER
 from taizhang.domain.reports.models import Template
 from taizhang.domain.reports.templates import write_form_file
 from taizhang.domain.reports.wording import Wording, pack_wording
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 from taizhang.kernel.word.placeholders import list_placeholders
 
 SUPPLIED = "supplied"  # the key of the form that comes with a register

@@ -20,8 +20,8 @@ from taizhang.domain.reports.fields.entries import (
     STEP_PARTS,
     VOTE_PARTS,
 )
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 FIELD = "field"
 PERSON = "person"

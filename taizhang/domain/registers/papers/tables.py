@@ -40,7 +40,7 @@ from taizhang.domain.registers.values.units import find_own_size
 from taizhang.domain.registers.values.written_texts import find_misfit, find_protected, is_given
 from taizhang.domain.reports.typesetting.document import Table, format_day
 from taizhang.domain.reports.typesetting.page import title_width
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 from taizhang.kernel.tables.moments import write_hours
 from taizhang.kernel.word.placeholders import NOT_XML
 

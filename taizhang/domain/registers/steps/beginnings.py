@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 
 DAY_FUNCTIONS = ("day", "days_since")
 

@@ -17,8 +17,8 @@ from taizhang.domain.registers.definitions.lights import PLACEHOLDER, LightRule
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.turns.outlook import find_next_deadline
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import Formula
-from taizhang.kernel.terms import CALL, Term
+from taizhang.kernel.rules.formulas import Formula
+from taizhang.kernel.rules.terms import CALL, Term
 
 LANGUAGES = ("zh-hans", "en")  # in the order of a Wording
 

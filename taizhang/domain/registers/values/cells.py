@@ -14,13 +14,13 @@ from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, 
 from taizhang.domain.registers.values.printing import write_number
 from taizhang.domain.registers.values.units import find_factor, find_own_size, find_size, holds_percent
 from taizhang.domain.registers.values.validation import TEN_YEARS, Accepted, Place, not_possible, store_value
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables import spelling
 from taizhang.kernel.tables.cells import CellError, cell_text, identify_cell, is_empty, shown_text
 from taizhang.kernel.tables.shown import ShownFraction
 from taizhang.kernel.tables.values import is_percentage, names_unit, read_amount, read_day, read_number
 from taizhang.kernel.tables.vocabulary import says_nothing
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 TEXTS = frozenset({FieldType.TEXT, FieldType.LONG_TEXT})
 DAYS = frozenset({FieldType.DAY, FieldType.MONTH, FieldType.MOMENT})

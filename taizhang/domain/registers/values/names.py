@@ -18,8 +18,8 @@ from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names, list_m
 from taizhang.domain.registers.values.directory import Listing, load_directory
 from taizhang.domain.registers.values.links import Link, find_links, read_uuids
 from taizhang.domain.registers.values.memberships import MEMBERSHIP_COLUMNS, Member, find_member
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.vocabulary import plain_word
+from taizhang.kernel.text.names import normal_name
 
 MARK = re.compile(r"[（(][^（(]*[)）]$")  # behind a name, what tells two people apart
 

@@ -9,11 +9,11 @@ from taizhang.domain.imports.cells import CellParser
 from taizhang.domain.orgs import secrets
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import SEALED, FieldDefinition, mask_protected
-from taizhang.kernel.characters import normalize_code, strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, check_phone, mask_phone
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.vocabulary import choices, plain_word
+from taizhang.kernel.text.characters import normalize_code, strip_hidden_characters
 
 JOINT = "、"  # between the telephone numbers of one value
 MOST_PHONES = 3

@@ -20,8 +20,8 @@ from taizhang.domain.registers.definitions.register import (
     RegisterDefinition,
 )
 from taizhang.domain.registers.values.units import find_factor, strip_unit
+from taizhang.kernel.rules.terms import CALL, LITERAL, NAME, Term
 from taizhang.kernel.tables.units import NOT_ADDED, NOT_ADDED_AMOUNTS
-from taizhang.kernel.terms import CALL, LITERAL, NAME, Term
 
 HUNDRED = Decimal(100)
 ADDED_TYPES = (NUMBERS - {FieldType.PERCENT}) | {FieldType.DURATION}

@@ -12,7 +12,7 @@ from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
 from taizhang.domain.registers.values.links import find_links
 from taizhang.domain.registers.values.stored_forms import any_of, cast_shown
 from taizhang.domain.registers.values.written_texts import select_written
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 
 
 def match_text(field: FieldDefinition, text: str, on: date, column: str = "values") -> Q:

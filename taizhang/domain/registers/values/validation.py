@@ -31,7 +31,6 @@ from taizhang.domain.registers.values.protected_numbers import read_protected
 from taizhang.domain.registers.values.queries import flatten
 from taizhang.domain.registers.values.refusals import SeveralRefused
 from taizhang.domain.registers.values.units import counts_percent
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import cell_text, is_empty
@@ -46,6 +45,7 @@ from taizhang.kernel.tables.values import (
     read_percentage,
 )
 from taizhang.kernel.tables.vocabulary import choices, plain_word
+from taizhang.kernel.text.characters import strip_hidden_characters
 
 LONGEST_TEXT = 200
 LONGEST_LONG_TEXT = 4000

@@ -10,7 +10,7 @@ from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.letterheads import Letterhead, find_confirmed
 from taizhang.domain.reports.models import LETTERHEAD_KIND, Report, Template
 from taizhang.domain.reports.typesetting.document import pack_document, unpack_document
-from taizhang.kernel.characters import refuse_hidden_characters
+from taizhang.kernel.text.characters import refuse_hidden_characters
 
 
 @action

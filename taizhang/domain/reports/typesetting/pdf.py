@@ -40,7 +40,7 @@ from taizhang.domain.reports.typesetting.page_breaks import (
     is_signed,
     list_kept,
 )
-from taizhang.kernel.names import without_private
+from taizhang.kernel.text.names import without_private
 
 STAND_IN = "〓"  # the printers' placeholder for a missing type; GB 2312 has it, and so do all our fonts
 STAND_IN_NOTE = "注：字体中没有的文字以“〓”代替，其编码为：{}。"

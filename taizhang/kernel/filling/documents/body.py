@@ -9,7 +9,7 @@ from itertools import accumulate, chain
 
 from lxml import etree
 
-from taizhang.kernel.archives import UnreadableArchive, pack_archive
+from taizhang.kernel.file_formats.archives import UnreadableArchive, pack_archive
 from taizhang.kernel.filling.documents.passages import Passage
 from taizhang.kernel.filling.words import ATTACHMENT
 from taizhang.kernel.tables.lines import is_title

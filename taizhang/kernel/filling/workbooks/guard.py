@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.isolation import ReaderExhausted, ReaderFailed, call_isolated
+from taizhang.kernel.system.isolation import ReaderExhausted, ReaderFailed, call_isolated
 from taizhang.kernel.tables.limits import damaged
 
 Result = TypeVar("Result")

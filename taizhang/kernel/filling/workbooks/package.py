@@ -12,7 +12,7 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 from lxml import etree
 
-from taizhang.kernel.archives import open_archive
+from taizhang.kernel.file_formats.archives import open_archive
 from taizhang.kernel.tables.limits import MOST_UNPACKED
 
 NAMESPACE = "http://schemas.openxmlformats.org/spreadsheetml/2006/main"

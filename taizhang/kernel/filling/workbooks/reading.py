@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.old_office import detect_old_office_format
 from taizhang.kernel.filling.structure import Blank
 from taizhang.kernel.filling.workbooks.guard import run_guarded
-from taizhang.kernel.old_office import detect_old_office_format
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import OLD_WORKBOOK, read_sheets
 

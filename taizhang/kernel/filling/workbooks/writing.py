@@ -9,7 +9,7 @@ from taizhang.kernel.filling.structure import SheetChanges
 from taizhang.kernel.filling.workbooks.guard import run_guarded
 from taizhang.kernel.filling.workbooks.protection import check_changes
 from taizhang.kernel.filling.workbooks.reading import read_form_sheets
-from taizhang.kernel.isolation import LEAST_SECONDS, MOST_SECONDS
+from taizhang.kernel.system.isolation import LEAST_SECONDS, MOST_SECONDS
 from taizhang.kernel.tables.cells import Sheet
 
 CELLS_PER_SECOND = 2_000  # For so many cells of the filled form, writing may take a further second.

@@ -13,9 +13,9 @@ from taizhang.domain.ballots.models import Ballot, BallotStage
 from taizhang.domain.ballots.rules import require_second_person
 from taizhang.domain.ballots.second_people import find_second_people
 from taizhang.domain.records.models import Presence, RollKind
-from taizhang.kernel.ballots import FEWEST_ANSWERS, Item, Option, PaperCount
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.quorum import MORE_THAN_HALF
+from taizhang.kernel.voting.ballots import FEWEST_ANSWERS, Item, Option, PaperCount
+from taizhang.kernel.voting.quorum import MORE_THAN_HALF
 from taizhang.modules.appraisal.actions.sheets import lock_sheet
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine
 

@@ -18,7 +18,7 @@ from taizhang.domain.ballots.rules import find_objection
 from taizhang.domain.ballots.second_people import find_second_people
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.attendance import load_full_roll
-from taizhang.kernel.ballots import Option
+from taizhang.kernel.voting.ballots import Option
 from taizhang.modules.appraisal.actions import sheets, voting
 from taizhang.modules.appraisal.dropped_ballots import find_dropped_ballots
 from taizhang.modules.appraisal.forms import CorrectionForm, SheetForm, YearForm

@@ -12,9 +12,9 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.records import withdraw_record
-from taizhang.kernel.elections import SMALLEST_COMMITTEE, count_least_candidates, require_surplus
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
+from taizhang.kernel.voting.elections import SMALLEST_COMMITTEE, count_least_candidates, require_surplus
 from taizhang.modules.elections.actions.locks import (
     lock_election,
     note_election,

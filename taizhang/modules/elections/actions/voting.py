@@ -23,9 +23,9 @@ from taizhang.domain.ballots.rules import require_second_person
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
-from taizhang.kernel.ballots import Item, Marks, Option, PaperCount, normalize_name
-from taizhang.kernel.elections import Papers, require_quorum
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.voting.ballots import Item, Marks, Option, PaperCount, normalize_name
+from taizhang.kernel.voting.elections import Papers, require_quorum
 from taizhang.modules.elections.actions.locks import (
     OPEN_AGAIN,
     lock_election,

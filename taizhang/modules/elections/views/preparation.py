@@ -13,7 +13,7 @@ from django.utils.translation import gettext
 from taizhang.core.inputs import serialize_inputs
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement, Post
-from taizhang.kernel.elections import SMALLEST_COMMITTEE, count_least_candidates
+from taizhang.kernel.voting.elections import SMALLEST_COMMITTEE, count_least_candidates
 from taizhang.modules.elections.actions import preparation
 from taizhang.modules.elections.entries import ElectionEntry
 from taizhang.modules.elections.forms import CandidatesForm, ElectionForm, ExclusionsForm, OrderForm

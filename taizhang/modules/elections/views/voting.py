@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.quorum import FOUR_FIFTHS
+from taizhang.kernel.voting.quorum import FOUR_FIFTHS
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions import voting
 from taizhang.modules.elections.forms import CountForm, PostsForm, RollForm, RoundForm

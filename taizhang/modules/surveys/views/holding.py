@@ -12,8 +12,8 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import count_turnout, list_items, read_paper_count
-from taizhang.kernel.ballots import count_hidden
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.voting.ballots import count_hidden
 from taizhang.modules.surveys import actions
 from taizhang.modules.surveys.forms import RevisionForm, SurveyForm
 from taizhang.modules.surveys.labels import describe_stage, format_share

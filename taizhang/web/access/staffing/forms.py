@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.orgs.models import Membership, Placement, Post
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.names import normal_name
 from taizhang.web.orgs.forms import PersonField
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest, within

@@ -7,8 +7,8 @@ from functools import partial
 from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
+from taizhang.core.verification.audit_trail import verify_audit_trail
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.post_starts import DAY, MONTH, PRECISION
 from taizhang.kernel.errors import N_, Refused

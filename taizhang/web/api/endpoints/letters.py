@@ -20,7 +20,7 @@ from taizhang.domain.inspections.texts import MAX_TEXT_LENGTH
 from taizhang.domain.reports.actions.numbers import issue_numbered_letter
 from taizhang.domain.reports.addressing import LONGEST_LIST
 from taizhang.domain.reports.letterheads import list_confirmations, write_letter_number
-from taizhang.kernel.document_numbers import LONGEST_NUMBER
+from taizhang.kernel.text.document_numbers import LONGEST_NUMBER
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.endpoints.findings import require_matching_finding
 from taizhang.web.api.idempotency import refuse_used_identifier, run_once

@@ -28,8 +28,8 @@ from taizhang.domain.reports.models import Report as Told
 from taizhang.domain.reports.points.edits import PointEdits, PointMove
 from taizhang.domain.reports.typesetting.document import Document, Table, unpack_document
 from taizhang.domain.reports.wording import Wording, parse_wording, table_marker, wording_as_text
-from taizhang.kernel.document_numbers import LONGEST_NUMBER
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.document_numbers import LONGEST_NUMBER
 from taizhang.web.api.endpoint import get, post, put, read_filter
 from taizhang.web.api.endpoints.submissions import Move
 from taizhang.web.api.idempotency import run_once

@@ -27,8 +27,8 @@ from taizhang.domain.inspections.visits.actions.observations import Receipt as T
 from taizhang.domain.inspections.visits.observations import find_current_observations, find_offline_visits
 from taizhang.domain.inspections.visits.queries import find_checklist
 from taizhang.domain.records.evidence.store import LIMIT
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.text.characters import strip_hidden_characters
 from taizhang.web.api.endpoint import IDENTIFIER, MOMENT_GIVEN, TEXT, get, post, put, read_filter
 from taizhang.web.api.responses import ACCEPTED, DUPLICATE, REFUSED, Page, Receipt, Receipts, paginate, receipt
 from taizhang.web.api.schemas import Body, Moment, OrganizationRef, UuidV7, organization_of, parse_moment

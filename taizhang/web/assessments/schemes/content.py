@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from taizhang.core.cache import cached
 from taizhang.core.language import localized
-from taizhang.core.yaml_syntax import Problem
+from taizhang.core.rule_files.yaml_syntax import Problem
 from taizhang.domain.assessments import engine, facts
 from taizhang.domain.assessments.members import APPRAISAL_GRADES
 from taizhang.domain.assessments.schemefile.file import (

@@ -9,7 +9,7 @@ from operator import attrgetter
 from django.utils.functional import cached_property
 from django.utils.translation import get_language, gettext, pgettext
 
-from taizhang.core.yaml_syntax import Problem
+from taizhang.core.rule_files.yaml_syntax import Problem
 from taizhang.domain.assessments.schemefile.file import DEFAULT_FEWEST, DEFAULT_OBJECTION_DAYS
 from taizhang.domain.assessments.schemefile.leaves import MEMBERS, NO_CAP
 from taizhang.web.assessments.schemes import labels

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language, in_words, localized
-from taizhang.core.yaml_syntax import Problem
+from taizhang.core.rule_files.yaml_syntax import Problem
 from taizhang.domain.duties.drafts import DraftedPack
 from taizhang.domain.duties.packfile.additions import load_supplied_pack
 from taizhang.domain.duties.packfile.definitions import InstitutionRule

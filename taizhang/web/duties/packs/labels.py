@@ -21,10 +21,10 @@ from taizhang.domain.duties.packfile.definitions import (
     InstitutionRule,
 )
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.kernel.conditions import Condition
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span, join_periods
 from taizhang.kernel.points import Rule
+from taizhang.kernel.rules.conditions import Condition
 from taizhang.web.ui.formats import format_day
 
 ANY_YEAR = 2018

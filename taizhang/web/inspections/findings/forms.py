@@ -13,7 +13,7 @@ from taizhang.domain.inspections.findings.responsible_office import find_respons
 from taizhang.domain.inspections.models import CameToLight, Finding, Severity, Shortfall
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH, MAX_WITNESS_LENGTH
 from taizhang.domain.reports.addressing import LONGEST_LIST
-from taizhang.kernel.document_numbers import LONGEST_NUMBER
+from taizhang.kernel.text.document_numbers import LONGEST_NUMBER
 from taizhang.web.orgs.forms import OrganizationField, PersonChoice
 from taizhang.web.ui.forms import DayField, build_input_field
 

@@ -24,8 +24,8 @@ from taizhang.domain.notices.circulars import (
 )
 from taizhang.domain.notices.models import Circular
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.kernel import prose
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.text import prose
 from taizhang.web.notices.forms import CircularForm
 from taizhang.web.notices.lists import CIRCULAR_LISTING, CircularFilter
 from taizhang.web.notices.lookups import SEND, find_circular, find_own_circular, list_issuers

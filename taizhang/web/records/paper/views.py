@@ -35,7 +35,7 @@ from taizhang.domain.records.paper.preview import build_corrections as to_correc
 from taizhang.domain.records.paper.preview import build_empty_sheets
 from taizhang.domain.records.paper.workbook import write_workbook
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period

@@ -21,7 +21,7 @@ from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind
 from taizhang.domain.registers.models import EntryQuerySet
-from taizhang.kernel.formulas import DAY, NUMBER, TEXT
+from taizhang.kernel.rules.formulas import DAY, NUMBER, TEXT
 from taizhang.web.ui.lists.paging import SIZE, Slice, slice_list
 from taizhang.web.ui.lists.views import read_conditions
 from taizhang.web.ui.pages import PageRequest, cached_for_user

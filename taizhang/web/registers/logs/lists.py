@@ -16,9 +16,9 @@ from taizhang.domain.registers.definitions.register import LogDefinition, Regist
 from taizhang.domain.registers.models import LogRowQuerySet
 from taizhang.domain.registers.steps.closures import may_wait
 from taizhang.domain.registers.values.quantities import label_with_unit
-from taizhang.kernel.formulas import TEXT
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.rules.formulas import TEXT
 from taizhang.kernel.tables.moments import write_hours
 from taizhang.web.registers.lists.filters import PREFIX
 from taizhang.web.registers.lists.sorting import SORTED_TYPES, annotate_sort_value, as_sorted

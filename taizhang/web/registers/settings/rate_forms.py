@@ -14,7 +14,7 @@ from taizhang.domain.registers.definitions.register import Rates, RegisterDefini
 from taizhang.domain.registers.values.quantities import HUNDRED, are_shares
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.domain.registers.versions.revisions.revisions import Revision
-from taizhang.kernel.terms import CALL, NAME
+from taizhang.kernel.rules.terms import CALL, NAME
 from taizhang.web.registers.settings.form_rows import NEW, Row, RowForm
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import DayField

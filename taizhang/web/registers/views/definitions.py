@@ -23,7 +23,7 @@ from taizhang.domain.registers.versions.adoption import find_adoption
 from taizhang.domain.registers.versions.repetition import find_hints, find_repeated_fields
 from taizhang.domain.registers.versions.supplied import date_supplied, find_demo_document, find_supplied
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.web.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.lookups import (
     PUBLISH,

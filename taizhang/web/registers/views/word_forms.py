@@ -40,7 +40,7 @@ from taizhang.domain.registers.papers.plan import count_most_entries
 from taizhang.domain.registers.values.quantities import Quantity, find_quantity
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.files import file_name
+from taizhang.kernel.file_formats.files import file_name
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.registers.entries.papers import ALL, list_entry_forms, list_register_papers, plan_for_user
 from taizhang.web.registers.forms import WholeNumbersForm, WordFileForm

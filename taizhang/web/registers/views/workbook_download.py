@@ -14,7 +14,7 @@ from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.values.quantities import list_added
 from taizhang.domain.registers.versions.supplied import Example, find_example
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import file_name, sheet_name
+from taizhang.kernel.file_formats.files import file_name, sheet_name
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.workbooks.sheets import RegisterWorkbook, build_default_layout

@@ -20,8 +20,8 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
 from taizhang.domain.registers.models import EntryQuerySet, Layout
 from taizhang.domain.registers.values.queries import ZH
-from taizhang.kernel.files import file_name, sheet_name
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.files import file_name, sheet_name
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.vocabulary import Headings, row_words
 from taizhang.web.registers.entries.decisions import conceal_decisions

@@ -33,8 +33,8 @@ from taizhang.domain.reports.schedule import list_due_kinds
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import Document, number_headings, unpack_document
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
-from taizhang.kernel.document_numbers import read_document_number
 from taizhang.kernel.periods import Period
+from taizhang.kernel.text.document_numbers import read_document_number
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports import labels
 from taizhang.web.reports.decisions import describe_move

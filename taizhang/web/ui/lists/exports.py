@@ -13,8 +13,8 @@ from django.http import FileResponse, HttpResponse
 from django.utils.translation import gettext
 
 from taizhang.core.workbooks import CellWriter, create_workbook, to_cell_text
-from taizhang.kernel.files import file_name, sheet_name
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.files import file_name, sheet_name
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import NOTHING, format_day, format_moment, format_number, format_percent
 from taizhang.web.ui.lists.export_names import ExportNames, get_exported_name

@@ -9,7 +9,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Reach
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.distinct_names import NamedPlace, choose_distinct_names
+from taizhang.kernel.text.distinct_names import NamedPlace, choose_distinct_names
 from taizhang.web.ui.lists.tables import Table
 from taizhang.web.ui.pages import PageRequest, tree_day
 

@@ -19,7 +19,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.preferences.models import SavedFilter, build_list_url
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.ui.lists.chips import Chip, ChipLink, expand_chips, link_chips, select_by_chips
 from taizhang.web.ui.lists.export_names import find_export_names
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response

@@ -7,7 +7,7 @@ from django.utils.translation import override
 
 from taizhang.domain.imports.actions.runs import IMPORT_KINDS
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.origins import Origin, read_origin
+from taizhang.kernel.file_formats.origins import Origin, read_origin
 from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.crawls.exports.crawl import Download
 from tests.operation.releases.former_exports import FORMER_EXPORTS

@@ -10,10 +10,10 @@ from tempfile import TemporaryDirectory
 from django.conf import settings
 from django.core.cache import caches
 
-from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
-from taizhang.core.audit_trail import verify_audit_trail
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE
 from taizhang.core.comparisons import find_discrepancies
-from taizhang.core.witness import witness_path
+from taizhang.core.verification.audit_trail import verify_audit_trail
+from taizhang.core.verification.witness import witness_path
 from tests.journeys.simulation.checks import Problems, balances, locks
 from tests.journeys.simulation.district import District
 from tests.support import databases

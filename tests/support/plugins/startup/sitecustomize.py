@@ -6,7 +6,7 @@ import time
 from contextlib import suppress
 
 OFFSET = os.environ.get("TEST_CLOCK_OFFSET")
-FILE_READER = "taizhang.kernel.isolation"  # It starts for every imported file, and never reads the clock.
+FILE_READER = "taizhang.kernel.system.isolation"  # It starts for every imported file, and never reads the clock.
 
 if OFFSET and FILE_READER not in sys.orig_argv:
     sys.modules["pytest"] = None  # The library would import it, which takes longer than most commands.

@@ -9,8 +9,8 @@ from django.db.models import Exists, ForeignObjectRel, OuterRef
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.core.doubts import Doubt, report_doubts
-from taizhang.core.row_log import watch
 from taizhang.core.statements import bind_keys
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
 from taizhang.domain.orgs.actions.people import build_member_refusal, build_person, tell_people_apart

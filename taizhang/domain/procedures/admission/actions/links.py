@@ -25,9 +25,9 @@ from taizhang.domain.procedures.admission.outcomes import list_applicant_version
 from taizhang.domain.procedures.admission.person_fields import NUMBER, TYPES, read_details
 from taizhang.domain.procedures.roster.actions.entries import follow_everybody, follow_people
 from taizhang.domain.registers.models import Entry, UncertainMatch
-from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.names import normal_name
+from taizhang.kernel.text.characters import strip_hidden_characters
+from taizhang.kernel.text.names import normal_name
 
 APPROVED = "member"  # Earlier versions derived from it and the entry the key of the person whom an approval created.
 LONGEST_NAME = 60

@@ -26,8 +26,8 @@ from taizhang.domain.registers.imports.dated_steps import Reach
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding
 from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
 from taizhang.domain.registers.values.written_texts import give_out
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.values import KnownDay
+from taizhang.kernel.text.names import normal_name
 
 PERSON = "person:"  # before the sheet and the number of a row, in the key of the question whom it means
 

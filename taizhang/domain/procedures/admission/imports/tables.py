@@ -18,12 +18,12 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.rows import EntryRow
 from taizhang.domain.registers.values.validation import split_names
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.cells import ShownMonth, shown_text
 from taizhang.kernel.tables.corrections import LEFT_OUT
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import read_day
 from taizhang.kernel.tables.vocabulary import choices, plain_word, says_nothing, strip_heading
+from taizhang.kernel.text.names import normal_name
 
 BETWEEN_NAMES = re.compile(r"[\s/]+")
 

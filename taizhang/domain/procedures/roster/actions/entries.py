@@ -27,7 +27,7 @@ from taizhang.domain.registers.catalogue.versions import list_all_versions
 from taizhang.domain.registers.definitions.people import follows_person, list_naming_fields
 from taizhang.domain.registers.models import Entry, EntryMove, EntryQuerySet, MoveCause
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.formulas import FLAG
+from taizhang.kernel.rules.formulas import FLAG
 
 MERGES = ("people.merge", "people.undo-merge")
 # After these, an entry can be open, or the only one of its person, that was not before.

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS, update_person
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.calculation.states import EntryState, load_states

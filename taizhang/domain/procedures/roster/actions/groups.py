@@ -6,7 +6,7 @@ from datetime import date
 from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.groups import assign_to_group
 from taizhang.domain.orgs.models import Group, Membership
 from taizhang.domain.registers.definitions.steps import StepDefinition

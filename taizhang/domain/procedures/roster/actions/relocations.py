@@ -9,7 +9,7 @@ from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, update_many
 from taizhang.core.language import in_site_language
-from taizhang.core.row_log import log_rows, watch
+from taizhang.core.undo.row_log import log_rows, watch
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import Notification, notify_many

@@ -7,7 +7,7 @@ from uuid import UUID, uuid5
 from django.utils.timezone import localdate
 
 from taizhang.core.actor import Actor
-from taizhang.core.row_log import watch
+from taizhang.core.undo.row_log import watch
 from taizhang.domain.duties.actions.decisions import (
     Decided,
     drop_decisions,

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
-from taizhang.core.row_log import log_rows
+from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.duties.actions.decisions import await_review
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, find_deadline_key
 from taizhang.domain.registers.calculation.states import EntryState

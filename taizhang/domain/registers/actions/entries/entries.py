@@ -18,7 +18,7 @@ from taizhang.core.bulk import insert_many, lock_series, next_serial, update_man
 from taizhang.core.doubts import report_doubts
 from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.core.repetition import require_same
-from taizhang.core.row_log import log_rows, watch
+from taizhang.core.undo.row_log import log_rows, watch
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Person, Placement

@@ -9,7 +9,7 @@ from taizhang.core.actions import Note, attempt, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, update_many
 from taizhang.core.doubts import report_doubts
-from taizhang.core.row_log import log_rows, watch
+from taizhang.core.undo.row_log import log_rows, watch
 from taizhang.domain.notices.actions.notifications import Notification, notify_many
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.checks import require_checks

@@ -7,7 +7,7 @@ from taizhang.core.actions import Note, attempt, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.reasons import REGISTER_REASON
-from taizhang.core.row_log import log_rows
+from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import require_open_fields, require_unpaid, require_unsettled
 from taizhang.domain.registers.actions.effects.events import StepState, report_step

@@ -8,7 +8,7 @@ from django.db.models import Q
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
-from taizhang.core.versions import find_published, require_highest_number
+from taizhang.core.rule_files.versions import find_published, require_highest_number
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.versions.succession import bring_entries

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -22,8 +22,8 @@ from taizhang.domain.registers.definitions.reader.values import read_fields
 from taizhang.domain.registers.definitions.register import DURATION, TODAY, Check, LogDefinition, Presence, Rates
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula, Function, Variable
 from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.rules.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula, Function, Variable
 
 EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
 LISTS = (FieldType.PEOPLE, FieldType.CHOICES)

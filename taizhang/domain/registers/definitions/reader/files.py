@@ -10,9 +10,9 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from taizhang.core.editions import Edition, find_edition
-from taizhang.core.yaml_cursor import Cursor
-from taizhang.core.yaml_syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
+from taizhang.core.rule_files.editions import Edition, find_edition
+from taizhang.core.rule_files.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_day, read_issued
 from taizhang.domain.registers.calculation.settlement import find_payment_logs
@@ -45,10 +45,10 @@ from taizhang.domain.registers.definitions.reader.values import check_sensitive,
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, Rates, RegisterDefinition
 from taizhang.domain.registers.definitions.strictness import mark_strict_fields
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import decode_text
-from taizhang.kernel.formula_text import QUOTED
-from taizhang.kernel.formulas import FLAG, NUMBER, TEXT
-from taizhang.kernel.suggestions import choose_remedy
+from taizhang.kernel.file_formats.files import decode_text
+from taizhang.kernel.rules.formula_text import QUOTED
+from taizhang.kernel.rules.formulas import FLAG, NUMBER, TEXT
+from taizhang.kernel.text.suggestions import choose_remedy
 
 FIGURE = re.compile(r"[a-z_]+\.[a-z_]+")
 CUT = re.compile(r"""\b(\w+):\s+[^\s"{\[][^,{}]*,(?!\s*[\w"]+\s*:)""")  # a bare value, a comma, and no further key

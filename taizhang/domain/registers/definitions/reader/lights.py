@@ -2,12 +2,12 @@
 
 from collections.abc import Collection
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.registers.definitions.lights import PLACEHOLDER, LightRule
 from taizhang.domain.registers.definitions.reader.fields import FormulaNames
 from taizhang.domain.registers.definitions.reader.parts import list_entries, read_code_of, read_optional_label
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import FLAG, NUMBER
+from taizhang.kernel.rules.formulas import FLAG, NUMBER
 
 COLOURS = ("red", "yellow")  # the worse first
 

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Mapping
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.reader.parts import list_entries
 from taizhang.domain.registers.definitions.register import Check, RegisterDefinition
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import Formula
+from taizhang.kernel.rules.formulas import Formula
 
 MOST = {"logs": 20, "rates": 20, "checks": 40, "measures": 60}
 MOST_LIGHT_RULES = 12  # of one colour

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.papers import (
@@ -28,7 +28,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Interval
 from taizhang.domain.registers.papers.placeholders import find_sources, index_sources
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import FLAG
+from taizhang.kernel.rules.formulas import FLAG
 from taizhang.kernel.word.placeholders import PLACEHOLDER, require_closed
 
 PAPER_KEYS = (

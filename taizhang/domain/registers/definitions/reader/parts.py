@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from decimal import Decimal, InvalidOperation
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.kernel.errors import N_
 

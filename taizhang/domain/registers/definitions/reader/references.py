@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import KINDS
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.procedures.transfers.shapes import find_shape

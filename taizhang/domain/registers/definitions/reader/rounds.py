@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition, list_round_fields
 from taizhang.domain.registers.definitions.steps import Repetition, StepDefinition

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.registers.definitions.reader.parts import list_entries, read_code_of, read_label
 from taizhang.domain.registers.definitions.steps import StageDefinition, StepDefinition
 from taizhang.kernel.errors import N_

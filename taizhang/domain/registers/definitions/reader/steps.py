@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.institutions import read_share
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.orgs.names import REVIEWING
@@ -31,7 +31,7 @@ from taizhang.domain.registers.definitions.steps import (
     StepDefinition,
 )
 from taizhang.kernel.errors import N_
-from taizhang.kernel.formulas import FLAG
+from taizhang.kernel.rules.formulas import FLAG
 
 MOST_STEPS = 40
 MOST_ARTICLES = 999

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from decimal import Decimal
 
-from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_code
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import (

@@ -11,7 +11,7 @@ from taizhang.domain.records.models import Activity, Ballot
 from taizhang.domain.registers.definitions.steps import MeetingDefinition
 from taizhang.domain.registers.models.meetings import StepMeeting
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.quorum import HALF_OR_MORE, MORE_THAN_HALF, Tally
+from taizhang.kernel.voting.quorum import HALF_OR_MORE, MORE_THAN_HALF, Tally
 
 MOST_PEOPLE = 100_000
 ATTENDANCE = ("expected", "present")

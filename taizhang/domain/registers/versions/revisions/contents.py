@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from itertools import count, groupby
 from typing import Any, cast
 
-from taizhang.core.yaml_syntax import ProblemLog, parse_yaml
+from taizhang.core.rule_files.yaml_syntax import ProblemLog, parse_yaml
 from taizhang.domain.registers.definitions.papers import Source
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
 from taizhang.domain.registers.definitions.register import RegisterDefinition

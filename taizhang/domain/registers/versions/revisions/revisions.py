@@ -8,7 +8,7 @@ from hashlib import sha256
 
 from django.utils.translation import gettext, pgettext
 
-from taizhang.core.yaml_syntax import Problem
+from taizhang.core.rule_files.yaml_syntax import Problem
 from taizhang.domain.registers.columns.fields import dump_definition
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -12,7 +12,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from taizhang.domain.access.actions.links import hash_identity
-from taizhang.kernel.web_addresses import is_protected
+from taizhang.kernel.text.web_addresses import is_protected
 from taizhang.web.access.outside.errors import CallRefused, ServiceError
 
 ERROR_FIELDS = ("errcode", "code", "error")  # the only parts of an answer that are logged

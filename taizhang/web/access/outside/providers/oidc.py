@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import constant_time_compare, salted_hmac
 from django.utils.functional import cached_property
 
-from taizhang.kernel.web_addresses import is_protected
+from taizhang.kernel.text.web_addresses import is_protected
 from taizhang.web.access.outside.errors import CallRefused, EarlierSession, ServiceError
 from taizhang.web.access.outside.providers.base import Answer, BaseProvider, call, read_text
 

@@ -25,7 +25,7 @@ from taizhang.domain.assessments.schemefile.leaves import MEMBERS
 from taizhang.domain.assessments.schemes import find_main_version, find_member_version, load_scheme_file
 from taizhang.domain.assessments.succession import begin_successor, list_starts, propose_start
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.web.assessments.schemes.content import (
     parse_upload,
 )

@@ -15,7 +15,7 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import localized
-from taizhang.core.yaml_files import load_yaml
+from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.schemes import find_drafts, withdraw_scheme
@@ -24,7 +24,7 @@ from taizhang.domain.assessments.schemefile.file import write_scheme
 from taizhang.domain.assessments.schemes import find_latest_version, list_series, load_scheme_file
 from taizhang.domain.assessments.succession import list_unweighed, may_withdraw
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.packs import SCHEMES
 from taizhang.web.assessments.schemes import content as outline
 from taizhang.web.assessments.schemes import labels

@@ -7,7 +7,7 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext
 
 from taizhang.domain.duties.packs import find_pack
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.duties.ledger.grid.grid import Grid, Row, name_month
 from taizhang.web.duties.ledger.grid.marks import MEANINGS, SIGNS, Mark
 from taizhang.web.duties.ledger.grid.months import build_year_of

@@ -31,7 +31,7 @@ from taizhang.domain.duties.packs import find_pack, load_rules
 from taizhang.domain.switches.definitions import Switch
 from taizhang.domain.switches.queries import is_on
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.files import decode_text
+from taizhang.kernel.file_formats.files import decode_text
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.values import read_exact_day

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.actions.people import (
 )
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.origins import Origin
+from taizhang.kernel.file_formats.origins import Origin
 from taizhang.web.orgs.acts import build_phone_url
 from taizhang.web.orgs.people.calls import find_own_branches
 from taizhang.web.orgs.people.forms import (

@@ -1,0 +1,1 @@
+"""What several commands share: importing files, explaining failures, and the shell."""

@@ -1,0 +1,1 @@
+"""Check and replace the keys of an installation."""

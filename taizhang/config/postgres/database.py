@@ -1,0 +1,111 @@
+"""Address the database as a role and schema, and check that no pooler mixes connections."""
+
+import os
+from pathlib import Path
+from typing import Any
+
+import psycopg
+from psycopg.conninfo import conninfo_to_dict
+
+from taizhang.config.messages import InstallationError, format_message
+from taizhang.config.postgres.server import OWNER_ROLE, SERVING_ROLE, PostgresServer
+from taizhang.kernel.errors import N_
+
+EXTENSIONS_SCHEMA = "extensions"
+CONNECTION_LIFETIME = 12 * 3600  # seconds; a new connection must plan the prepared statements again
+MIXED = N_(
+    "The database connection pooler passes a connection to other users between queries, so one user could see "
+    "another user's results."
+)
+REMEDY = N_(
+    "Set pool_mode = session for this database in pgbouncer.ini. See docs/operations.md for the other settings."
+)
+
+
+def schema_name() -> str:
+    """Return the schema of this district. Each district has its own schema; many may share a database."""
+    return os.environ.get("TAIZHANG_SCHEMA") or "public"
+
+
+def connection_options() -> str:
+    """Return the start-up options of a connection."""
+    return f"-c search_path={schema_name()},{EXTENSIONS_SCHEMA}"
+
+
+def application_name() -> str:
+    """Return the name under which the server lists this district's connections."""
+    return f"taizhang {schema_name()}"
+
+
+def uses_external_server() -> bool:
+    """Check whether an external PostgreSQL server is used, so that ours need not run."""
+    return bool(os.environ.get("TAIZHANG_DATABASE_URL"))
+
+
+def database_url(folder: Path, role: str) -> str:
+    """Return the database URL for "app", the role that serves, or "owner", the role that migrates."""
+    if uses_external_server():
+        serving = os.environ["TAIZHANG_DATABASE_URL"]
+        return os.environ.get("TAIZHANG_OWNER_URL", serving) if role == "owner" else serving
+    return PostgresServer(folder).dsn(OWNER_ROLE if role == "owner" else SERVING_ROLE)
+
+
+def analyze(folder: Path) -> None:
+    """Let the planner learn what a bulk load brought; the server does so by itself, but only after a minute."""
+    with psycopg.connect(database_url(folder, "owner"), autocommit=True) as connection:
+        connection.execute("ANALYZE")
+
+
+def database_settings(folder: Path, role: str, *, pool: bool) -> dict[str, Any]:
+    """Django's DATABASES["default"]."""
+    parts = {key: str(value) for key, value in conninfo_to_dict(database_url(folder, role)).items()}
+    options: dict[str, Any] = {"options": connection_options(), "fallback_application_name": application_name()}
+    if pool:
+        # As many as a worker process has threads, so none waits for another: no connection within `timeout` means that
+        # the database is down. After `reconnect_timeout` the next page tries again; otherwise the pauses keep growing.
+        options["pool"] = {"min_size": 1, "max_size": 8, "timeout": 6, "reconnect_timeout": 5}
+        options["pool"]["max_lifetime"] = CONNECTION_LIFETIME
+    settings = {name.upper(): parts.pop(name, "") for name in ("host", "port", "user", "password")}
+    database = parts.pop("dbname", settings["USER"])
+    return {
+        "ENGINE": "django.db.backends.postgresql",
+        "NAME": database,
+        **settings,
+        "CONN_HEALTH_CHECKS": True,
+        "CONN_MAX_AGE": 0,
+        "OPTIONS": {**parts, **options},
+    }
+
+
+def shares_connections(address: str) -> bool:
+    """Check whether a connection loses its server process while another one is in a transaction."""
+    with _connect(address) as first, _connect(address) as another:
+        before = _read_backend(first)
+        try:
+            with another.transaction():
+                return _read_backend(another) == before or _read_backend(first) != before
+        except psycopg.errors.ProtocolViolation:  # PgBouncer's statement mode, which allows no transaction
+            return True
+
+
+def require_own_connections(address: str) -> None:
+    """Refuse to work where answers could be mixed."""
+    if shares_connections(address):
+        raise InstallationError(f"{format_message(MIXED)}\n{format_message(REMEDY)}")
+
+
+def _read_backend(connection: psycopg.Connection[Any]) -> object:
+    return connection.execute("SELECT pg_backend_pid()").fetchone()
+
+
+def _connect(address: str) -> psycopg.Connection[Any]:
+    """Open a connection with the same options as those of the pages."""
+    try:
+        return psycopg.connect(address, autocommit=True, options=connection_options())
+    except psycopg.OperationalError as refused:
+        if "startup parameter" not in str(refused):
+            raise
+        message = N_(
+            "The database connection pooler rejects the search path. See docs/operations.md for the PgBouncer settings."
+        )
+        raise InstallationError(format_message(message)) from refused

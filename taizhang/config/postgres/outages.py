@@ -1,0 +1,53 @@
+"""Wait for a database that is away, and use it again as soon as it is back."""
+
+import sys
+import threading
+import time
+from contextlib import suppress
+
+import psycopg
+from psycopg import pq
+from psycopg.conninfo import make_conninfo
+from psycopg_pool import ConnectionPool
+
+from taizhang.config.messages import format_message
+from taizhang.config.postgres.database import application_name
+from taizhang.kernel.errors import N_
+
+PAUSE = 0.5  # seconds between two attempts
+CONNECT_TIMEOUT = 3  # seconds
+
+
+def is_away(address: str) -> bool:
+    """Check whether a server is silent, starting or stopping; one that refuses a password is not away."""
+    answer = pq.PGconn.ping(make_conninfo(address, connect_timeout=CONNECT_TIMEOUT).encode())
+    return answer in {pq.Ping.NO_RESPONSE, pq.Ping.REJECT}
+
+
+def wait_for_database(address: str) -> None:
+    """Wait for a database that is away, however long it takes, and say so once."""
+    if not is_away(address):
+        return
+    message = N_("The database is not responding. Waiting for it … If it is running, check TAIZHANG_DATABASE_URL.")
+    print(format_message(message), file=sys.stderr, flush=True)
+    while is_away(address):
+        time.sleep(PAUSE)
+
+
+def renew_after_outages(pool: ConnectionPool, address: str) -> None:
+    """Replace the connections of a pool after each outage, in a thread that ends with this process.
+
+    By itself a pool finds its broken connections one by one, with growing pauses, while requests wait.
+    """
+    threading.Thread(target=_watch, args=[pool, address], name="database-outages", daemon=True).start()
+
+
+def _watch(pool: ConnectionPool, address: str) -> None:
+    # By this name a restore sees that the district is in use, even before the first request.
+    address = make_conninfo(address, fallback_application_name=application_name())
+    while True:
+        with suppress(psycopg.Error), psycopg.connect(address, autocommit=True) as connection:
+            if not pool.closed:
+                pool.check()
+            list(connection.notifies())  # none comes: this returns only when the connection breaks
+        time.sleep(PAUSE)

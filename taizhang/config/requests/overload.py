@@ -1,0 +1,60 @@
+"""Refuse requests that have waited too long, so that an overloaded server stays responsive and recovers.
+
+A short burst is queued and answered in full. Once a request has been refused, reads may wait only briefly. That empties
+the queue, and leaves the capacity to the users who are saving something.
+"""
+
+import logging
+import math
+from collections.abc import Callable
+from time import monotonic
+
+from django.http import HttpRequest, HttpResponse
+from django.utils.log import log_response
+
+from taizhang.config.requests.turns import Turns
+from taizhang.config.requests.waiting import seconds_waited
+from taizhang.web.busy import busy_response
+from taizhang.web.ui.http import SAFE
+from taizhang.web.ui.kept_forms import restore_referrer
+
+# The seconds that a request may wait for a thread.
+WRITE_WAIT = 15
+READ_WAIT = 12
+OVERLOADED_READ_WAIT = 1
+RECOVERY = 5  # seconds without a refusal, after which an overload is over
+EXAM_PATH = "/exam/"  # A whole hall begins at once, and the clock of a refused candidate would run on.
+
+log = logging.getLogger(__name__)
+
+
+class OverloadMiddleware:
+    """Answers 503 before a request reaches the database. Each worker has its own queue, and decides for itself."""
+
+    def __init__(self, get_response: Callable[[HttpRequest], HttpResponse]) -> None:
+        self.get_response = get_response
+        self._overloaded_until = -math.inf
+        self._turns = Turns()
+
+    def __call__(self, request: HttpRequest) -> HttpResponse:
+        """Answer a request in its turn, or refuse it."""
+        if request.path_info.startswith(EXAM_PATH):
+            return self.get_response(request)
+        is_overloaded = monotonic() < self._overloaded_until
+        read_wait = OVERLOADED_READ_WAIT if is_overloaded else READ_WAIT
+        is_in_time = seconds_waited.get() <= (read_wait if request.method in SAFE else WRITE_WAIT)
+        if is_in_time:
+            with self._turns.take():
+                return self.get_response(request)
+        self._overloaded_until = monotonic() + RECOVERY
+        if not is_overloaded:
+            log.warning("The server is overloaded, and refuses the requests that have waited too long.")
+        response = busy_response(request)
+        # Otherwise Django would log each one as an error, with the time and address of anonymous pages too.
+        log_response("A request was refused.", response=response, logger=log, level="debug")
+        return response
+
+    def process_view(self, request: HttpRequest, view: Callable[..., HttpResponse], *_arguments: object) -> None:
+        """Prepare a form that is submitted again after a failure, once it has passed the CSRF check."""
+        if request.method == "POST" and not getattr(view, "csrf_exempt", False):
+            restore_referrer(request)

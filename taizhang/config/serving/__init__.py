@@ -1,0 +1,1 @@
+"""Start and supervise the processes of `taizhang serve`. Begin with `server.py`."""

@@ -1,0 +1,53 @@
+"""The process that answers requests."""
+
+import socket
+import time
+
+from gunicorn.workers.gthread import TConn, ThreadWorker
+
+from taizhang.config.requests.waiting import TimedThreadPool, seconds_since_arrival, seconds_waited
+
+# Seconds by which a worker delays accepting a connection: for each request in its queue, and at most.
+HESITATION = 0.0001
+LONGEST_HESITATION = 0.03
+
+
+class WebWorker(ThreadWorker):  # type: ignore[misc]  # gunicorn ships no types
+    """Gunicorn's threaded worker, which also times its queue and closes the port as soon as it is told to stop."""
+
+    def get_thread_pool(self) -> TimedThreadPool:
+        """Return the pool to which gunicorn submits each request as it arrives."""
+        return TimedThreadPool(max_workers=self.cfg.threads)
+
+    def accept(self, listener: socket.socket) -> None:
+        """Let a worker with a shorter queue take a new connection first; otherwise one collects nearly all."""
+        queued = self.nr_conns - len(self.keepalived_conns) - len(self.pending_conns) - self.cfg.threads
+        if queued > 0 and self.alive:
+            time.sleep(min(queued * HESITATION, LONGEST_HESITATION))
+        super().accept(listener)
+
+    def handle(self, conn: TConn) -> object:
+        """Answer a request. A busy worker accepts connections late, so the wait in the system's queue counts too."""
+        seconds_waited.set(max(seconds_waited.get(), seconds_since_arrival(conn.sock)))
+        return super().handle(conn)
+
+    def set_accept_enabled(self, enabled: bool) -> None:
+        """Start or stop accepting connections."""
+        super().set_accept_enabled(enabled)
+        if not enabled and not self.alive:
+            self._close_listeners()
+
+    def _close_listeners(self) -> None:
+        """Take the connections that are already established, and let the system refuse further ones.
+
+        Gunicorn would leave the port open until its last answer, and then reset the connections that came meanwhile.
+        A proxy can send a form to another server after a refused connection, but not after a reset.
+        """
+        while self.sockets:
+            listener = self.sockets.pop()
+            while self.nr_conns < self.worker_connections:
+                connections = self.nr_conns
+                self.accept(listener)
+                if self.nr_conns == connections:
+                    break
+            listener.close()

@@ -1,0 +1,1 @@
+"""What packs, schemes and registers share: reading their YAML, and their editions and versions."""

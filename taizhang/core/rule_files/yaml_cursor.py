@@ -1,0 +1,192 @@
+"""Read the values of a file of rules one place at a time, and note every problem."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any, TypeVar
+
+from taizhang.core.rule_files.yaml_syntax import FileRefused, ProblemLog, YamlItem, read_yaml
+from taizhang.kernel.errors import N_, Refused, Word
+from taizhang.kernel.text.suggestions import choose_remedy, find_nearest
+
+T = TypeVar("T")
+_WHOLE = re.compile(r"[-+]?[0-9]{1,18}")
+# What is optional and plain text, an end or a list: with nothing behind the colon there is none. Everything else has a
+# value of its own where it is left out, and an empty one might mean that or be forgotten.
+_TEXTS = ("valid_to", "note", "issued", "url", "quote", "article", "clause")
+_LISTS = ("proposed", "vetoes", "parts", "marks", "bonuses", "deductions", "variants", "combines_with", "checklists")
+MAY_BE_EMPTY = frozenset(_TEXTS + _LISTS)
+
+
+@dataclass(frozen=True)
+class Cursor:
+    """One place of the file: its item (None: not given), its path, and where problems are noted."""
+
+    item: YamlItem | None
+    path: str
+    log: ProblemLog
+    above: int = 0
+
+    @property
+    def line(self) -> int:
+        """The line of this place, or of the mapping in which it is missing."""
+        return self.item.line if self.item else self.above
+
+    @property
+    def given(self) -> bool:
+        """Whether there is a value other than null here."""
+        return self.item is not None and self.item.value is not None
+
+    def problem(self, rule: str, remedy: str, *, code: str, **values: Any) -> None:
+        """Note a problem of this place."""
+        self.log.say(self.line, self.path, rule, remedy, code=code, **values)
+
+    def at(self, key: str) -> Cursor:
+        """Return the place under a key, given or not."""
+        entries = self.item.value if self.item and isinstance(self.item.value, dict) else {}
+        return Cursor(entries.get(key), f"{self.path}.{key}" if self.path else key, self.log, self.line)
+
+    def keys(self, *required: str, optional: Collection[str] = ()) -> Cursor:
+        """Read this place as a mapping with these keys; note unknown and missing ones."""
+        entries = self._value(dict, N_("a mapping of keys and values"), {})
+        if not self._is(dict):
+            return self
+        known = [*required, *optional]
+        for key in entries:
+            if key not in known:
+                _unlisted(self.at(key), key, known, N_("The key “{name}” is not allowed here."), "unknown_key")
+            elif entries[key].left_empty and (key in required or key not in MAY_BE_EMPTY):
+                _empty(self.at(key))
+        for key in (key for key in required if key not in entries):
+            self.at(key).problem(N_("“{key}” is missing."), N_("Add it."), code="missing_key", key=key)
+        return self
+
+    def entries(self) -> dict[str, Cursor]:
+        """Read this place as a mapping with free keys."""
+        return {key: self.at(key) for key in self._value(dict, N_("a mapping of keys and values"), {})}
+
+    def items(self, least: int = 0) -> list[Cursor]:
+        """Read this place as a list with a minimum length."""
+        items = self._value(list, N_("a list"), [])
+        if len(items) < least and self._is(list):
+            rule = N_("Enter at least {least} items here. There are {count}.")
+            remedy = N_("Complete the list.")
+            self.problem(rule, remedy, code="too_few", least=least, count=len(items))
+        return [Cursor(item, f"{self.path}[{place}]", self.log, self.line) for place, item in enumerate(items)]
+
+    def text(self, longest: int = 400) -> str:
+        """Read this place as text that is not empty; a number is read as its digits."""
+        if self.item is not None and type(self.item.value) is int:
+            return replace(self, item=replace(self.item, value=str(self.item.value))).text(longest)
+        text = self._value(str, N_("some text"), "").strip()
+        if self._is(str) and not 0 < len(text) <= longest:
+            _wrong_length(self, longest)
+        return text
+
+    def flag(self) -> bool:
+        """Read this place as true or false."""
+        return self._value(bool, N_("true or false"), False)
+
+    def whole(self, least: int, most: int) -> int:
+        """Read this place as a whole number within bounds."""
+        if self.item is not None and _WHOLE.fullmatch(str(self.item.value)) and isinstance(self.item.value, str):
+            _quoted(self, self.item.value)
+            return least
+        number = self._value(int, N_("a whole number"), least)
+        if not least <= number <= most:
+            _out_of_bounds(self, number, least, most)
+        return number
+
+    def choice(self, known: Collection[str]) -> str:
+        """Read this place as one of the known codes."""
+        code = self._value(str, N_("a code"), "")
+        if code and code not in known:
+            _unlisted(self, code, known, N_("“{name}” is not a known code."), "unknown_code")
+        return code
+
+    def choices(self, known: Collection[str], least: int = 1) -> tuple[str, ...]:
+        """Read this place as a list of different known codes."""
+        codes = [cursor.choice(known) for cursor in self.items(least)]
+        for code in (code for code, times in Counter(codes).items() if times > 1):
+            self.problem(N_("“{name}” appears here twice."), N_("Keep one of them."), code="twice", name=code)
+        return tuple(codes)
+
+    def plain(self) -> Any:
+        """Return the bare value, for a parser of the kernel."""
+        return self.item.plain() if self.item else None
+
+    def mapping(self) -> Mapping[str, object]:
+        """Return this place as a plain mapping, for a parser of the kernel."""
+        return {key: cursor.plain() for key, cursor in self.entries().items()}
+
+    def by(self, read: Callable[[], T]) -> T | None:
+        """Parse this place with a parser of the kernel; note its refusal here."""
+        try:
+            return read() if self.given else None
+        except Refused as refused:
+            self.log.add(self.line, self.path, refused)
+            return None
+
+    def _is(self, kind: type) -> bool:
+        return self.item is not None and isinstance(self.item.value, kind)
+
+    def _value(self, kind: type[T], expected: str, otherwise: T) -> T:
+        """Return the value if it has the type; note a wrong one (its mapping has noted a missing one)."""
+        value = self.item.value if self.item else None
+        if isinstance(value, kind) and (kind is bool or not isinstance(value, bool)):
+            return value
+        if self.item is not None and self.item.left_empty and not self.path.endswith("]"):
+            _empty(self)
+        elif self.item is not None:
+            self.problem(N_("This must be {wanted}."), N_("Correct the value."), code="type", wanted=Word(expected))
+        return otherwise
+
+
+def _empty(place: Cursor) -> None:
+    """Note that a key has no value."""
+    rule = N_("There is nothing after “{key}”.")
+    remedy = N_("Enter a value. If it is optional, you can delete the line.")
+    place.problem(rule, remedy, code="empty", key=place.path.rpartition(".")[2])
+
+
+def _wrong_length(place: Cursor, longest: int) -> None:
+    """Note that a text is empty or too long."""
+    rule = N_("The text must have 1 to {longest} characters.")
+    remedy = N_("Enter some text, or make it shorter.")
+    place.problem(rule, remedy, code="text_length", longest=longest)
+
+
+def _out_of_bounds(place: Cursor, number: int, least: int, most: int) -> None:
+    """Note that a number is too small or too great."""
+    rule = N_("“{number}” is out of range.")
+    remedy = N_("Enter a whole number from {least} to {most}.")
+    place.problem(rule, remedy, code="number_bounds", number=number, least=least, most=most)
+
+
+def _quoted(place: Cursor, number: str) -> None:
+    """Note that a number is in quotation marks."""
+    rule = N_("“{number}” is text here, not a number.")
+    remedy = N_("Remove the quotation marks.")
+    place.problem(rule, remedy, code="type", number=number)
+
+
+def _unlisted(place: Cursor, name: str, known: Collection[str], rule: str, code: str) -> None:
+    """Note a name that is not on a list, with the nearest that is."""
+    if place.log.full:
+        return  # looking for the nearest takes its time
+    near = find_nearest(name, known)
+    place.problem(rule, choose_remedy(near, known), code=code, name=name, near=near, known=list(known))
+
+
+def read_file(path: Path, read: Callable[[Cursor], T | None], refusal: type[FileRefused]) -> T:
+    """Parse a file; raise the given refusal with every problem by line and path."""
+    log = ProblemLog(str(path), kind=refusal.kind)
+    item = read_yaml(path, log)
+    found = read(Cursor(item, "", log)) if item else None
+    if found is None or log.problems:
+        raise refusal(log.file, log.sorted())
+    return found

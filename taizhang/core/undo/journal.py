@@ -1,0 +1,112 @@
+"""Write rows step by step, and remember each step, so that all of them can be undone in reverse order."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any, TypedDict
+
+from django.apps import apps
+from django.db.models import QuerySet
+
+from taizhang.core.tracking import tracked_tables
+from taizhang.core.undo.row_log import Changes, RowLog, read_stored_rows
+from taizhang.core.undo.undoing import find_changed_rows, undo_changes
+from taizhang.kernel.errors import N_, Refused, Word
+
+
+class Step(TypedDict):
+    """One write. A lenient one is undone only for the rows that are still as it left them."""
+
+    changes: Changes
+    is_lenient: bool
+
+
+class Journal:
+    """The writes of one action to rows that constrain each other, so that their order matters."""
+
+    def __init__(self) -> None:
+        self._steps: list[Step] = []
+        self._followed: list[RowLog] = []
+        self._pinned: list[QuerySet[Any]] = []
+
+    def update(self, rows: QuerySet[Any], **values: Any) -> int:
+        """Update rows, and return their number."""
+        with self._record(rows, is_lenient=False) as found:
+            return found.update(**values)
+
+    def update_leniently(self, rows: QuerySet[Any], **values: Any) -> int:
+        """Update rows whose later change or deletion does not prevent undoing, and return their number."""
+        with self._record(rows, is_lenient=True) as found:
+            return found.update(**values)
+
+    def delete(self, rows: QuerySet[Any]) -> int:
+        """Delete rows to which no others refer, and return their number."""
+        with self._record(rows, is_lenient=False) as found:
+            return found.delete()[0]
+
+    def follow(self, rows: QuerySet[Any]) -> None:
+        """Also undo, leniently, what other code does to some rows from now on; call it after their last own write."""
+        log = RowLog()
+        log.watch(rows.model, rows.values_list("pk", flat=True))
+        self._followed.append(log)
+
+    def pin(self, rows: QuerySet[Any]) -> None:
+        """Allow undoing only while some rows stay as they are at the end of the action."""
+        self._pinned.append(rows)
+
+    def list_steps(self) -> list[Step]:
+        """Return the steps as plain values; call it after the last write."""
+        followed = [Step(changes=log.list_changes(), is_lenient=True) for log in self._followed]
+        return [*self._steps, *followed, *map(_describe_pinned, self._pinned)]
+
+    @contextmanager
+    def _record(self, rows: QuerySet[Any], *, is_lenient: bool) -> Iterator[QuerySet[Any]]:
+        keys = list(rows.select_for_update(of=("self",)).order_by("pk").values_list("pk", flat=True))
+        if not keys:
+            yield rows.none()
+            return
+        log = RowLog()
+        log.watch(rows.model, keys)
+        yield rows.model._base_manager.filter(pk__in=keys)
+        self._steps.append(Step(changes=log.list_changes(), is_lenient=is_lenient))
+
+
+def undo_steps(steps: Sequence[Step], since: int) -> None:
+    """Undo the steps of the action with the audit entry `since`; refuse when something was built on them."""
+    for step in reversed(steps):
+        changes = _omit_changed_rows(step["changes"]) if step["is_lenient"] else step["changes"]
+        _refuse_changed_rows(changes)
+        undo_changes(changes, since)
+
+
+def _refuse_changed_rows(changes: Changes) -> None:
+    """Name the kind of rows that have changed, since later audit entries are seldom about such a row itself."""
+    for label, of_model in changes.items():
+        table = tracked_tables().get(apps.get_model(label)._meta.db_table)
+        if table is not None and find_changed_rows(table.model, of_model["changed"]):
+            raise changed_since_error(Word(table.what))
+
+
+def changed_since_error(what: str) -> Refused:
+    """Build the refusal of an undoing after something else has changed."""
+    return Refused(
+        N_("This can no longer be undone, because this has changed since: {what}."),
+        N_("Undo that change first, or correct single entries on their pages."),
+        code="undo.built-on",
+        what=what,
+    )
+
+
+def _describe_pinned(rows: QuerySet[Any]) -> Step:
+    """Describe rows as a change from their values to the same ones."""
+    stored = read_stored_rows(rows.model, rows.values_list("pk", flat=True))
+    same = {key: {column: [value, value] for column, value in row.items()} for key, row in stored.items()}
+    return Step(changes={rows.model._meta.label_lower: {"added": [], "changed": same, "deleted": {}}}, is_lenient=False)
+
+
+def _omit_changed_rows(changes: Changes) -> Changes:
+    remaining = {}
+    for label, of_model in changes.items():
+        differing = find_changed_rows(apps.get_model(label), of_model["changed"])
+        unchanged = {key: columns for key, columns in of_model["changed"].items() if key not in differing}
+        remaining[label] = {**of_model, "changed": unchanged}
+    return remaining

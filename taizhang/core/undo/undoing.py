@@ -1,0 +1,201 @@
+"""Take back what an act did to its rows, as long as nothing was built on them."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any, cast
+
+from django.apps import apps
+from django.db import IntegrityError, connection, models, transaction
+from django.db.models.expressions import RawSQL
+from psycopg import sql
+
+from taizhang.core.cache_states import LOOKS
+from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
+from taizhang.core.undo.row_log import Changes, read_stored_rows
+from taizhang.kernel.errors import N_, Refused
+
+Keys = defaultdict[type[models.Model], set[str]]
+
+MOST_NAMED = 5  # obstacles that a refusal names
+# Rows that the system adds by itself, which nobody misses with what they are about.
+CONSEQUENCES = ("duties.duty",)
+# Acts that change nothing of what they are about.
+HARMLESS_VERBS = (*LOOKS, "accounts.codes", "duties.issue", "imports.apply")
+
+
+@dataclass(slots=True)
+class _Undoing:
+    """One undoing: the rows that go, and those that are restored."""
+
+    changes: Changes
+    since: int  # the number of the audit entry of the act
+    removed: Keys = field(default_factory=lambda: defaultdict(set))
+
+    def run(self) -> None:
+        """Check, remove and restore."""
+        for label, each in self.changes.items():
+            self.removed[apps.get_model(label)] |= set(each["added"])
+        named = list(dict.fromkeys(self._find_obstacles()))
+        if named:
+            raise _built_on_error(named)
+        for model, keys in self.removed.items():
+            _delete(model, keys)
+        for label, each in self.changes.items():
+            _insert(apps.get_model(label), each["deleted"])
+            _restore(apps.get_model(label), each["changed"])
+
+    def _find_obstacles(self) -> Iterator[str]:
+        """Yield the names of what was built on the rows."""
+        for label, each in self.changes.items():
+            if issubclass(apps.get_model(label), AppendOnly):
+                yield label
+            yield from _find_later_changes(apps.get_model(label), each["changed"], self.since)
+        waiting = list(self.removed)
+        while waiting:
+            model = waiting.pop()
+            for relation in _list_relations(model):
+                rows = self._find_references(relation, self.removed[model])
+                if rows and _goes_along(relation):
+                    self.removed[relation.related_model] |= rows
+                    waiting.append(relation.related_model)
+                elif rows:
+                    yield from _name_rows(rows, self.since)
+        yield from _name_rows({key for keys in self.removed.values() for key in keys}, self.since, acts_only=True)
+
+    def _find_references(self, relation: Any, keys: Iterable[str]) -> set[str]:
+        """Return the rows that refer to some that go, and neither go themselves nor are restored in this column."""
+        rows = relation.related_model._base_manager.filter(**{f"{relation.field.name}__in": _select(keys)})
+        label = relation.related_model._meta.label_lower
+        column = relation.field.column
+        restored = {key for key, row in self.changes.get(label, {}).get("changed", {}).items() if column in row}
+        return (
+            {str(key) for key in rows.values_list("pk", flat=True)}
+            - self.removed.get(relation.related_model, set())
+            - restored
+        )
+
+
+def undo_changes(changes: Changes, since: int) -> None:
+    """Remove what an act added and restore what it changed; refuse, naming it, when something was built on it.
+
+    `since` is the number of the act's audit entry. Call it within an action.
+    """
+    try:
+        with transaction.atomic():
+            _Undoing(changes, since).run()
+            with connection.cursor() as cursor:
+                cursor.execute("SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED")
+    except IntegrityError as error:
+        raise _built_on_error([]) from error
+
+
+def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
+    """Refuse to undo an act after which one of these was done with something that it was about."""
+    subjects = AuditSubject.objects.filter(entry=act.number).values("subject_id")
+    later = AuditEntry.objects.filter(number__gt=act.number, verb__in=verbs, subject_id__in=subjects)
+    if named := [_name_act(entry) for entry in later[:MOST_NAMED]]:
+        raise _built_on_error(named)
+
+
+def _name_act(act: AuditEntry) -> str:
+    return f"{act.subject_label or act.actor_name}（{act.actor_name}，{act.at:%Y-%m-%d}）"
+
+
+def _select(keys: Iterable[str]) -> RawSQL:
+    """Return identifiers as one parameter, however many there are."""
+    return RawSQL("SELECT unnest(%s::uuid[])", [list(keys)])
+
+
+def _list_relations(model: type[models.Model]) -> list[Any]:
+    fields = model._meta.get_fields(include_hidden=True)
+    return [each for each in fields if (each.one_to_many or each.one_to_one) and each.auto_created]
+
+
+def _goes_along(relation: Any) -> bool:
+    return relation.on_delete is models.CASCADE or relation.related_model._meta.label_lower in CONSEQUENCES
+
+
+def find_changed_rows(model: type[models.Model], changed: Mapping[str, Any]) -> set[str]:
+    """Return the keys of the rows that no longer have the values which an act gave them."""
+    now = read_stored_rows(model, changed)
+    return {
+        key
+        for key, columns in changed.items()
+        if key not in now or any(now[key].get(column) != new for column, (_old, new) in columns.items())
+    }
+
+
+def _find_later_changes(model: type[models.Model], changed: Mapping[str, Any], since: int) -> Iterator[str]:
+    """Yield the names of those rows."""
+    if differing := find_changed_rows(model, changed):
+        yield from _name_rows(differing, since) or [model._meta.label]
+
+
+def _name_rows(keys: set[str], since: int, *, acts_only: bool = False) -> list[str]:
+    """Return what later acts call some rows; rows of which no act tells are counted."""
+    many = AuditSubject.objects.filter(subject_id__in=_select(keys), entry__gt=since).values("entry")
+    later = AuditEntry.objects.filter(number__gt=since).exclude(verb__in=HARMLESS_VERBS)
+    acts = later.filter(models.Q(subject_id__in=_select(keys)) | models.Q(number__in=many))[:MOST_NAMED]
+    names = [_name_act(act) for act in acts]
+    return names or ([] if acts_only else [str(len(keys))])
+
+
+def _built_on_error(named: list[str]) -> Refused:
+    return Refused(
+        N_("This can no longer be undone, as later entries build on it: {things}."),
+        N_("Undo or delete those first, or correct single rows on their pages."),
+        code="undo.built-on",
+        things=named[:MOST_NAMED] or ["…"],
+    )
+
+
+def _delete(model: type[models.Model], keys: Iterable[str]) -> None:
+    _run("DELETE FROM {table} WHERE id = ANY(%s::uuid[])", model, [list(keys)])
+
+
+def _insert(model: type[models.Model], rows: Mapping[str, Mapping[str, str | None]]) -> None:
+    """Add deleted rows again as they were stored."""
+    for row in rows.values():
+        columns = {column: sql.Identifier(column) for column in row}
+        casts = [sql.SQL("%s::{}").format(_type_of(model, column)) for column in columns]
+        _run(
+            "INSERT INTO {table} ({columns}) VALUES ({casts})",
+            model,
+            list(row.values()),
+            columns=sql.SQL(", ").join(columns.values()),
+            casts=sql.SQL(", ").join(casts),
+        )
+
+
+def _restore(model: type[models.Model], changed: Mapping[str, Mapping[str, list[str | None]]]) -> None:
+    """Give changed columns their old values; those of one row together, because a constraint may relate them."""
+    groups = defaultdict[tuple[str, ...], list[list[str | None]]](list)
+    for key, row in changed.items():
+        if old_values := {column: old for column, (old, new) in sorted(row.items()) if old != new}:
+            groups[tuple(old_values)].append([key, *old_values.values()])
+    for columns, rows in groups.items():
+        assignments = [
+            sql.SQL("{0} = earlier.{0}::{1}").format(sql.Identifier(column), _type_of(model, column))
+            for column in columns
+        ]
+        _run(
+            "UPDATE {table} SET {assignments} FROM unnest(%s::uuid[], {arrays}) AS earlier (row_id, {columns})"
+            " WHERE id = earlier.row_id",
+            model,
+            [list(values) for values in zip(*rows, strict=True)],
+            assignments=sql.SQL(", ").join(assignments),
+            arrays=sql.SQL(", ").join([sql.SQL("%s::text[]")] * len(columns)),
+            columns=sql.SQL(", ").join(map(sql.Identifier, columns)),
+        )
+
+
+def _type_of(model: type[models.Model], column: str) -> sql.SQL:
+    field = next(field for field in model._meta.concrete_fields if field.column == column)
+    return sql.SQL(cast("Any", field.rel_db_type(connection) if field.is_relation else field.db_type(connection)))
+
+
+def _run(statement: str, model: type[models.Model], values: list[Any], **parts: sql.Composable) -> None:
+    text = sql.SQL(cast("Any", statement)).format(table=sql.Identifier(model._meta.db_table), **parts)
+    with connection.cursor() as cursor:
+        cursor.execute(text.as_string(), values)

@@ -1,0 +1,160 @@
+"""Keep the digests of tracked rows beside the audit trail: as each action or migration found and left them."""
+
+import hmac
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+from django.db import connection, transaction
+
+from taizhang.core.bulk import insert_many
+from taizhang.core.models import AuditDigest
+from taizhang.core.tracking import (
+    ABSENT,
+    LAST_NUMBER,
+    Changes,
+    TableChanges,
+    TrackedTable,
+    derive_key,
+    digest_sql,
+    tracked_tables,
+)
+from taizhang.core.verification.audit_trail import lock_chain, read_chain_head
+
+RESTART = ""  # in place of a table: the digests before this one no longer count
+LINES_AT_MOST = 10_000  # of one AuditDigest
+
+# Rows that a savepoint took back, or that were saved as they were, have the digest from before and get no line.
+_CHANGED = """
+SELECT position / {size} AS part, %s::text AS name, string_agg(concat_ws(' ', key, before, after), E'\\n') AS lines
+FROM (
+    SELECT sent.*, {digest} AS after
+    FROM unnest(string_to_array(%s, ' ')::{type}[], string_to_array(%s, ' '))
+         WITH ORDINALITY AS sent (key, before, position)
+    LEFT JOIN "{table}" stored ON stored."{key}" = sent.key OFFSET 0
+) compared WHERE before <> after GROUP BY 1
+"""
+_MIGRATED = """
+SELECT key, earlier.digest FROM ({stored}) present FULL JOIN {earlier} earlier USING (key)
+WHERE present.digest IS DISTINCT FROM earlier.digest
+"""
+
+
+def sign(digest: AuditDigest) -> str:
+    """Calculate the signature of digests and of their place in the trail; its key never reaches the database."""
+    parts = (digest.number, digest.entry_number, digest.entry_hash, digest.table, digest.read_after, digest.lines)
+    return hmac.digest(derive_key(b"signature"), "\n".join(map(str, parts)).encode(), "sha256").hex()
+
+
+def write_digests(changes: Changes, head: tuple[int, str]) -> list[AuditDigest]:
+    """Store the digests of the written rows, after the audit entry `head`; only while the chain is locked."""
+    written = {name: table for name, table in changes.items() if table.before}
+    if not written:
+        return []
+    queries = " UNION ALL ".join(_changed_sql(tracked_tables()[name]) for name in written)
+    values = [
+        value
+        for name, table in written.items()
+        for value in (name, " ".join(table.before), " ".join(table.before.values()))
+    ]
+    rows = _fetch(f"SELECT {LAST_NUMBER}, name, lines FROM ({queries}) parts", values)  # noqa: S608  # names of models
+    digests = [AuditDigest(table=name, lines=lines, read_after=written[name].read_after) for _n, name, lines in rows]
+    return _insert(digests, rows[0][0], head) if rows else []
+
+
+def restart_digests() -> None:
+    """Take all tracked rows as they are, in place of what was recorded of them; only within an action."""
+    lock_chain()
+    head = read_chain_head()
+    _insert([AuditDigest(table=RESTART, lines="")], _last_number(), head)
+    for table in tracked_tables().values():
+        _write_in_parts(table, _keys_sql(table), head)
+
+
+@contextmanager
+def track_migration() -> Iterator[None]:
+    """Record what migrations do to tracked rows as one change, also when one fails.
+
+    A new column changes the digest of every row; one that differed before still does afterwards. The rows of a table
+    that has no digests yet are taken as they are.
+    """
+    recorded = _list_recorded_tables()
+    number = _last_number() if recorded else None
+    copies = {table.name: _copy_digests(table) for table in _list_existing_tables() if table.name in recorded}
+    try:
+        yield
+    finally:
+        if AuditDigest._meta.db_table in connection.introspection.table_names():
+            _write_migration(copies, number)
+
+
+def _copy_digests(table: TrackedTable) -> str:
+    """Copy the present digests into a temporary table, and return its name; those of years need too much memory."""
+    name = f'pg_temp."before_{table.name}"'
+    with connection.cursor() as cursor:
+        cursor.execute(f"DROP TABLE IF EXISTS {name}; CREATE TABLE {name} AS {stored_digests_sql(table)}")
+    return name
+
+
+@transaction.atomic
+def _write_migration(copies: dict[str, str], number: int | None) -> None:
+    lock_chain()
+    head = read_chain_head()
+    for table in _list_existing_tables():
+        copy = copies.get(table.name)
+        query = _MIGRATED.format(stored=stored_digests_sql(table), earlier=copy) if copy else _keys_sql(table)
+        _write_in_parts(table, query, head, number)
+
+
+def _write_in_parts(table: TrackedTable, query: str, head: tuple[int, str], read_after: int | None = None) -> None:
+    """Store the digests of the rows for which a query returns the key and the earlier digest, if there was one."""
+    with connection.chunked_cursor() as cursor:
+        cursor.execute(query)
+        while rows := cursor.fetchmany(LINES_AT_MOST):
+            changes = TableChanges({key: digest or ABSENT for key, digest in rows}, read_after)
+            write_digests(defaultdict(TableChanges, {table.name: changes}), head)
+
+
+def _list_recorded_tables() -> set[str]:
+    if AuditDigest._meta.db_table not in connection.introspection.table_names():
+        return set()
+    return set(AuditDigest.objects.order_by().values_list("table", flat=True).distinct())
+
+
+def _list_existing_tables() -> list[TrackedTable]:
+    names = set(connection.introspection.table_names())
+    return [table for table in tracked_tables().values() if table.name in names]
+
+
+def stored_digests_sql(table: TrackedTable) -> str:
+    """Return the query of the key and the present digest of every row."""
+    return f'SELECT stored."{table.key}"::text AS key, {digest_sql("stored")} AS digest FROM "{table.name}" stored'  # noqa: S608  # names of models
+
+
+def _keys_sql(table: TrackedTable) -> str:
+    return f'SELECT "{table.key}"::text, NULL FROM "{table.name}"'  # noqa: S608  # names of models
+
+
+def _changed_sql(table: TrackedTable) -> str:
+    key_type = table.model._meta.pk.rel_db_type(connection)
+    digest = digest_sql("stored")
+    return _CHANGED.format(size=LINES_AT_MOST, digest=digest, type=key_type, table=table.name, key=table.key)
+
+
+def _insert(digests: list[AuditDigest], last: int, head: tuple[int, str]) -> list[AuditDigest]:
+    for number, digest in enumerate(digests, start=last + 1):
+        digest.number = number
+        digest.entry_number, digest.entry_hash = head
+        digest.signature = sign(digest)
+    insert_many(AuditDigest, digests)
+    return digests
+
+
+def _last_number() -> int:
+    return int(_fetch(f"SELECT {LAST_NUMBER}")[0][0])
+
+
+def _fetch(query: str, values: Sequence[str] | None = None) -> list[Any]:
+    with connection.cursor() as cursor:
+        return list(cursor.execute(query, values).fetchall())

@@ -1,0 +1,122 @@
+"""Reading what an office writes to those below: how long it is, and which of its demands the rules forbid.
+
+Rules on rectifying formalism and relieving the grassroots (2024): a document on one piece of work has at most 4000
+characters, on the whole of the work 5000; it asks for no report of how it was carried out and for no document to go
+with it. Measures on government mobile apps (Guobanhan [2026] No. 12), art. 2: no arbitrary forms and numbers, no
+clocking in, no forced likes or installations, no photos for proof.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from dataclasses import dataclass
+from math import ceil
+
+from taizhang.kernel.errors import N_
+from taizhang.kernel.text.characters import strip_hidden_characters
+from taizhang.kernel.text.demand import Demand
+
+PER_MINUTE = 300  # characters that an adult reads in a minute with understanding
+BEFORE = 10  # characters before a demand in which a "not" takes it back
+_RELIEF = N_("Rules on rectifying formalism and relieving the grassroots (2024)")
+_APPS = N_("Measures on government mobile apps (Guobanhan [2026] No. 12), art. 2")
+_NOT = re.compile(r"(?:不|无需|无须|毋|勿|免于|免予|禁止|严禁|杜绝|取消)[^。；！？]{0,6}$")
+_GAP = r"[^。；！？，,;]"  # stays within one clause
+_DONE = rf"(?:贯彻|落实|执行|传达|学习|整改|推进|开展|完成){_GAP}{{0,10}}情况"
+_SEND = r"(?:报送|上报|呈报|反馈|填报|报至|报到|报(?!告会|告厅|名|纸|刊|考|销))"
+DEMANDS = (
+    Demand(
+        "report",
+        N_("A document must not ask for reports on how it was carried out."),
+        _RELIEF,
+        True,
+        re.compile(
+            rf"{_SEND}{_GAP}{{0,12}}{_DONE}|{_DONE}{_GAP}{{0,14}}{_SEND}|{_DONE}{_GAP}{{0,12}}书面报告"
+            rf"|(?:书面|专题)报告{_GAP}{{0,12}}{_DONE}"
+        ),
+    ),
+    Demand(
+        "documents",
+        N_("A document must not require supporting documents."),
+        _RELIEF,
+        True,
+        re.compile(rf"(?:制定|出台|印发|制发){_GAP}{{0,10}}配套(?:文件|方案|细则|办法|措施|制度)"),
+    ),
+    Demand(
+        "pictures",
+        N_("Do not require photos, videos or screenshots as proof."),
+        _APPS,
+        True,
+        re.compile(
+            rf"(?:上传|报送|上报|提交|发送|提供){_GAP}{{0,10}}(?:照片|图片|影像|视频|截图)"
+            rf"|(?:照片|图片|影像|视频|截图){_GAP}{{0,10}}(?:上传|报送|上报|提交|发送|发至|发到)|拍照留痕"
+        ),
+    ),
+    Demand(
+        "use",
+        N_("Do not force anyone to clock in, install, log in, like, vote or forward. Do not rank by points."),
+        _APPS,
+        True,
+        re.compile(
+            rf"(?:每日|每天|必须|务必|确保|要求|组织|全员){_GAP}{{0,12}}"
+            r"(?:打卡|签到率|点赞|转发|投票|下载安装|安装率|登录率|在线时长)|积分排名"
+        ),
+    ),
+    Demand(
+        "often",
+        N_(
+            "Daily, weekly and nil reports are arbitrary demands for figures. The system already counts what is "
+            "recorded."
+        ),
+        _APPS,
+        False,
+        re.compile(rf"零报告|日报告|日报制|周报制|(?:每日|每天|每周){_GAP}{{0,8}}(?:报送|上报|填报|反馈)"),
+    ),
+    Demand(
+        "at-once",
+        N_("Urgent requests disrupt grassroots work. Give a date that leaves enough time."),
+        _APPS,
+        False,
+        re.compile(rf"(?:立即|即刻|马上|当日|今日|今天|下班前|两小时内){_GAP}{{0,8}}(?:报送|上报|填报|反馈|回复)"),
+    ),
+    Demand(
+        "table",
+        N_("If you need a table filled in, use the register of forms. Existing data is filled in automatically."),
+        _APPS,
+        False,
+        re.compile(rf"(?:填写|填报|报送|上报){_GAP}{{0,12}}(?:统计表|汇总表|登记表|台账|表格|报表|附表)"),
+    ),
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """A passage of a text that makes a demand, as written."""
+
+    demand: Demand
+    words: str
+
+
+def count_characters(text: str) -> int:
+    """Count the characters of a text, without the spaces."""
+    return sum(not each.isspace() for each in strip_hidden_characters(text))
+
+
+def reading_minutes(text: str) -> int:
+    """Return the minutes one person needs to read a text, at least one."""
+    return max(1, ceil(count_characters(text) / PER_MINUTE))
+
+
+def find_demands(text: str) -> list[Passage]:
+    """Find the demands of a text that the rules oppose, each once; what it forbids or spares is no demand."""
+    plain = "".join(unicodedata.normalize("NFKC", strip_hidden_characters(text)).split())
+    passages = (_first(demand, plain) for demand in DEMANDS)
+    return [passage for passage in passages if passage is not None]
+
+
+def _first(demand: Demand, plain: str) -> Passage | None:
+    for match in demand.pattern.finditer(plain):
+        if _NOT.search(plain[max(0, match.start() - BEFORE) : match.start()]) is None:
+            return Passage(demand, match[0])
+    return None

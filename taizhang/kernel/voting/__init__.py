@@ -1,0 +1,1 @@
+"""The arithmetic of votes: shares of voters, quorums, ballots and elections. Begin with `share.py`."""
