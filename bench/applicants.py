@@ -12,7 +12,7 @@ from bench.rosters import GIVEN, SURNAMES, actor, district
 from taizhang.config.data_folder import find_data_folder
 from taizhang.config.postgres.database import analyze
 from taizhang.config.processes import relax_garbage_collection
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Placement

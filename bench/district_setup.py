@@ -8,8 +8,8 @@ from bench.measurements import Figure
 from bench.rosters import actor
 from taizhang.domain.access.actions.accounts import create_one_time_codes
 from taizhang.domain.access.models import Account
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import apply_import
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import apply_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization

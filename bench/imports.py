@@ -6,7 +6,7 @@ from time import perf_counter, process_time
 from bench.measurements import Figure
 from bench.rosters import actor, district, roster
 from taizhang.config.processes import relax_garbage_collection
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 
 PEOPLE = 20_000

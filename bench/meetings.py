@@ -17,7 +17,7 @@ from taizhang.config.postgres.database import analyze
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.months import list_begun_months
 from taizhang.domain.duties.packfile.pack import load_pack_file
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.issuing import issue_months

@@ -23,7 +23,7 @@ from taizhang.config.postgres.database import analyze
 from taizhang.core.bulk import copy_rows
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.registers.actions.upkeep import follow_all_turns

@@ -11,7 +11,7 @@ from taizhang.domain.filling.publishing import PublicationEntry
 from taizhang.domain.filling.returns import Returns
 from taizhang.domain.forms.actions import submit_answer
 from taizhang.domain.forms.models import CollectionForm
-from taizhang.domain.imports.actions.runs import cancel
+from taizhang.domain.imports.actions.import_runs import cancel
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
 from taizhang.seeds import TODAY

@@ -44,7 +44,7 @@ from taizhang.domain.encryption import ciphertexts
 from taizhang.domain.encryption.guard import KEYS_LOCK
 from taizhang.domain.encryption.key_sets import KeySet
 from taizhang.domain.encryption.models import KeyReplacement
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.disclosure import reveal_field

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Channel
 from taizhang.core.doubts import collect_doubts
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.memberships import confirm_member, exempt_person
 from taizhang.domain.orgs.actions.organizations import update_description

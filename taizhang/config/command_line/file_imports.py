@@ -61,7 +61,7 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
 
     from taizhang.config.demo import progress_bar
     from taizhang.core.actor import system_actor
-    from taizhang.domain.imports.actions import runs as import_runs
+    from taizhang.domain.imports.actions import import_runs
     from taizhang.domain.imports.cells import WholeTree
     from taizhang.domain.orgs.models import ImportRun
     from taizhang.web.ui.clock import now

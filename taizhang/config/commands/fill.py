@@ -69,7 +69,7 @@ def _fill_blank_form(options: Namespace) -> dict[str, Any]:
     from taizhang.domain.filling.actions import answer_form, upload_form, write_form
     from taizhang.domain.filling.context import Clerk
     from taizhang.domain.filling.summary import summarize
-    from taizhang.domain.imports.actions.runs import cancel
+    from taizhang.domain.imports.actions.import_runs import cancel
     from taizhang.web.ui.clock import now
 
     relax_garbage_collection()

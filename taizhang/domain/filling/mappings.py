@@ -22,7 +22,7 @@ from taizhang.domain.filling.restrictions import list_restrictions
 from taizhang.domain.filling.uploads import Draft
 from taizhang.domain.filling.words import find_topics, get_pattern, load_section
 from taizhang.domain.forms.models import BlankFile
-from taizhang.domain.imports.actions.runs import BLANK_FORM
+from taizhang.domain.imports.actions.import_runs import BLANK_FORM
 from taizhang.domain.indicators.terms import DURING
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.past_places import find_nearest_place

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from taizhang.core.actor import Channel, system_actor
 from taizhang.core.retention import find_retention_rule, retention_sweep
-from taizhang.domain.imports.actions.runs import clear_waiting_files
+from taizhang.domain.imports.actions.import_runs import clear_waiting_files
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, MergeUndo
 from taizhang.domain.orgs.models.import_run import ImportState
 

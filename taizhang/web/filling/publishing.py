@@ -38,7 +38,7 @@ from taizhang.domain.forms.models import CollectionForm, Frequency, Question, Se
 from taizhang.domain.forms.rules import find_issuer_kinds, require_issuer
 from taizhang.domain.forms.schedule import list_versions
 from taizhang.domain.forms.values import find_total
-from taizhang.domain.imports.actions.runs import cancel
+from taizhang.domain.imports.actions.import_runs import cancel
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused

@@ -12,7 +12,7 @@ from taizhang.domain.filling.arithmetic import CALCULATED
 from taizhang.domain.filling.results import find_media_type, name_result
 from taizhang.domain.filling.summary import show_cell
 from taizhang.domain.filling.uploads import load_draft
-from taizhang.domain.imports.actions.runs import cancel
+from taizhang.domain.imports.actions.import_runs import cancel
 from taizhang.domain.reports.fields.scope import CountedNumber
 from taizhang.kernel.errors import Refused
 from taizhang.web.filling.drawing import draw_form

@@ -12,7 +12,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports import workbooks
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState

@@ -16,7 +16,7 @@ from taizhang.core.import_questions import LEAVE_EMPTY, split_key
 from taizhang.core.models import AuditEntry
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.imports import storage
-from taizhang.domain.imports.actions.runs import list_private_kinds
+from taizhang.domain.imports.actions.import_runs import list_private_kinds
 from taizhang.domain.imports.actions.undoing import can_undo
 from taizhang.domain.imports.answers import corrects_reading
 from taizhang.domain.imports.cells import format_row_numbers

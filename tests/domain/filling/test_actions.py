@@ -8,7 +8,7 @@ import pytest
 
 from taizhang.config import cli
 from taizhang.core.models import AuditEntry
-from taizhang.domain.imports.actions.runs import clear_waiting_files
+from taizhang.domain.imports.actions.import_runs import clear_waiting_files
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.kernel.errors import Refused

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from tests.domain.filling.clerks import Desk
 from tests.domain.imports.helpers import GIVEN, offered
 from tests.support.factories.filling import blank_form

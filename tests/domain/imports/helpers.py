@@ -6,7 +6,7 @@ from pathlib import Path
 import openpyxl
 
 from taizhang.domain.imports import workbooks
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Kind

@@ -7,8 +7,8 @@ from typing import Any
 
 import xlsxwriter
 
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import Preview, apply_import
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import Preview, apply_import
 from taizhang.domain.imports.cells import ImportScope, WholeTree
 from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.models import ImportRun

@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import Preview
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import Preview
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.imports.actions.runs import apply_import
+from taizhang.domain.imports.actions.import_runs import apply_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import Membership, Person
 from tests.domain.imports.helpers import HEADS, PEOPLE, answered, found_huaihe

@@ -8,8 +8,8 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.imports import storage
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import IMPORT_KINDS, apply_in_transaction, clear_waiting_files
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction, clear_waiting_files
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.answers import describe_unused
 from taizhang.domain.imports.cells import WholeTree

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.domain.access.policy import roles
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.actions.posts import end_post
 from taizhang.domain.orgs.kinds import Category, Kind

@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind

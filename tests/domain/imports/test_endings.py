@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.posts import appoint_person

@@ -11,8 +11,8 @@ from django.db import connection
 
 from taizhang.core.models import AuditEntry
 from taizhang.core.verification.audit_trail import verify_audit_trail
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import Progress, apply_import, run_import
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import Progress, apply_import, run_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import ImportRun, Person

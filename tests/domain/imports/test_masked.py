@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.kernel.errors import Refused

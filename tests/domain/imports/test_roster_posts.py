@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.access.models import Account
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.rosters.post_words import read_branch_posts

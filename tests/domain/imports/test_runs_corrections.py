@@ -5,7 +5,7 @@ import io
 import openpyxl
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from tests.domain.imports.helpers import corrections, sent_back

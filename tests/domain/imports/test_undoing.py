@@ -5,8 +5,8 @@ from datetime import date, timedelta
 import pytest
 from django.db import connection
 
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import IMPORT_KINDS, apply_in_transaction
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction
 from taizhang.domain.imports.actions.undoing import can_undo, undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import pack_files

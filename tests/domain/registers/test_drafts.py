@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 import pytest
 
 from taizhang.domain.imports import storage
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.preview import summarize_tables
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import Basis

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.imports.actions.runs import apply_in_transaction, preview
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction, preview
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.notices.models import Notice

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.core.actor import Actor
 from taizhang.core.verification.row_comparison import compare_rows
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization, Placement
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entry, remove_entry

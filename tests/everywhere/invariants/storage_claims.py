@@ -27,7 +27,7 @@ from taizhang.domain.cases.actions.cases import answer_case, reveal_value
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.feeds.actions import revoke_feed
-from taizhang.domain.imports.actions.runs import answer, apply_in_transaction, preview, settle
+from taizhang.domain.imports.actions.import_runs import answer, apply_in_transaction, preview, settle
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.inspections.visits.actions.observations import PictureEntry, store_picture
 from taizhang.domain.notices.actions.contacts import Reach, set_contact

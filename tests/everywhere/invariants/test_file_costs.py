@@ -11,7 +11,7 @@ import pytest
 
 import taizhang
 from taizhang.core import time_limits
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.examining import Examiner
 from taizhang.domain.imports.holidays import read_holiday_sheet

@@ -8,7 +8,7 @@ from io import BytesIO
 import pytest
 from django.urls import reverse
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import Person

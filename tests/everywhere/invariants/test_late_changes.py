@@ -14,7 +14,7 @@ from taizhang.core.doubts import listen_for_doubts
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.duties.late_changes import Effect
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.orgs.actions.endings import readmit_member

@@ -10,7 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Grant
 from taizhang.domain.assessments.actions.review_meetings import GRADE_OPTIONS
 from taizhang.domain.assessments.models import ReviewMeeting, ReviewReport, SchemeDraft
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.inspections.models import Visit
 from taizhang.domain.orgs.models import ImportRun, Membership

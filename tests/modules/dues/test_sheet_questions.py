@@ -8,7 +8,7 @@ import pytest
 from openpyxl import Workbook
 
 from taizhang.core.actor import Channel
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.modules.dues.models import Assessment, Payment
 from tests.modules.dues.steps import BY, find_refusal

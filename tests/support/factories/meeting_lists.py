@@ -2,7 +2,7 @@
 
 from io import BytesIO
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState

@@ -9,7 +9,7 @@ from taizhang.domain.access.actions.keys import CreatedKey
 from taizhang.domain.assignments.actions.answers import answer_assignment
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.inspections.findings.actions.findings import RecheckEntry, accept_rectification, store_recheck
 from taizhang.domain.inspections.findings.actions.rectification import report_progress, submit_rectification

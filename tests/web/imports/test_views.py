@@ -11,7 +11,7 @@ import openpyxl
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from taizhang.domain.imports.actions.runs import IMPORT_KINDS, apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
@@ -135,7 +135,7 @@ def test_applying_goes_on_beside_the_request_and_is_undone_on_the_page(committed
 
 
 def test_progress_is_a_bar_while_it_lasts(committed, enter):
-    from taizhang.domain.imports.actions.runs import Progress
+    from taizhang.domain.imports.actions.import_runs import Progress
 
     client = enter(committed.street_officer)
     url = send(client, workbook(member(1))).url

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.notices.models import Notice

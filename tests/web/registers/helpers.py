@@ -11,7 +11,7 @@ from django.urls import reverse
 from lxml import html
 from openpyxl import Workbook
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries

@@ -2,7 +2,7 @@
 
 import pytest
 
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun

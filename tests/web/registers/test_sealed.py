@@ -15,7 +15,7 @@ from taizhang.domain.access.actions.grants import give_grant
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Waiver
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.indicators.extents import Viewer

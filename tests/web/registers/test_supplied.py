@@ -9,7 +9,7 @@ import pytest
 from openpyxl import load_workbook
 
 from taizhang import packs
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.registers.definitions.reader.files import load_definition
 from taizhang.domain.registers.models import Entry

@@ -3,7 +3,7 @@
 import pytest
 from openpyxl import load_workbook
 
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries

@@ -6,7 +6,7 @@ from django.http import HttpResponse
 from django.utils.translation import gettext
 
 from taizhang.core.language import join_sentences
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.kernel.dues.sheets import YEAR
 from taizhang.kernel.errors import N_, Refused

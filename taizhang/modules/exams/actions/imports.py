@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.orgs.models.import_run import ImportState

@@ -7,8 +7,8 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.preview import summarize_tables
 from taizhang.domain.imports.storage import pack_files, split_upload

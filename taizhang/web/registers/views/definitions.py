@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.registers.actions.versions.adoption import enable_supplied_register
 from taizhang.domain.registers.actions.versions.publication import OpenEntries, find_open_entries, publish_register
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition

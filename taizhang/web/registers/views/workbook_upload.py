@@ -7,7 +7,7 @@ from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.versions.supplied import find_example
 from taizhang.web.imports.lookups import import_rights

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from taizhang.domain.access import policy
 from taizhang.domain.imports import storage
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.register import RegisterDefinition

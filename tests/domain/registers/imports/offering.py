@@ -7,8 +7,8 @@ from typing import Any
 import xlsxwriter
 from xlsxwriter.utility import xl_cell_to_rowcol
 
-from taizhang.domain.imports.actions import runs as import_runs
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry

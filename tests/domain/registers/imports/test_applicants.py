@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Membership, Person

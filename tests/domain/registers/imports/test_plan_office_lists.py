@@ -6,7 +6,7 @@ from io import BytesIO
 
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from tests.domain.registers.helpers import converted, say, spoken
 from tests.support.factories.office_lists import DANGERS, DUES, PROJECTS

@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.imports import storage
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.registers.imports.recognition import rank_registers

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry, Register

@@ -1,6 +1,6 @@
 """The routes that fill the forms of higher offices."""
 
-from taizhang.domain.imports.actions.runs import BLANK_FORM
+from taizhang.domain.imports.actions.import_runs import BLANK_FORM
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.ids import uuid7
 from tests.everywhere.authorization.matrix import rows

@@ -12,7 +12,7 @@ from django.utils import translation
 
 from taizhang.core.inputs import Choice, Day, Flag, Line, list_inputs
 from taizhang.domain.cases.models import Case
-from taizhang.domain.imports.actions.runs import apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import CellParser, WholeTree
 from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS
 from taizhang.domain.orgs.actions.memberships import transfer_member

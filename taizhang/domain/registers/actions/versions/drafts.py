@@ -3,7 +3,7 @@
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.models import ImportRun
 

@@ -7,7 +7,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.duties.actions.decisions import drop_decisions
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.imports.actions import runs as import_runs
+from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
