@@ -10,7 +10,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from tests.support import databases
 from tests.support.factories import orgs
 from tests.support.factories.audit import act

@@ -62,8 +62,7 @@ from taizhang.domain.orgs.actions.people import reveal_values
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
-from taizhang.domain.registers.actions.entries.looks import log_access
+from taizhang.domain.registers.actions.entries.disclosure import log_access, reveal_numbers
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel.errors import Refused

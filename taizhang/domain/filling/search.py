@@ -20,7 +20,7 @@ from taizhang.domain.filling.summary import list_proposed_samples
 from taizhang.domain.filling.words import get_pattern, list_words, normalize_heading
 from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.domain.indicators.terms import AND, DURING, SHARE
-from taizhang.domain.registers.actions.entries.looks import log_access
+from taizhang.domain.registers.actions.entries.disclosure import log_access
 from taizhang.kernel.filling.words import bare_word
 
 # Sources without and with words of the user.

@@ -16,14 +16,10 @@ class RegistersConfig(AppConfig):
         from taizhang.domain.procedures import receivers as transfer_receivers  # noqa: F401
         from taizhang.domain.procedures.admission.actions import details as mirroring  # noqa: F401  # It must run after those receivers.
         from taizhang.domain.records.facts import register_facts
-        from taizhang.domain.registers import (
-            meeting_receivers,  # noqa: F401
-            receivers,  # noqa: F401
-        )
+        from taizhang.domain.registers import receivers  # noqa: F401
         from taizhang.domain.registers.drafting.conversion import build_import_kind
         from taizhang.domain.registers.indicators.measures import find_figure_sources
-        from taizhang.domain.registers.indicators.report_fields import NAME, build_register_fields
-        from taizhang.domain.registers.indicators.year_fields import build_year_fields
+        from taizhang.domain.registers.indicators.report_fields import NAME, build_register_fields, build_year_fields
         from taizhang.domain.registers.steps.duty_facts import build_sources
         from taizhang.domain.reports.fields.catalogue import register_fields
         from taizhang.domain.reports.figures import SUPPLIERS

@@ -1,5 +1,6 @@
-"""Receive signals: let duties and turns follow what has changed, and let only its step meet a deadline."""
+"""Receive signals: keep duties, turns and the meetings of steps up to date."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.dispatch import receiver
@@ -13,12 +14,17 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
 from taizhang.domain.procedures.roster.actions.entries import follow_everybody, follow_organizations, follow_roster
 from taizhang.domain.procedures.transfers.actions.roster_transfers import follow_transfers
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.signals import false_records_changed
 from taizhang.domain.registers.actions.effects.turns import follow_changes
+from taizhang.domain.registers.actions.steps.meetings import follow_records
 from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
 from taizhang.domain.registers.imports.writing import get_register_import
 from taizhang.domain.registers.models import Deadline
 from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
 from taizhang.kernel.errors import N_, Refused
+
+VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
 
 
 @receiver(import_undone, dispatch_uid="taizhang.duties-of-undone-registers")
@@ -61,3 +67,16 @@ def refuse_closing_deadline(duty: Duty, **more: Any) -> None:
         raise Refused(
             N_("This duty is met by a step in a register."), N_("Take the step there."), code="duties.register"
         )
+
+
+@receiver(action_finishing, dispatch_uid="taizhang.meetings-of-steps")
+def follow_changed_records(notes: Sequence[Note], **more: Any) -> None:
+    """Compare steps with the records that an action has changed."""
+    if keys := {note.subject.pk for note in notes if note.subject and note.verb in VERBS}:
+        follow_records(keys, notes[-1].by)
+
+
+@receiver(false_records_changed, dispatch_uid="taizhang.false-meetings-of-steps")
+def follow_named_records(records: Sequence[Activity], by: Actor, **more: Any) -> None:
+    """Compare steps with the records that a finding has named or cleared."""
+    follow_records({record.pk for record in records}, by)

@@ -9,7 +9,7 @@ from django.http import HttpResponse
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused

@@ -17,7 +17,7 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from taizhang.kernel import trees
 from taizhang.web.orgs.people.endings import format_registration
 from taizhang.web.orgs.people.labels import SEX_LABELS, list_with_details

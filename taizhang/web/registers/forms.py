@@ -21,9 +21,8 @@ from taizhang.domain.registers.definitions.register import LogDefinition, Regist
 from taizhang.domain.registers.values.limits import write_limit
 from taizhang.domain.registers.values.mentions import AmbiguousRefused
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
-from taizhang.domain.registers.values.quantities import Quantity, find_quantity
 from taizhang.domain.registers.values.queries import flatten
-from taizhang.domain.registers.values.units import find_own_size, find_typed_unit
+from taizhang.domain.registers.values.units import Quantity, find_own_size, find_quantity, find_typed_unit
 from taizhang.domain.registers.values.validation import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.kernel.tables.values import read_amount
 from taizhang.web.orgs.people.forms import DisclosureForm

@@ -13,8 +13,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import ended_before
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
+from taizhang.domain.registers.actions.entries.disclosure import log_access
 from taizhang.domain.registers.actions.entries.entries import refuse_withdrawn
-from taizhang.domain.registers.actions.entries.looks import log_access
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -9,8 +9,7 @@ from django.db.models import DecimalField
 from taizhang.core.language import join_unit
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.values.quantities import groups_thousands
-from taizhang.domain.registers.values.units import find_own_size
+from taizhang.domain.registers.values.units import find_own_size, groups_thousands
 from taizhang.web.ui.formats import format_number
 
 NUMBER = DecimalField(max_digits=24, decimal_places=6)

@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Participation
 

@@ -19,9 +19,8 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.steps.progress import find_unreached_fields
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
-from taizhang.domain.registers.values.quantities import Quantity, as_share, find_quantity, label_without_unit
 from taizhang.domain.registers.values.queries import find_all_names
-from taizhang.domain.registers.values.units import find_own_size
+from taizhang.domain.registers.values.units import Quantity, as_share, find_own_size, find_quantity, label_without_unit
 from taizhang.domain.registers.values.written_texts import find_misfit, find_written
 from taizhang.kernel.identity import mask_numbers
 from taizhang.web.registers.lists.filters import YEAR_PREFIX

@@ -7,8 +7,7 @@ import pytest
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Post
-from taizhang.domain.procedures.transfers.checks import find_transfer_faults
-from taizhang.domain.procedures.transfers.doubts import find_letter_doubts
+from taizhang.domain.procedures.transfers.checks import find_letter_doubts, find_transfer_faults
 from taizhang.domain.procedures.transfers.dues import find_statements
 from taizhang.domain.procedures.transfers.letters import find_letters_of_members, list_letters, propose_number
 from taizhang.domain.procedures.transfers.notifications import notify_receivers

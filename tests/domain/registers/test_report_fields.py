@@ -5,8 +5,7 @@ from datetime import date
 import pytest
 
 from taizhang.core.cache import request_cache
-from taizhang.domain.registers.indicators.report_fields import RegisterParts
-from taizhang.domain.registers.indicators.year_fields import list_registers
+from taizhang.domain.registers.indicators.report_fields import RegisterParts, list_registers
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.kernel.periods import Period
 from tests.domain.registers.stored_rows import store_entry, store_register

@@ -11,7 +11,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, Register, Turn, TurnKind
-from taizhang.domain.registers.steps.office_steps import is_recorded_for_owner
+from taizhang.domain.registers.steps.offices import is_recorded_for_owner
 from taizhang.domain.registers.steps.returns import find_returned_rows
 from taizhang.domain.registers.turns.filters import find_turns, is_returned, is_turn_of
 from taizhang.domain.registers.turns.turns import calculate_turns

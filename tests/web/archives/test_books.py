@@ -13,7 +13,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.archives.models import Archive
 from taizhang.domain.duties.actions.waivers import answer_explanations, explain_duties
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from tests.support.factories import applicants, registers
 from tests.support.response_texts import read_text
 from tests.support.scenarios.district import actor, gathering

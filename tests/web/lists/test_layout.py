@@ -12,7 +12,7 @@ from markupsafe import Markup
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.values.quantities import Quantity, label_without_unit
+from taizhang.domain.registers.values.units import Quantity, label_without_unit
 from taizhang.web.registers.numbers import write_value
 from taizhang.web.ui.lists.chips import ALL, Chip, ChipLink
 from taizhang.web.ui.lists.exports import format_cell

@@ -9,7 +9,7 @@ import pytest
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.values.quantities import PLANNED
+from taizhang.domain.registers.values.units import PLANNED
 from taizhang.web.registers.lists import board
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken

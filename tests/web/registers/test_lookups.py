@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.placements import close_organization, move_organization
-from taizhang.domain.registers.actions.entries.looks import LOOK
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import Entry, EntryMove, Register

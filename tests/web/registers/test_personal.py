@@ -2,8 +2,8 @@
 
 import pytest
 
+from taizhang.domain.registers.actions.entries.disclosure import log_access
 from taizhang.domain.registers.actions.entries.entries import change_entry
-from taizhang.domain.registers.actions.entries.looks import log_access
 from taizhang.domain.registers.models import Participation
 from taizhang.web.registers.personal import find_entries_about, find_looks_at, list_participations
 from tests.support.factories.orgs import NOW, SEED

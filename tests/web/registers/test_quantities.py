@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
-from taizhang.domain.registers.values.quantities import Quantity, find_measured_quantity, find_quantity
+from taizhang.domain.registers.values.units import Quantity, find_measured_quantity, find_quantity
 from taizhang.packs import REGISTERS
 
 TEXT = """\

@@ -22,9 +22,8 @@ from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
+from taizhang.domain.registers.actions.entries.disclosure import LOOK, reveal_numbers
 from taizhang.domain.registers.actions.entries.entries import remove_entry
-from taizhang.domain.registers.actions.entries.looks import LOOK
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.actions.versions.publication import publish_register

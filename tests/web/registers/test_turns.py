@@ -13,8 +13,8 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
 from taizhang.domain.orgs.actions.waiting import follow_waiting_work
 from taizhang.domain.orgs.names import placement
+from taizhang.domain.registers.actions.entries.disclosure import LOOK
 from taizhang.domain.registers.actions.entries.entries import change_entry
-from taizhang.domain.registers.actions.entries.looks import LOOK
 from taizhang.domain.registers.actions.logs.reviews import return_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import return_step, take_step

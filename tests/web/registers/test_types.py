@@ -10,7 +10,7 @@ from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.protected_numbers import open_protected
-from taizhang.domain.registers.values.quantities import list_added
+from taizhang.domain.registers.values.units import list_added
 from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused

@@ -39,12 +39,12 @@ from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REF
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.imports.columns import STEP, list_columns
 from taizhang.domain.registers.indicators.subjects import NOUN
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.queries import ZH, find_names
+from taizhang.domain.registers.values.units import (
     find_quantity,
     is_added,
     label_without_unit,
 )
-from taizhang.domain.registers.values.queries import ZH, find_names
 from taizhang.domain.registers.values.written_texts import find_misfit
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind

@@ -14,7 +14,7 @@ from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.protected_numbers import JOINT, LOCAL, open_protected, read_protected
 from taizhang.domain.registers.values.written_texts import find_written, is_given, is_same, written_key
 from taizhang.kernel.errors import N_, Refused

@@ -1,14 +1,19 @@
-"""The rules that every change of a transfer must keep."""
+"""The rules that every change of a transfer must keep, and the doubts about a new or corrected letter."""
 
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from taizhang.domain.orgs.models import Membership
+from taizhang.core.doubts import Doubt
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Post
+from taizhang.domain.procedures.transfers.destinations import Destinations
 from taizhang.domain.procedures.transfers.letters import find_letters_of_members, list_letters
-from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
 from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -79,3 +84,21 @@ def _find_second_letters(states: Sequence[EntryState]) -> dict[UUID, Refused]:
         for letter in valid
         if counts[letter.member, letter.state.entry.organization_id] > 1
     }
+
+
+def find_letter_doubts(entry: Entry, before: Mapping[str, Any], on: date) -> Iterator[Doubt]:
+    """Doubt a changed destination that may lie in the district, and say that a branch will lose its secretary."""
+    definition = entry.register.definition
+    shape = find_shape(definition)
+    if shape is None or shape.find_direction(entry.values) is Direction.IN:
+        return
+    changed = {code for code in definition.fields if entry.values.get(code) != before.get(code)}
+    if shape.destination in changed:
+        values = entry.values if shape.branch in changed else {**entry.values, shape.branch: None}
+        yield from Destinations(on).find_doubts(definition, values)
+    member = entry.values.get(shape.member)
+    posts = Post.objects.on(on).filter(person=member, organization=entry.organization_id, kind=PostKind.SECRETARY)
+    if shape.member in changed and posts.exists():
+        rule = N_("This member is the secretary of the branch. The post ends with the transfer.")
+        remedy = N_("Ask the office above to appoint a successor, and to pass on the role in this system.")
+        yield Doubt(rule, remedy, code="registers.secretary-moves", member=member)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext, override
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.past_places import find_nearest_place
-from taizhang.domain.registers.actions.entries.looks import log_access
+from taizhang.domain.registers.actions.entries.disclosure import log_access
 from taizhang.domain.registers.actions.word_forms import reveal_form_numbers
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.models import Entry

@@ -10,14 +10,15 @@ from taizhang.domain.registers.calculation.operators import SUMMED_PLACES, round
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.units import (
+    BRACKETS_AT_END,
     UNIT_IN_LABEL,
     Quantity,
+    find_factor,
     find_measured_quantity,
     find_quantity,
     is_amount,
 )
-from taizhang.domain.registers.values.units import BRACKETS_AT_END, find_factor
 from taizhang.kernel.rules.terms import NAME
 from taizhang.kernel.tables.units import find_scale, is_unit
 

@@ -1,11 +1,15 @@
-"""Question a change of what an entry said when it was finished."""
+"""Question a change of a finished entry, and a new entry that passes over the office in charge of it."""
 
 from collections.abc import Iterator, Mapping
+from datetime import date
 from typing import Any
 
 from taizhang.core.doubts import Doubt
 from taizhang.domain.registers.catalogue.sealing import label_openly
+from taizhang.domain.registers.definitions.references import OWN
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.values.directory import load_directory
+from taizhang.kernel import trees
 from taizhang.kernel.errors import N_
 
 
@@ -24,4 +28,29 @@ def find_finished_doubts(entry: Entry, before: Mapping[str, Any]) -> Iterator[Do
                 name=label_openly(entry),
                 step=step.label,
                 field=field.label,
+            )
+
+
+def find_keeper_doubts(entry: Entry, on: date) -> Iterator[Doubt]:
+    """Doubt the keeper of an entry whose key names one of its own organisations, if a nearer one could keep it."""
+    definition = entry.register.definition
+    for field in (definition.fields[code] for code in definition.keys):
+        directory = load_directory(on) if field.among and field.among.within == OWN else {}
+        named = directory.get(entry.values.get(field.code, ""))
+        if named is None:
+            continue
+        above = trees.above(named.path)
+        offices = [
+            office for office in directory.values() if office.path in above and office.kind in definition.kept_by
+        ]
+        keeper = directory[entry.organization.code]
+        nearest = max([keeper, *offices], key=lambda office: len(office.path))
+        if nearest != keeper:
+            yield Doubt(
+                N_("{name} belongs to {office}, which cannot work on an entry of {keeper}."),
+                N_("If {office} is to take the steps, choose it as the organisation."),
+                code="registers.nearer-keeper",
+                name=named.label,
+                office=nearest.label,
+                keeper=keeper.label,
             )

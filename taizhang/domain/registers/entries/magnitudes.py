@@ -11,9 +11,8 @@ from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.domain.registers.values.printing import print_value
-from taizhang.domain.registers.values.quantities import Quantity, find_quantity, pair_with_plans
-from taizhang.domain.registers.values.units import name_yuan
+from taizhang.domain.registers.values.cells import print_value
+from taizhang.domain.registers.values.units import Quantity, find_quantity, name_yuan, pair_with_plans
 from taizhang.kernel.errors import N_
 
 FACTOR = 1000

@@ -20,7 +20,7 @@ from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan
 from taizhang.domain.registers.imports.rows import NEW, ColumnRule
 from taizhang.domain.registers.imports.typed_rows import Values
-from taizhang.domain.registers.values.printing import write_number
+from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.queries import Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_own_size, find_size
 from taizhang.domain.registers.values.written_texts import find_misfit, is_given, is_same, print_cell

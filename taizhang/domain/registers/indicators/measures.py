@@ -23,8 +23,8 @@ from taizhang.domain.registers.definitions.register import Aggregate, MeasureDef
 from taizhang.domain.registers.indicators.entries import Entries
 from taizhang.domain.registers.indicators.subjects import StockBuilder, list_measure_terms
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
-from taizhang.domain.registers.values.quantities import list_added
 from taizhang.domain.registers.values.queries import find_version
+from taizhang.domain.registers.values.units import list_added
 from taizhang.domain.reports.figure_source import Source, Value
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Span

@@ -42,8 +42,7 @@ from taizhang.domain.registers.definitions.register import (
 from taizhang.domain.registers.indicators.entries import Entries
 from taizhang.domain.registers.indicators.periods import PeriodEntries
 from taizhang.domain.registers.models import Correction, Entry, EntryMove, LogRow, Register, Rollover, StepTaken
-from taizhang.domain.registers.values.quantities import is_added, is_averaged
-from taizhang.domain.registers.values.units import strip_unit
+from taizhang.domain.registers.values.units import is_added, is_averaged, strip_unit
 from taizhang.kernel.rules.formulas import TEXT
 
 AnyEntries = TypeVar("AnyEntries", bound=Entries)

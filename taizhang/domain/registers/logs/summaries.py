@@ -17,8 +17,7 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.values.quantities import PLANNED, is_added, label_with_unit
-from taizhang.domain.registers.values.units import BRACKETS_AT_END, find_factor
+from taizhang.domain.registers.values.units import BRACKETS_AT_END, PLANNED, find_factor, is_added, label_with_unit
 from taizhang.kernel.rules.terms import CALL
 
 LATEST_TYPES = frozenset({*MEASURED, FieldType.CHOICE})

@@ -26,17 +26,17 @@ from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.values import PERCENT_PLACES, ValueReader, mask_if_sealed, print_field
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
+from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
-from taizhang.domain.registers.values.printing import write_number
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.units import (
     Quantity,
     as_share,
+    find_own_size,
     find_quantity,
     is_added,
     label_with_unit,
     label_without_unit,
 )
-from taizhang.domain.registers.values.units import find_own_size
 from taizhang.domain.registers.values.written_texts import find_misfit, find_protected, is_given
 from taizhang.domain.reports.typesetting.document import Table, format_day
 from taizhang.domain.reports.typesetting.page import title_width

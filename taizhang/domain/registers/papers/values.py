@@ -31,8 +31,8 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.papers.details import Details
 from taizhang.domain.registers.papers.placeholders import ENTRY, FIELD, PERSON, STEP, TRANSFER
 from taizhang.domain.registers.papers.places import find_recorded
+from taizhang.domain.registers.values.cells import print_value, write_number
 from taizhang.domain.registers.values.links import name_links, read_uuids
-from taizhang.domain.registers.values.printing import print_value, write_number
 from taizhang.domain.registers.values.queries import flatten
 from taizhang.domain.registers.values.written_texts import find_misfit, find_protected
 from taizhang.domain.reports.fields.entries import read_person

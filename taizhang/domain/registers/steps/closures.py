@@ -14,7 +14,7 @@ from taizhang.domain.registers.definitions.register import LogDefinition, Regist
 from taizhang.domain.registers.definitions.steps import NEAREST, Change, StepDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 

@@ -1,14 +1,15 @@
-"""Find the steps that lie beyond the last one that an organisation of its kind may take."""
+"""Which steps an organisation of some kind may take, and whether an office recorded its own step."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
+from taizhang.domain.access.models import Grant
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.steps import Change
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -49,3 +50,19 @@ def find_steps_beyond(steps: Sequence[tuple[Entry, str]], on: date) -> dict[UUID
                 step=definition.steps[last].label,
             )
     return faults
+
+
+def is_recorded_by_owner(step: StepDefinition, taken: StepTaken) -> bool:
+    """Check whether a step counts because its office recorded it, without a second person."""
+    return bool(step.owner and taken.confirmed and taken.confirmed_for_id and not taken.confirmed_by_name)
+
+
+def is_recorded_for_owner(step: StepDefinition, taken: StepTaken) -> bool:
+    """Check whether a step counts although nobody of its office recorded or confirmed it.
+
+    Imports and earlier versions store no office with a step, so the posts of its author decide.
+    """
+    if not (step.owner and taken.by_person_id) or step.review or taken.confirmed_for_id or taken.before_start:
+        return False
+    posts = Grant.objects.filter(person=taken.by_person_id, organization__placements__kind__in=step.owner.levels)
+    return not posts.exists()

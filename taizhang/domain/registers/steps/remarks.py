@@ -9,7 +9,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.entries.keepers import is_before_arrival
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.steps.office_steps import is_recorded_for_owner
+from taizhang.domain.registers.steps.offices import is_recorded_for_owner
 from taizhang.kernel.errors import N_, Refused
 
 LONG_PAST = timedelta(days=30)

@@ -10,7 +10,7 @@ from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.steps.closures import Reviewers
 from taizhang.domain.registers.steps.handovers import Sides, list_following
-from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner, is_recorded_for_owner
+from taizhang.domain.registers.steps.offices import is_recorded_by_owner, is_recorded_for_owner
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT

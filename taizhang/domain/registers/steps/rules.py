@@ -1,4 +1,4 @@
-"""When a step cannot be taken, confirmed or undone, and why."""
+"""When a step cannot be taken, confirmed or undone, with the regulation that says so."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -9,6 +9,7 @@ from uuid import UUID
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.packfile.definitions import Basis, Document, Wording
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.procedures.transfers.letters import find_reception_day, find_reception_field
@@ -27,7 +28,6 @@ from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
-from taizhang.domain.registers.steps.citations import cite
 from taizhang.domain.registers.steps.closures import Closure, find_basis, find_closures, find_receiver, list_offices
 from taizhang.domain.registers.steps.handovers import Sides, refuse_moved_deadline
 from taizhang.domain.registers.steps.owners import Owners
@@ -286,3 +286,12 @@ def _require_no_fixed_start(state: EntryState, step: StepDefinition, by: Actor) 
             if not Rights.of(by, [office_id]).acts_for(office_id):
                 office = find_last_places([office_id], by.on)[office_id].short_name
                 raise refuse_moved_deadline(step.label, timed, office)
+
+
+def cite(definition: RegisterDefinition, step: StepDefinition) -> Basis | None:
+    """Return the `citation` of a refusal: the basis, if it is a known regulation or the step has an article."""
+    if not (definition.edition or step.article):
+        return None
+    title = definition.edition.title if definition.edition else definition.basis
+    document = Document("", Wording(f"《{title.zh}》", title.en), issued="", grade="", url="")
+    return Basis(document, str(step.article or ""))

@@ -1,9 +1,9 @@
-"""Read a cell of a workbook by a field, and tell whether the field's type gives the cell back."""
+"""Read the cell of a workbook by a field, and print a stored value as its office would write it."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
@@ -11,7 +11,6 @@ from typing import Any
 
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, REFERENCES, FieldDefinition
-from taizhang.domain.registers.values.printing import write_number
 from taizhang.domain.registers.values.units import find_factor, find_own_size, find_size, holds_percent
 from taizhang.domain.registers.values.validation import TEN_YEARS, Accepted, Place, not_possible, store_value
 from taizhang.kernel.errors import Refused
@@ -227,3 +226,17 @@ def _stay_different(field: FieldDefinition, read: list[tuple[Cell, Any]]) -> boo
         return True
     texts = [cell.text for cell, _value in read if isinstance(cell.value, str)]
     return len(set(map(spelling.find_word, texts)) - {""}) <= 1 and not spelling.needs_last_zeros(texts)
+
+
+def print_value(field: FieldDefinition, value: Any, names: Mapping[str, str] | None = None) -> str:
+    """Return a value as a text from which its field reads it again: money in the field's unit, a percentage with %."""
+    if isinstance(value, bool):
+        return cell_text(value)
+    if field.type is FieldType.MONEY and field.unit:
+        return write_number(Decimal(str(value)) / find_own_size(field))
+    return f"{value}%" if field.type is FieldType.PERCENT else field.words(value, "zh", names)
+
+
+def write_number(number: Decimal) -> str:
+    """Write a number with all its digits and without final zeros."""
+    return f"{number.normalize():f}"

@@ -8,7 +8,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import HEADING_TYPES, RegisterDefinition
-from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import find_content, find_misfit
 from taizhang.kernel.identity import mask_numbers

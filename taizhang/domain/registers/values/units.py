@@ -1,16 +1,41 @@
-"""Units in the headings of columns and the labels of fields; amounts are stored in yuan."""
+"""Units and quantities: what a number counts, and how labels and headings name its unit. Amounts are stored in yuan."""
 
 import re
 from collections.abc import Iterator
 from decimal import Decimal
+from enum import StrEnum
 from functools import lru_cache
 
+from django.utils import translation
+from django.utils.translation import gettext
+
+from taizhang.core.language import active_language, in_words
+from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
+from taizhang.domain.registers.definitions.register import (
+    Aggregate,
+    LogDefinition,
+    MeasureDefinition,
+    Rates,
+    RegisterDefinition,
+)
+from taizhang.kernel.rules.terms import CALL, LITERAL, NAME, Term
 from taizhang.kernel.tables import units
+from taizhang.kernel.tables.units import NOT_ADDED, NOT_ADDED_AMOUNTS
 from taizhang.kernel.tables.vocabulary import BRACKETS, choices, plain_word
 
 BRACKETS_AT_END = re.compile(r"(?<!\s)\s*[(\uff08]([^()\uff08\uff09]+)[)\uff09]$")
+HUNDRED = Decimal(100)
+ADDED_TYPES = (NUMBERS - {FieldType.PERCENT}) | {FieldType.DURATION}
+YEAR = re.compile(r"(?:年份|年度|^年)(?:[（(].*)?$")
+PLANNED = re.compile(r"^(?:[本当][月季年]|[月季年]度)?(?:计划|目标|预算)(?![内外]|完成|执行)")
+PERCENT_SIGN = re.compile(r"[%％]|百分")
+RATIO = re.compile(r"率|比例|占比|比重")
+UNIT_IN_LABEL = re.compile(
+    r"(?<!\s)\s*[（(](?:[十百千万亿]*元|yuan|[^（(]*[%％])[)）]$"
+    r"|(?<=[（(])(?:[十百千万亿]*元|yuan)[，,；;] ?"  # A remark follows it in the same brackets.
+)
 
 
 @lru_cache(maxsize=256)
@@ -67,3 +92,152 @@ def list_units(heading: str) -> Iterator[str]:
 def name_yuan() -> str:
     """Return the word for the unit in which amounts are stored."""
     return next(unit for unit, factor in choices("money_units").items() if factor == "1")
+
+
+class Quantity(StrEnum):
+    """What a number counts."""
+
+    PLAIN = ""
+    YUAN = "yuan"
+    PERCENT = "percent"  # 74 is 74%
+    SHARE = "share"  # 0.74 is 74%
+
+
+def find_quantity(field: FieldDefinition, definition: RegisterDefinition | None = None) -> Quantity:
+    """Return what a field counts; an amount whose label names a larger unit stays as its office writes it."""
+    if field.type is FieldType.MONEY:
+        return Quantity.YUAN if field.unit or find_factor(field.label.zh) in (None, 1) else Quantity.PLAIN
+    if field.type is FieldType.PERCENT or (field.type is FieldType.DECIMAL and PERCENT_SIGN.search(field.label.zh)):
+        return Quantity.PERCENT
+    if field.type is FieldType.DECIMAL and field.formula and definition and RATIO.search(field.label.zh):
+        return _find_ratio(field.formula.term, definition)
+    return Quantity.PLAIN
+
+
+def find_measured_quantity(measure: MeasureDefinition, definition: RegisterDefinition) -> Quantity:
+    """Return what a measure counts."""
+    if measure.of is None:
+        return Quantity.PLAIN
+    if is_amount(definition, measure):
+        in_yuan = all(find_quantity(field) is Quantity.YUAN for field in _list_fields(measure.of.term, definition))
+        return Quantity.YUAN if in_yuan else Quantity.PLAIN
+    is_ratio = measure.of.term.operator == NAME or RATIO.search(measure.label.zh)
+    is_compared = measure.aggregate is not Aggregate.SUM
+    return _find_ratio(measure.of.term, definition) if is_ratio and is_compared else Quantity.PLAIN
+
+
+def are_shares(table: Rates) -> bool:
+    """Return whether all numbers of a table lie between 0 and 1."""
+    return all(0 <= rate <= 1 for _first_day, rates in table.since for rate in rates.values())
+
+
+def is_added(field: FieldDefinition) -> bool:
+    """Return whether the sum of a field means something: that of a grant by a rate does, that of the rate not."""
+    if field.type not in ADDED_TYPES or field.known or not field.summed:
+        return False
+    meaningless = NOT_ADDED_AMOUNTS if field.type is FieldType.MONEY else NOT_ADDED
+    return field.always_summed or not meaningless.search(field.label.zh)
+
+
+def list_added(definition: RegisterDefinition) -> list[FieldDefinition]:
+    """List the fields that are added up below a list, calculated ones too."""
+    return [field for field in definition.fields.values() if is_added(field)]
+
+
+def is_averaged(field: FieldDefinition) -> bool:
+    """Return whether a field holds percentages, of which only the mean says something."""
+    return not is_added(field) and find_quantity(field) is Quantity.PERCENT
+
+
+def groups_thousands(field: FieldDefinition) -> bool:
+    """Return whether the numbers of a field are quantities; a year is none, even if its definition does not say so."""
+    return field.summed and (field.always_summed or not YEAR.search(field.label.zh))
+
+
+def is_amount(definition: RegisterDefinition, measure: MeasureDefinition) -> bool:
+    """Whether a measure is money: it adds or compares nothing else."""
+    if measure.of is None or "/" in measure.of.text or "*" in measure.of.text:
+        return False
+    kinds = [_find_type(definition, name.rpartition(":")[2]) for name in measure.of.names]
+    return bool(kinds) and all(kind is FieldType.MONEY for kind in kinds)
+
+
+def _find_ratio(term: Term, definition: RegisterDefinition) -> Quantity:
+    """Return whether a formula gives a share or a percentage; plain where its form does not say so."""
+    if term.operator == CALL and term.value in definition.rates:
+        return Quantity.SHARE if are_shares(definition.rates[term.value]) else Quantity.PLAIN
+    named = {find_quantity(field, definition) for field in _list_fields(term, definition)}
+    if term.operator in (NAME, CALL):
+        return named.pop() if named in ({Quantity.PERCENT}, {Quantity.SHARE}) else Quantity.PLAIN
+    if term.operator == "/" and _is_hundred(term.operands[1]):
+        return Quantity.SHARE if named == {Quantity.PERCENT} else Quantity.PLAIN
+    if named & {Quantity.PERCENT, Quantity.SHARE} or term.operator not in ("*", "/"):
+        return Quantity.PLAIN
+    numbers = [part for part in term.walk() if part.operator == LITERAL]
+    if not numbers:
+        return Quantity.SHARE if term.operator == "/" else Quantity.PLAIN
+    return Quantity.PERCENT if len(numbers) == 1 and _is_hundred(numbers[0]) else Quantity.PLAIN
+
+
+def _is_hundred(term: Term) -> bool:
+    return term.operator == LITERAL and term.value == HUNDRED
+
+
+def _find_type(definition: RegisterDefinition, name: str) -> FieldType | None:
+    """Return the type of a field of an entry, or of “log.field”."""
+    log, _dot, column = name.partition(".")
+    fields = definition.logs[log].fields if column else definition.fields
+    field_definition = fields.get(column or name)
+    return field_definition.type if field_definition else None
+
+
+def _list_fields(term: Term, definition: RegisterDefinition) -> Iterator[FieldDefinition]:
+    """Yield the fields of entries and logs that a formula names."""
+    for part in term.walk():
+        log, _dot, column = part.target.partition(".")
+        if column:
+            yield definition.logs[log].fields[column]
+        elif part.operator == NAME and part.value in definition.fields:
+            yield definition.fields[part.value]
+
+
+def as_share(number: Decimal, quantity: Quantity) -> Decimal:
+    """Return a percentage or a share as a share."""
+    return number / HUNDRED if quantity is Quantity.PERCENT else number
+
+
+def label_with_unit(field: FieldDefinition, language: str = "") -> str:
+    """Return the label of a field for numbers that are written bare, in the unit that the field states."""
+    label = field.label.words(language) if language else in_words(field.label)
+    if not field.unit or field.type is FieldType.PERCENT or field.type is FieldType.DURATION:
+        return label
+    with translation.override(language or active_language()):
+        plain = strip_unit(UNIT_IN_LABEL.sub("", label), field.unit)
+        return gettext("{label} ({unit})").format(label=plain, unit=field.unit)
+
+
+def label_without_unit(label: Wording, quantity: Quantity) -> str:
+    """Return a label for a number that is written with its unit."""
+    return in_words(label) if quantity is Quantity.PLAIN else UNIT_IN_LABEL.sub("", in_words(label))
+
+
+def list_numbers(log: LogDefinition) -> list[FieldDefinition]:
+    """List the fields of a log that can be added up or averaged."""
+    return [field for field in log.fields.values() if is_added(field) or is_averaged(field)]
+
+
+def pair_with_plans(log: LogDefinition) -> Iterator[tuple[FieldDefinition, FieldDefinition | None]]:
+    """Yield the numbers of a log, each with its plan: where one is a plan, and one other is of its kind."""
+    fields = list_numbers(log)
+    plans = [field for field in fields if field.code == "planned" or PLANNED.search(field.label.zh)]
+    plan = plans[0] if len(plans) == 1 else None
+    alike = [field for field in fields if plan and field is not plan and _is_alike(field, plan)]
+    alike = [field for field in alike if field.code == "actual"] or alike
+    actual = alike[0] if len(alike) == 1 else None
+    for field in fields:
+        if actual is None or field is not plan:
+            yield field, plan if field is actual else None
+
+
+def _is_alike(field: FieldDefinition, other: FieldDefinition) -> bool:
+    return (field.type, find_quantity(field)) == (other.type, find_quantity(other))

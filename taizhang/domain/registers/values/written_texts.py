@@ -23,8 +23,7 @@ from taizhang.domain.registers.definitions.fields import (
     FieldDefinition,
     mask_protected,
 )
-from taizhang.domain.registers.values.cells import JANUARY_OR_OCTOBER, Cell, read_cell
-from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.cells import JANUARY_OR_OCTOBER, Cell, print_value, read_cell
 from taizhang.domain.registers.values.protected_numbers import is_encrypted, is_masked, mask_digits, open_protected
 from taizhang.domain.registers.values.validation import Place
 from taizhang.kernel.errors import N_, Refused

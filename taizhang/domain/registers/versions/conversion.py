@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from taizhang.domain.forms.fields import normalize_label
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
-from taizhang.domain.registers.values.printing import print_value, write_number
+from taizhang.domain.registers.values.cells import print_value, write_number
 from taizhang.domain.registers.values.protected_numbers import is_encrypted
 from taizhang.domain.registers.values.stored_forms import is_written
 from taizhang.domain.registers.values.units import find_factor, find_own_size, name_yuan

@@ -10,7 +10,7 @@ from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.protected_numbers import mask_digits
 from taizhang.domain.registers.values.units import name_yuan
 from taizhang.domain.registers.values.written_texts import find_misfit

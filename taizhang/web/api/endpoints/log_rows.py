@@ -17,7 +17,7 @@ from taizhang.domain.registers.actions.logs.rows import LogInput, correct_log_ro
 from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.models import LogRow, LogRowQuerySet
-from taizhang.domain.registers.values.printing import write_number
+from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.written_texts import give_out, list_written
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, read_filter

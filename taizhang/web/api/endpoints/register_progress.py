@@ -9,8 +9,7 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.calculation.endings import ENDED
-from taizhang.domain.registers.calculation.stages import map_stages
+from taizhang.domain.registers.calculation.endings import ENDED, map_stages
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.owners import Owners

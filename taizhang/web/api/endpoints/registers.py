@@ -16,14 +16,14 @@ from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import NOTE, confirm_step, return_step, undo_step
 from taizhang.domain.registers.actions.steps.submissions import Start, StepInput, begin_entry
+from taizhang.domain.registers.calculation.endings import keep_stage
 from taizhang.domain.registers.calculation.past_values import annotate_past
-from taizhang.domain.registers.calculation.stages import keep_stage
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.reader.steps import MOST_STEPS
 from taizhang.domain.registers.indicators.measures import find_counted_entries
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
-from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.domain.registers.values.validation import describe_values
 from taizhang.domain.registers.values.written_texts import give_out, list_written
 from taizhang.kernel.errors import N_, Refused

@@ -10,7 +10,7 @@ from taizhang.domain.access.rights import ROLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.outcomes import keep_admitted
-from taizhang.domain.registers.calculation.stages import FINISHED, map_stages
+from taizhang.domain.registers.calculation.endings import FINISHED, map_stages
 from taizhang.domain.registers.models import AdmissionPlan, Entry
 from taizhang.web.registers.lists.board import Stage
 from taizhang.web.registers.lists.filters import name_stages

@@ -7,7 +7,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.values.printing import print_value
+from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.units import find_typed_unit
 from taizhang.domain.registers.values.written_texts import find_content, find_misfit
 from taizhang.web.ui.pages import PageRequest

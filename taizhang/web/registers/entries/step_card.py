@@ -21,13 +21,12 @@ from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
-from taizhang.domain.registers.steps.citations import cite
 from taizhang.domain.registers.steps.closures import Closure, list_offices
 from taizhang.domain.registers.steps.handovers import find_protections
 from taizhang.domain.registers.steps.owners import Owner, Owners
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.steps.returns import list_returnable
-from taizhang.domain.registers.steps.rules import find_authors, list_excused_steps
+from taizhang.domain.registers.steps.rules import cite, find_authors, list_excused_steps
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import missing_from
 from taizhang.kernel.errors import N_, Refused

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from django.db.models import Count
 
-from taizhang.domain.registers.calculation.stages import map_stages
+from taizhang.domain.registers.calculation.endings import map_stages
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import PlacedEntry
 from taizhang.domain.registers.turns.outlook import Outlook, find_outlook

@@ -11,8 +11,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.reader.values import MEASURED
-from taizhang.domain.registers.values.quantities import groups_thousands, label_with_unit
-from taizhang.domain.registers.values.units import find_own_size
+from taizhang.domain.registers.values.units import find_own_size, groups_thousands, label_with_unit
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.moments import write_hours
 from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES

@@ -24,7 +24,7 @@ from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.indicators.subjects import build_flow, find_log_term
 from taizhang.domain.registers.models import LogRow
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.units import (
     Quantity,
     find_quantity,
     is_added,

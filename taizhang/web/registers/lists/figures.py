@@ -16,7 +16,7 @@ from taizhang.domain.registers.definitions.register import MeasureDefinition, Re
 from taizhang.domain.registers.indicators.entries import Entries
 from taizhang.domain.registers.indicators.measures import Measured, MeasureReader, add_up_fields, measure_register
 from taizhang.domain.registers.models import EntryQuerySet, Register
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.units import (
     Quantity,
     as_share,
     find_measured_quantity,

@@ -15,11 +15,10 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
-from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL
+from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, keep_stage, map_stages
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import keep
 from taizhang.domain.registers.calculation.past_values import VALUES_THEN
-from taizhang.domain.registers.calculation.stages import FINISHED, keep_stage, map_stages
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.people import follows_person
@@ -30,9 +29,9 @@ from taizhang.domain.registers.imports.exported import STAGE, TURN
 from taizhang.domain.registers.models import EntryQuerySet, StepTaken, has_ended
 from taizhang.domain.registers.turns.filters import is_in_review, is_returned, is_turn_of
 from taizhang.domain.registers.turns.outlook import has_deadlines, has_waits
-from taizhang.domain.registers.values.quantities import is_added, label_with_unit
 from taizhang.domain.registers.values.search import match_text
 from taizhang.domain.registers.values.stored_forms import any_of, cast_readable
+from taizhang.domain.registers.values.units import is_added, label_with_unit
 from taizhang.kernel.tables.moments import count_hours, read_duration
 from taizhang.kernel.tables.values import read_amount, read_number
 from taizhang.web.registers.numbers import NUMBER

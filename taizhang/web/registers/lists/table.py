@@ -11,8 +11,7 @@ from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL
-from taizhang.domain.registers.calculation.stages import FINISHED, map_stages
+from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, map_stages
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
@@ -21,13 +20,13 @@ from taizhang.domain.registers.imports.exported import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step
-from taizhang.domain.registers.values.quantities import (
+from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.units import (
     Quantity,
+    find_own_size,
     find_quantity,
     label_without_unit,
 )
-from taizhang.domain.registers.values.queries import find_names
-from taizhang.domain.registers.values.units import find_own_size
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.web.procedures.transfers.lists import arrange_transfers
 from taizhang.web.registers.lists.cells import Cell, build_field_column

@@ -15,7 +15,7 @@ from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefin
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.models import LogRowQuerySet
 from taizhang.domain.registers.steps.closures import may_wait
-from taizhang.domain.registers.values.quantities import label_with_unit
+from taizhang.domain.registers.values.units import label_with_unit
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.rules.formulas import TEXT

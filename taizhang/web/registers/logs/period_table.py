@@ -16,7 +16,7 @@ from taizhang.core.doubts import Doubt
 from taizhang.domain.registers.actions.logs.rows import LogInput, fill_periods
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.register import LogDefinition
-from taizhang.domain.registers.imports.pasted_entries import PastedPeriod, read_pasted_period
+from taizhang.domain.registers.imports.pasted_rows import PastedPeriod, read_pasted_period
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.refusals import EntriesRefused

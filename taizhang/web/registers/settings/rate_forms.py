@@ -11,7 +11,7 @@ from django.utils.translation import gettext
 from taizhang.core.language import active_language, in_words
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.register import Rates, RegisterDefinition
-from taizhang.domain.registers.values.quantities import HUNDRED, are_shares
+from taizhang.domain.registers.values.units import HUNDRED, are_shares
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.rules.terms import CALL, NAME

@@ -16,8 +16,8 @@ from taizhang.domain.registers.actions.entries.entries import EntryInput, add_en
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register, StepTaken
-from taizhang.domain.registers.values.quantities import is_added
 from taizhang.domain.registers.values.queries import find_names
+from taizhang.domain.registers.values.units import is_added
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused

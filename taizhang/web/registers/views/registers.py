@@ -15,7 +15,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
 from taizhang.domain.registers.turns.outlook import is_watched
 from taizhang.domain.registers.values.keys import is_named_by_key
-from taizhang.domain.registers.values.quantities import find_quantity
+from taizhang.domain.registers.values.units import find_quantity
 from taizhang.domain.registers.versions.adoption import find_adoption
 from taizhang.domain.registers.versions.supplied import find_demo_document, find_newer_supplied
 from taizhang.web.additions import read_lines, register_page

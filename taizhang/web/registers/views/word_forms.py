@@ -37,7 +37,7 @@ from taizhang.domain.registers.papers.placeholders import (
     list_sources,
 )
 from taizhang.domain.registers.papers.plan import count_most_entries
-from taizhang.domain.registers.values.quantities import Quantity, find_quantity
+from taizhang.domain.registers.values.units import Quantity, find_quantity
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.file_formats.files import file_name

@@ -11,7 +11,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.values.quantities import list_added
+from taizhang.domain.registers.values.units import list_added
 from taizhang.domain.registers.versions.supplied import Example, find_example
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.files import file_name, sheet_name

@@ -17,9 +17,8 @@ from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.imports.month_years import MonthColumns
 from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.values.quantities import label_with_unit
 from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
-from taizhang.domain.registers.values.units import find_factor, find_own_size
+from taizhang.domain.registers.values.units import find_factor, find_own_size, label_with_unit
 from taizhang.kernel.tables import units
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.units import find_unit_above

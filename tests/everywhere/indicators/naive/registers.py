@@ -8,7 +8,7 @@ from taizhang.domain.registers.calculation.scales import find_field_scale, find_
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.people import awaits_step
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.domain.registers.values.quantities import is_averaged
+from taizhang.domain.registers.values.units import is_averaged
 
 COMBINE = {"count": sum, "sum": sum, "least": min, "greatest": max}
 

@@ -6,7 +6,7 @@ from datetime import date
 from taizhang.core.doubts import Doubt
 from taizhang.domain.procedures.admission.imports.cases import Case
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.steps.citations import cite
+from taizhang.domain.registers.steps.rules import cite
 from taizhang.kernel.errors import N_
 from taizhang.kernel.tables.cells import ShownMonth
 from taizhang.kernel.workdays import Calendar

@@ -22,7 +22,7 @@ from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
-from taizhang.domain.registers.steps.office_steps import is_recorded_by_owner
+from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.turns.notifications import notify_undone
 from taizhang.kernel.errors import N_

@@ -1,4 +1,4 @@
-"""Show identity and telephone numbers of entries whole, with a logged reason."""
+"""Record who looks at entries with personal details, and reveal their numbers with a logged reason."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -22,6 +22,7 @@ ITEMS = {FieldType.IDENTITY: "id_number", FieldType.PHONE: "phone"}  # as the tr
 MOBILE_DIGITS = 11
 
 Stored = tuple[FieldDefinition, Any]
+LOOK = "registers.look"
 
 
 @action
@@ -72,3 +73,16 @@ def _require_few(entries: Collection[Entry]) -> None:
             code="registers.reveal-many",
             most=MOST_REVEALED,
         )
+
+
+@action
+def log_access(*, entries: Sequence[Entry], by: Actor) -> None:
+    """Record one look at entries: it stands in the history of each, and names none but by its number."""
+    versions = {each.register_id: each for each in entries}
+    titles = "、".join(dict.fromkeys(version.register.title_zh for version in versions.values()))
+    details = {"registers": titles, "count": len(entries)}
+    if len(entries) == 1:
+        entry = entries[0]
+        note(Note(LOOK, entry, by, label=f"{titles} {entry.number}", details=details))
+    else:
+        note(Note(LOOK, None, by, label=titles, details=details, subjects=[each.pk for each in entries]))

@@ -31,7 +31,7 @@ from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.person_fields import complete_from_number, map_person_fields
 from taizhang.domain.procedures.roster.actions.floating_members import follow_floating
 from taizhang.domain.procedures.roster.actions.groups import follow_corrected_group
-from taizhang.domain.procedures.transfers.doubts import find_letter_doubts
+from taizhang.domain.procedures.transfers.checks import find_letter_doubts
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import protect_entries, protect_values, require_unpaid
 from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, follow_deadlines, issue_first_deadlines

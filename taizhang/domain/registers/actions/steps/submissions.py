@@ -20,7 +20,7 @@ from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.keeper_doubts import find_keeper_doubts
+from taizhang.domain.registers.entries.doubts import find_keeper_doubts
 from taizhang.domain.registers.entries.rights import find_own_party
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.steps.beginnings import find_needed_days, list_steps_before

@@ -38,9 +38,7 @@ from taizhang.domain.registers.definitions.reader.parts import (
     read_optional_label,
 )
 from taizhang.domain.registers.definitions.reader.references import read_parties
-from taizhang.domain.registers.definitions.reader.rounds import check_rounds
-from taizhang.domain.registers.definitions.reader.stages import read_stages
-from taizhang.domain.registers.definitions.reader.steps import complete_steps, read_steps
+from taizhang.domain.registers.definitions.reader.steps import check_rounds, complete_steps, read_stages, read_steps
 from taizhang.domain.registers.definitions.reader.values import check_sensitive, check_sums, read_fields
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, Rates, RegisterDefinition
 from taizhang.domain.registers.definitions.strictness import mark_strict_fields

@@ -1,4 +1,4 @@
-"""Read the steps of a definition file: who takes them, from when to when, and what they need and change."""
+"""Read the steps of a definition file, with their stages and rounds."""
 
 from __future__ import annotations
 
@@ -21,13 +21,15 @@ from taizhang.domain.registers.definitions.reader.parts import (
     read_label,
     read_optional_label,
 )
-from taizhang.domain.registers.definitions.reader.rounds import read_repetition
+from taizhang.domain.registers.definitions.register import RegisterDefinition, list_round_fields
 from taizhang.domain.registers.definitions.steps import (
     NEAREST,
     Change,
     Interval,
     MeetingDefinition,
     MembershipChange,
+    Repetition,
+    StageDefinition,
     StepDefinition,
 )
 from taizhang.kernel.errors import N_
@@ -232,3 +234,50 @@ def _read_membership(
     effective = _read_choice(cursor.at("effective"), days)
     review = step.review or ("" if change.is_floating else NEAREST)
     return replace(step, review=review, membership=MembershipChange(change, since, who, to, effective))
+
+
+def read_stages(place: Cursor, steps: Mapping[str, StepDefinition]) -> dict[str, StageDefinition]:
+    """Read the stages, which together name each step of the order once."""
+    in_order = [code for code, step in steps.items() if not step.between]
+    stages = {}
+    for cursor in list_entries(place):
+        cursor.keys("label", "steps")
+        code = read_code_of(cursor)
+        stages[code] = StageDefinition(code, read_label(cursor.at("label"), 60), cursor.at("steps").choices(in_order))
+    if stages and [code for stage in stages.values() for code in stage.steps] != in_order:
+        rule = N_("The stages must name each step once, in the order of the steps.")
+        place.problem(rule, N_("Available: {known}."), code="stages", known=in_order)
+    return stages
+
+
+def read_repetition(
+    all_steps: Cursor, step: str, steps: Mapping[str, StepDefinition], logs: Collection[str]
+) -> Repetition | None:
+    """Read after which later step of the order a step can be taken again."""
+    place = all_steps.at(step).at("again")
+    if not place.given:
+        return None
+    place.keys("after", "log")
+    order = [code for code in steps if not all_steps.at(code).at("between").given]
+    later = order[order.index(step) + 1 :] if step in order else []
+    after = place.at("after").choice([code for code in later if not steps[code].closes])
+    log = place.at("log").choice(logs)
+    return Repetition(after, log, (step, *later[: later.index(after) + 1])) if after in later and log in logs else None
+
+
+def check_rounds(root: Cursor, definition: RegisterDefinition) -> None:
+    """Note a round that its log cannot hold whole."""
+    for step in definition.steps.values():
+        if step.again is None:
+            continue
+        place = root.at("steps").at(step.code).at("again")
+        log = definition.logs[step.again.log]
+        if log.every or log.presence or any(definition.steps[code].membership for code in step.again.steps):
+            rule = N_("“again” cannot be combined with “every”, “presence” or “membership”.")
+            place.problem(rule, N_("Keep one of them."), code="again")
+        types = {code: FieldType.DAY for code in step.again.steps if code in log.fields}
+        types |= {code: definition.fields[code].type for code in list_round_fields(definition, step.again)}
+        for code, wanted in types.items():
+            if code not in log.typed_fields or log.fields[code].type is not wanted:
+                rule = N_("The log of earlier rounds needs the field “{name}” of the type {type}.")
+                place.problem(rule, N_("Add it."), code="again", name=code, type=wanted.value)
