@@ -192,6 +192,9 @@ class RegisterDefinition:
     text: str
     sha256: str
 
+    def __hash__(self) -> int:
+        return hash(self.sha256)
+
     @property
     def keys(self) -> tuple[str, ...]:
         """The fields that identify an entry within its organisation, with the period last; a journal has none."""
