@@ -5,10 +5,13 @@ definition, and calls its methods. A register that is pure data gets `Procedure`
 """
 
 from collections import defaultdict
+from collections.abc import Mapping
 from functools import lru_cache
-from typing import TypeVar
+from typing import Any, TypeVar
 
+from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.kernel.tables.values import KnownDay
 
 Part = TypeVar("Part")
 
@@ -19,6 +22,13 @@ class Procedure:
     def serves(self, definition: RegisterDefinition) -> bool:
         """Check whether a register needs this procedure, by looking only at its definition."""
         return True
+
+    def find_partial_day(self, field: FieldDefinition, values: Mapping[str, Any]) -> KnownDay | None:
+        """Return the month that a field of days holds, if the procedure accepts that its day is unknown.
+
+        `values` are the stored values of an entry. Pages, workbooks and papers show the month instead of its first day.
+        """
+        return None
 
 
 _procedures: list[Procedure] = [Procedure()]
