@@ -13,12 +13,14 @@ class ProceduresConfig(AppConfig):
         """Register the procedures, the general ones before those that build on them."""
         from taizhang.domain.procedures import receivers  # noqa: F401
         from taizhang.domain.procedures.admission.actions import details  # noqa: F401
+        from taizhang.domain.procedures.admission.imports.rules import ApplicantImportRules
         from taizhang.domain.procedures.admission.procedure import AdmissionProcedure, ApplicantProcedure
         from taizhang.domain.procedures.roster.procedure import RosterProcedure
         from taizhang.domain.procedures.transfers.procedure import TransferProcedure
-        from taizhang.domain.registers.procedure import register_procedure
+        from taizhang.domain.registers.procedure import add_part, register_procedure
 
         register_procedure(RosterProcedure())
         register_procedure(AdmissionProcedure())
         register_procedure(ApplicantProcedure())
         register_procedure(TransferProcedure())
+        add_part(ApplicantProcedure, ApplicantImportRules())

@@ -15,15 +15,15 @@ from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.imports.finder.directory import KnownOrganization
 from taizhang.domain.imports.finder.places import column_texts, unread_columns
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.registers.imports.columns import ORGANIZATION
 from taizhang.domain.registers.imports.keepers import Keepers
 from taizhang.domain.registers.imports.rows import EntryReading, EntryRow, Finding, group_rows
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import shown_text
 from taizhang.kernel.tables.lines import find_kind
 from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.vocabulary import plain_word
 
 KEEPER = "keeper"  # the question what a column of offices says
 OUTSIDE = "outside"  # the question whose the rows are that name offices outside that of the file
@@ -34,6 +34,9 @@ BLANK = "blank"
 ABOVE = "above"
 MOST_ASKED = 20  # unknown names of branches
 SAYING = ("所属", "填报", "报送", "上报", "组织")  # in a heading that can only mean whose entry it is
+# Where rows name branches, these words mark the heading of the branch, and the heading of what a branch lies under.
+BRANCH_WORDS = ("支部", "党组织")
+ABOVE_WORDS = ("乡", "镇", "街道", "党委", "工委", "工)委", "总支", "社区", "村", "单位")
 
 Named = dict[EntryRow, KnownOrganization | None]  # None while it is asked about, and for a name that is refused
 
@@ -110,7 +113,7 @@ def _decide_column(
     heading = table.head.titles[column]
     distinct = dict.fromkeys(names.values())
     known = [name for name in distinct if keepers.find(name)]
-    if _names_branches(reading) and has_word(heading, "branch"):
+    if _names_branches(reading) and _has_word(heading, BRANCH_WORDS):
         return True, []
     if table.choice("meaning", column) or any(word in heading for word in SAYING):
         return bool(table.choice("meaning", column)) or 2 * len(known) >= len(distinct), []
@@ -127,8 +130,12 @@ def _decide_column(
 
 
 def _names_branches(reading: EntryReading) -> bool:
-    """Check whether the rows are applicants, who belong to the branch that is named beside them."""
-    return reading.definition is not None and is_about_applicants(reading.definition)
+    """Check whether each row belongs to the branch that is named beside it."""
+    return find_import_rules(reading.definition).rows_name_branches
+
+
+def _has_word(heading: str, words: Collection[str]) -> bool:
+    return any(word in plain_word(heading) for word in words)
 
 
 def _tell_apart(row: EntryRow, name: str, keepers: Keepers) -> str:
@@ -137,7 +144,7 @@ def _tell_apart(row: EntryRow, name: str, keepers: Keepers) -> str:
     if len(alike) < 2:
         return name
     cells = zip(row.table.head.titles, row.table.sheet.rows[row.number - 1], strict=False)
-    texts = [*(shown_text(cell) for title, cell in cells if has_word(title, "above")), *_list_lines_above(row)]
+    texts = [*(shown_text(cell) for title, cell in cells if _has_word(title, ABOVE_WORDS)), *_list_lines_above(row)]
     for text in (text for text in texts if len(text) > 1):
         alike = [known for known in alike if any(text in above.name for above in known.all_above())] or alike
     return alike[0].code if len(alike) == 1 else name
