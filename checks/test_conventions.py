@@ -84,7 +84,7 @@ def test_constants_stand_before_the_first_definition():
 def test_every_action_of_an_app_stands_under_its_actions():
     layers = [PACKAGE / layer for layer in ("config", "modules", "web", "domain")]
     sources = [path for path in read_sources() if any(map(path.is_relative_to, layers))]
-    sources = [path for path in sources if "actions" not in (path.stem, path.parent.name)]
+    sources = [path for path in sources if "actions" not in path.relative_to(PACKAGE).with_suffix("").parts]
     assert [short(path) for path in sources if re.search(r"^@action\b", read_sources()[path], re.MULTILINE)] == []
 
 

@@ -246,6 +246,8 @@ def test_archives_are_opened_by_one_function():
         if any(word in source for word in words)
         for name in set(used_names(ast.parse(source))) & UNPACKERS.keys()
     ]
-    assert [(file, name) for file, name in used if file not in UNPACKERS[name]] == [], "use kernel.archives"
+    assert [(file, name) for file, name in used if file not in UNPACKERS[name]] == [], (
+        "use kernel.file_formats.archives"
+    )
     calls = [node for node in ast.walk(ast.parse(sources["domain/imports/storage.py"])) if isinstance(node, ast.Call)]
     assert all("'w'" in ast.unparse(call) for call in calls if ast.unparse(call.func).endswith("ZipFile"))

@@ -230,9 +230,7 @@ def test_a_record_or_a_payment_that_is_changed_and_sent_again_is_refused(town):
 
 
 def test_no_other_action_returns_an_existing_row_without_comparing_it():
-    files = (
-        path for path in Path(taizhang.__file__).parent.rglob("*.py") if "actions" in (path.stem, path.parent.name)
-    )
+    files = [path for path in Path(taizhang.__file__).parent.rglob("*.py") if "actions" in path.with_suffix("").parts]
     uncompared = {
         function.name
         for path in files

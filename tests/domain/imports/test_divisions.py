@@ -20,7 +20,7 @@ from tests.domain.refusals import refused
 from tests.support.factories.orgs import DAY, FOUNDED, SEED
 
 pytestmark = pytest.mark.slow
-REAL = Path(__file__).resolve().parents[4] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
+REAL = Path(__file__).resolve().parents[3] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
 STREET = "410103099,新街道,410103,street"
 VILLAGE = "410103099001,新村村委会,410103099,village"
 

@@ -13,10 +13,10 @@ It is a step of correcting a wrong clock, which leaves one entry for all steps: 
   notices.undo_future_notices points.reverse_future_deductions
 An action that it calls leaves the entry, and its own rows only accompany that act: >
   access.sign_out_elsewhere assignments.answer_assignment duties.publish_draft exams.apply_import filling.publish_form
-  orgs.apply_in_transaction records.issue_due_months records.issue_months records.issue_period registers.convert_workbook
-  reports.issue_numbered_letter surveys.file_wish
+  imports.apply_in_transaction records.issue_due_months records.issue_months records.issue_period
+  registers.convert_workbook reports.issue_numbered_letter surveys.file_wish
 Its rows are notices, or are calculated from facts that have their own entries: >
   notices.end_lapsed_grants notices.follow_ended_tenures notices.notify notices.notify_many notices.withdraw_notices
-  oddities.detect_anomalies records.mark_unshown_records registers.follow_all_turns
+  anomalies.detect_anomalies records.mark_unshown_records registers.follow_all_turns
 It ends an upload from which nothing was stored: >
-  orgs.cancel orgs.settle
+  imports.cancel imports.settle

@@ -55,10 +55,10 @@ exempt:
   assessments.withdraw_future_previews:
     writes: assessments.Assessment
     because: It takes back only previews, which are not locked.
-  cases.give_verdict:
+  second_looks.give_verdict:
     writes: records.Claim
     because: A confirmation bears its moment, and an overturned record first passes undo_approvals, which has a case.
-  cases.withdraw_verdict:
+  second_looks.withdraw_verdict:
     writes: records.Claim
     because: It is refused if a claim in doubt was confirmed before the lock.
   core.clear_expired:
@@ -136,7 +136,7 @@ exempt:
   learning.offer_course:
     writes: learning.Session
     because: A session gives no hours until its roll is taken, which has a case.
-  orgs._write_import:
+  imports._write_import:
     writes: orgs.*
     because: The preview asks about locked periods, and the members and the tree are compared when it finishes.
   orgs.appoint_people:
@@ -154,7 +154,7 @@ exempt:
   orgs.store_applicants:
     writes: orgs.Person
     because: No period counts an applicant, and a member's details change as in update_person, which has a case.
-  orgs.undo_import:
+  imports.undo_import:
     writes: "*"
     because: It is refused if it would change a locked tree, and the members are compared when it finishes.
   orgs.undo_merge:
@@ -199,13 +199,13 @@ exempt:
   dues.restate_dues:
     writes: dues.Assessment
     because: Its assessment is known only from the day of its entry, so earlier days keep their balances.
-  registers.clear_applicants:
+  procedures.clear_applicants:
     writes: orgs.Person
     because: It deletes only people who never had a membership, whom no period counts.
   registers.confirm_step:
     writes: registers.Entry
     because: It carries out a proposed removal in the same way as remove_entry, which has a case.
-  registers.record_roster_transfers:
+  procedures.record_roster_transfers:
     writes: registers.Entry
     because: It removes and restores only transfers whose memberships have changed, and these are compared.
   registers.remove_entries:

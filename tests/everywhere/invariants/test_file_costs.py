@@ -49,7 +49,8 @@ READERS = {
 FORMS = "kernel/filling/workbooks/reading.py"
 # The steps of the kinds of import, which are tried through `IMPORT_KINDS`.
 IMPORTERS = {
-    *(f"domain/imports/{name}.py" for name in ("district/lists", "divisions", "examining", "loading", "sheet_cache")),
+    *("domain/imports/examining.py", "domain/imports/loading.py", "domain/imports/sheet_cache.py"),
+    *("domain/imports/organizations/divisions.py", "domain/imports/organizations/lists.py"),
     *("domain/registers/drafting/conversion.py", "domain/registers/imports/files.py"),
     *("domain/records/imports/reading.py", "modules/dues/import_kind.py", "modules/exams/import_kind.py"),
 }

@@ -222,7 +222,7 @@
   - test_what_is_refused_stands_again_as_it_was_typed
 'A judgement about one''s own organisation, without a word why, of what is not within reach':
   - test_actions.py
-  - test_oddities.py
+  - test_anomalies.py
 'A finding without an observation; a rectification accepted by its own author or without a plan; a deduction without a rectification; a letter too early, out of turn or about what is settled; a red light without help':
   - test_bad_findings.py
   - test_findings.py

@@ -18,7 +18,7 @@ from tests.domain.refusals import refused
 
 pytestmark = [pytest.mark.child_process, pytest.mark.slow]
 ROWS = [["代码", "名称"], ["410103091", "测试街道"]]
-ROSTERS = Path(__file__).parents[2] / "domain" / "orgs" / "imports" / "files"
+ROSTERS = Path(__file__).parents[2] / "domain" / "imports" / "files"
 
 
 def written(folder, content: bytes) -> Path:

@@ -1,7 +1,6 @@
 """Letters of transfer from both sides: inside the district, out of it, and into it."""
 
 from datetime import date
-from pathlib import Path
 
 import pytest
 from django.urls import reverse
@@ -30,6 +29,7 @@ from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register, step_taken
 from tests.support.scenarios.district import browser_of
 from tests.web.api.programs import new, problem, program_of
+from tests.web.registers.helpers import EARLIER
 from tests.web.registers.lookup_helpers import request_of, select
 from tests.web.registers.papers_helpers import download
 
@@ -165,7 +165,7 @@ def test_a_member_has_one_valid_letter(town, transfers):
 
 
 def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_stored_version(town):
-    stored = register("transfers", text=(Path(__file__).parent / "earlier/transfers.yaml").read_text("utf-8"))
+    stored = register("transfers", text=(EARLIER / "transfers.yaml").read_text("utf-8"))
     branch = orgs.branch(town.street, name="淮河社区第一支部")
     letter = issue(stored, town, to="淮河社区第一支部")
     assert letter.values["branch"] == branch.code
