@@ -5,8 +5,8 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.registers.calculation.settlement import find_payment_logs
 from taizhang.domain.registers.calculation.states import EntryState, calculate_row
+from taizhang.domain.registers.definitions.reader.settlement import find_payment_logs
 from taizhang.domain.registers.definitions.register import Rates
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.values.units import counts_percent, find_factor, holds_percent, list_units

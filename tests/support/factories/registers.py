@@ -17,6 +17,7 @@ from taizhang.domain.registers.actions.versions.rollovers import restart_registe
 from taizhang.domain.registers.actions.word_forms import publish_word_form
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.placeholders import ENTRY
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import (
@@ -37,7 +38,6 @@ from taizhang.domain.registers.models import (
     UncertainMatch,
 )
 from taizhang.domain.registers.papers.catalogue import WordForm
-from taizhang.domain.registers.papers.placeholders import ENTRY
 from taizhang.domain.registers.values.validation import Place, Stored
 from taizhang.domain.registers.values.written_texts import store_cell
 from taizhang.domain.reports.models import Template

@@ -14,9 +14,9 @@ from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.procedures.transfers.papers import is_arrival
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
+from taizhang.domain.registers.definitions.placeholders import find_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.papers import name_printout
-from taizhang.domain.registers.papers.placeholders import find_sources
 from taizhang.domain.reports.documents import KINDS_FOLDER
 from taizhang.domain.reports.models import Template
 from taizhang.domain.reports.templates import write_form_file

@@ -20,9 +20,9 @@ from taizhang.domain.registers.definitions.papers import (
     PartKind,
     Source,
 )
+from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, STEP, list_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.keepers import is_before_arrival
-from taizhang.domain.registers.papers.placeholders import ENTRY, FIELD, STEP, list_sources
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.tables import EntryPrinter, build_log_tables, build_tables, is_unconfirmed
 from taizhang.domain.registers.papers.values import EntryNumber, Reason, Value, ValueReader

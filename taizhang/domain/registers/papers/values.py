@@ -27,9 +27,9 @@ from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PEOPLE, FieldDefinition
 from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, PERSON, STEP, TRANSFER
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.papers.details import Details
-from taizhang.domain.registers.papers.placeholders import ENTRY, FIELD, PERSON, STEP, TRANSFER
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.values.cells import print_value, write_number
 from taizhang.domain.registers.values.links import name_links, read_uuids

@@ -11,6 +11,7 @@ from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.registers.actions.documents import write_documents
 from taizhang.domain.registers.actions.word_forms import publish_word_form
+from taizhang.domain.registers.definitions.placeholders import STEP, add_braces, list_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.catalogue import (
     LARGEST_FORM,
@@ -19,7 +20,6 @@ from taizhang.domain.registers.papers.catalogue import (
     load_any_form,
     read_form,
 )
-from taizhang.domain.registers.papers.placeholders import STEP, add_braces, list_sources
 from taizhang.domain.registers.papers.plan import MOST_ENTRIES, choose_entries
 from taizhang.domain.registers.papers.values import Reason
 from taizhang.domain.reports.fields.entries import OFFICES_ABOVE, PROCEDURE_PARTS

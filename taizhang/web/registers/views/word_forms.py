@@ -14,6 +14,15 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.actions.documents import pack_documents, write_documents
 from taizhang.domain.registers.actions.word_forms import publish_word_form
 from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.definitions.placeholders import (
+    ENTRY,
+    FIELD,
+    PERSON,
+    STEP,
+    TRANSFER,
+    add_braces,
+    list_sources,
+)
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.papers.catalogue import (
@@ -27,15 +36,6 @@ from taizhang.domain.registers.papers.catalogue import (
     read_form,
 )
 from taizhang.domain.registers.papers.papers import list_papers
-from taizhang.domain.registers.papers.placeholders import (
-    ENTRY,
-    FIELD,
-    PERSON,
-    STEP,
-    TRANSFER,
-    add_braces,
-    list_sources,
-)
 from taizhang.domain.registers.papers.plan import count_most_entries
 from taizhang.domain.registers.values.units import Quantity, find_quantity
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES

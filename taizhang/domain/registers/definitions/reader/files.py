@@ -15,7 +15,6 @@ from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.core.rule_files.yaml_syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_day, read_issued
-from taizhang.domain.registers.calculation.settlement import find_payment_logs
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.reader.fields import (
@@ -38,6 +37,7 @@ from taizhang.domain.registers.definitions.reader.parts import (
     read_optional_label,
 )
 from taizhang.domain.registers.definitions.reader.references import read_parties
+from taizhang.domain.registers.definitions.reader.settlement import find_payment_logs
 from taizhang.domain.registers.definitions.reader.steps import check_rounds, complete_steps, read_stages, read_steps
 from taizhang.domain.registers.definitions.reader.values import check_sensitive, check_sums, read_fields
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, Rates, RegisterDefinition

@@ -16,6 +16,7 @@ from taizhang.domain.registers.definitions.papers import (
     Signer,
     Source,
 )
+from taizhang.domain.registers.definitions.placeholders import find_sources, index_sources
 from taizhang.domain.registers.definitions.reader.fields import FormulaNames
 from taizhang.domain.registers.definitions.reader.parts import (
     list_entries,
@@ -26,7 +27,6 @@ from taizhang.domain.registers.definitions.reader.parts import (
 from taizhang.domain.registers.definitions.reader.steps import MOST_UNITS, UNITS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Interval
-from taizhang.domain.registers.papers.placeholders import find_sources, index_sources
 from taizhang.kernel.errors import N_
 from taizhang.kernel.rules.formulas import FLAG
 from taizhang.kernel.word.placeholders import PLACEHOLDER, require_closed

@@ -7,9 +7,9 @@ from typing import Any, cast
 
 from taizhang.core.rule_files.yaml_syntax import ProblemLog, parse_yaml
 from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.placeholders import add_braces, name_by_code
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.papers.placeholders import add_braces, name_by_code
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.word.placeholders import PLACEHOLDER
 
