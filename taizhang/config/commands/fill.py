@@ -93,7 +93,7 @@ def _fill_word_form(options: Namespace) -> dict[str, Any]:
 
     from taizhang.core.actor import system_actor
     from taizhang.domain.assessments.queries import require_organization
-    from taizhang.domain.registers.actions.documents import EntryChoice, fill_word_form
+    from taizhang.domain.registers.actions.word_forms import EntryChoice, fill_word_form
     from taizhang.kernel.tables.values import read_exact_day
     from taizhang.web.ui.clock import now
 

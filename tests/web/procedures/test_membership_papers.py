@@ -12,10 +12,10 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.person_entry import PersonEntry
 from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, register_arrival
-from taizhang.domain.registers.actions.documents import BLANK, write_documents
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory, take_over_entries
+from taizhang.domain.registers.actions.word_forms import BLANK, write_documents
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.papers.catalogue import BuiltForm
 from taizhang.domain.registers.papers.plan import plan_documents

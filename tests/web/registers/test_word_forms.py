@@ -12,9 +12,9 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.actions.documents import BLANK
 from taizhang.domain.registers.actions.entries.entries import remove_entry
 from taizhang.domain.registers.actions.versions.withdrawal import withdraw_register
+from taizhang.domain.registers.actions.word_forms import BLANK
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.papers import plan
 from taizhang.domain.registers.papers.catalogue import LARGEST_FORM, read_form

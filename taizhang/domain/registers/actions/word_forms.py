@@ -1,19 +1,58 @@
-"""Publish the Word forms of a register, and reveal the numbers that a filled form shows."""
+"""Publish the Word forms of a register, and write filled ones as a Word file or a ZIP file of several."""
 
 from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.conf import settings
+from django.utils.translation import gettext, override
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.actions.people import reveal_protected_field
 from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries.disclosure import reveal_numbers
-from taizhang.domain.registers.papers.catalogue import WordForm, pack_form
-from taizhang.domain.registers.papers.plan import FormPlan
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.registers.actions.entries.disclosure import log_access, reveal_numbers
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.papers.catalogue import WordForm, pack_form, read_form
+from taizhang.domain.registers.papers.plan import FormPlan, Remark, choose_entries, load_form_states, plan_documents
 from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber
+from taizhang.domain.registers.values.queries import find_register
 from taizhang.domain.reports.actions.templates import add_template_version, publish_template
 from taizhang.domain.reports.models import Template, name_form_kind
+from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.file_formats.archives import pack_archive
+from taizhang.kernel.file_formats.files import file_name
+from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.word.placeholders import fill_copies
+
+BLANK = "________"  # in place of an empty value, to be filled in by hand
+
+
+@dataclass(frozen=True, slots=True)
+class FilledFile:
+    """A Word file or a ZIP file of `count` documents, with what its recipient must be told."""
+
+    name: str
+    media_type: str
+    content: bytes
+    count: int
+    remarks: list[Remark]
+    is_masked: bool
+
+
+@dataclass(frozen=True, slots=True)
+class EntryChoice:
+    """The entries of a register at or below an organisation on a day; `keys` are numbers or identifiers."""
+
+    register: str
+    organization: Organization
+    on: date
+    keys: Collection[str] = ()
 
 
 @action
@@ -51,3 +90,73 @@ def reveal_form_numbers(*, plan: FormPlan, because: str, by: Actor) -> dict[Entr
         else reveal_protected_field(person=number.person, what=number.what, because=because, by=by)
         for number in plan.numbers
     }
+
+
+def fill_word_form(*, name: str, content: bytes, choice: EntryChoice, because: str = "", by: Actor) -> FilledFile:
+    """Fill a file for the operator without storing it. The result is a ZIP file unless exactly one key is given."""
+    form = read_form(name, content, find_register(choice.register, choice.on, ended=True).definition)
+    place = find_nearest_place(choice.organization.pk, choice.on)
+    rows = Entry.objects.of(choice.register).listed(choice.on).placed(choice.on).under(place.path)
+    plan = plan_documents(form, load_form_states(form, choose_entries(rows, choice.keys), choice.on), None, by.on)
+    filled = write_documents(plan, as_archive=len(choice.keys) != 1, because=because, by=by)
+    if sealed := [entry for entry in plan.values if is_sealed(entry.register_id)]:
+        log_access(entries=sealed, by=by)
+    return filled
+
+
+def write_documents(plan: FormPlan, *, as_archive: bool, because: str, by: Actor) -> FilledFile:
+    """Write the documents of a plan. With a reason, protected numbers are whole and the audit trail records it."""
+    whole = reveal_form_numbers(plan=plan, because=because, by=by) if because and plan.numbers else {}
+    files = list(_write_each(plan, whole))
+    remarks = plan.list_remarks()
+    if as_archive:
+        if remarks:
+            files.append(_write_notes(remarks))
+        name = file_name(f"{plan.form.name}.zip")
+        content = pack_archive(files)
+    else:
+        [(name, content)] = files
+    media_type = "application/zip" if as_archive else CONTENT_TYPES["docx"]
+    return FilledFile(name, media_type, content, len(plan.values), remarks, bool(plan.numbers) and not whole)
+
+
+def pack_documents(files: Sequence[FilledFile]) -> bytes:
+    """Pack the documents of one entry, numbered, with a warning about those that have masked numbers."""
+    packed = []
+    masked = []
+    for place, file in enumerate(files, 1):
+        mark = gettext("(numbers masked)") if file.is_masked else ""
+        name = file_name(f"{place}. {mark}{file.name}")
+        packed.append((name, file.content))
+        masked += [name] if file.is_masked else []
+    if masked:
+        warning = gettext(
+            "Identity and telephone numbers are masked in these files. "
+            "For whole numbers, choose “Fill a Word form” on the page of the entry, and give a reason."
+        )
+        packed.append(_write_notes([warning, *masked]))
+    return pack_archive(packed)
+
+
+def _write_notes(lines: Sequence[Remark | str]) -> tuple[str, bytes]:
+    return f"{gettext('Check before use')}.txt", "\r\n".join(map(str, lines)).encode("utf-8-sig")
+
+
+def _write_each(plan: FormPlan, whole: Mapping[EntryNumber | PersonNumber, str]) -> Iterator[tuple[str, bytes]]:
+    """Yield the name and content of each document. The name begins with the entry's number, which is unique."""
+    copies = [
+        {
+            placeholder: whole[value.number] if whole and value.number else value.text or BLANK
+            for placeholder, value in values.items()
+        }
+        for values in plan.values.values()
+    ]
+    if isinstance(plan.form, WordForm):
+        contents = fill_copies(plan.form.content, copies)
+    else:
+        opened = {number.stored: text for number, text in whole.items() if isinstance(number, EntryNumber)}
+        with override(settings.LANGUAGE_CODE):
+            pairs = zip(plan.built.values(), copies, strict=True)
+            contents = [typeset(document.build(texts, opened), "docx") for document, texts in pairs]
+    for entry, content in zip(plan.values, contents, strict=True):
+        yield file_name(f"{entry.number} {mask_numbers(entry.name)} {plan.form.name}.docx"), content

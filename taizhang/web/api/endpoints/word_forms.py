@@ -9,8 +9,7 @@ from pydantic import Field
 
 from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.registers.actions.documents import write_documents
-from taizhang.domain.registers.actions.word_forms import publish_word_form
+from taizhang.domain.registers.actions.word_forms import publish_word_form, write_documents
 from taizhang.domain.registers.definitions.placeholders import STEP, add_braces, list_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.catalogue import (

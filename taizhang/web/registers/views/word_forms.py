@@ -11,8 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.registers.actions.documents import pack_documents, write_documents
-from taizhang.domain.registers.actions.word_forms import publish_word_form
+from taizhang.domain.registers.actions.word_forms import pack_documents, publish_word_form, write_documents
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.placeholders import (
     ENTRY,
