@@ -1,12 +1,16 @@
-"""List the placeholders of a register, and find what those of a form stand for."""
+"""List the placeholders of a register, and find what those of a form stand for.
+
+The placeholders are part of the format of definition files and of stored forms, so they depend only on the definition.
+`taizhang.domain.registers.papers` reads their values.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from unicodedata import normalize
 
-from taizhang.domain.procedures.transfers.shapes import is_about_transfers
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.people import find_changing_step
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.reports.fields.entries import (
@@ -97,8 +101,9 @@ def _label_sources(definition: RegisterDefinition) -> Iterator[tuple[str, Source
             yield f"{step.label.zh}.{label}", Source(STEP, code, part)
     for part, label in ENTRY_PARTS.items():
         yield label, Source(ENTRY, "", part)
-    if is_about_transfers(definition):
-        yield from ((label, Source(TRANSFER, "", part)) for part, label in LETTER_PARTS.items())
+    if find_changing_step(definition, Change.MOVES):
+        for part, label in LETTER_PARTS.items():
+            yield label, Source(TRANSFER, "", part)
 
 
 def _list_step_parts(step: StepDefinition) -> dict[str, str]:
@@ -113,7 +118,7 @@ def _list_step_parts(step: StepDefinition) -> dict[str, str]:
 
 def _label_people(definition: RegisterDefinition) -> dict[str, str]:
     people = {code: field.label.zh for code, field in definition.fields.items() if field.type is FieldType.PERSON}
-    if any(step.membership and step.membership.change is Change.BEGINS for step in definition.steps.values()):
+    if find_changing_step(definition, Change.BEGINS):
         people[""] = APPLICANT
     return people
 
