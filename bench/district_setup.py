@@ -11,7 +11,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import apply_import
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Person, Placement

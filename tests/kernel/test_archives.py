@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import xlsxwriter
 
-from taizhang.domain.imports.storage import split_upload
+from taizhang.domain.imports.files.storage import split_upload
 from taizhang.domain.records.evidence.formats import detect_file_kind
 from taizhang.domain.reports import pdf_reader
 from taizhang.domain.reports.files import find_code, has_same_content
@@ -44,7 +44,7 @@ UNPACKERS = {
     "zipfile": {
         "kernel/file_formats/archives.py",
         "kernel/filling/workbooks/package.py",  # writes
-        "domain/imports/storage.py",  # writes
+        "domain.imports.files.storage.py",  # writes
         "web/assignments/files.py",  # writes
         *(f"domain/archives/{name}.py" for name in ("building", "packing")),  # write
         "domain/archives/verification.py",  # only a command reads the operator's own file, of any size, as a stream
@@ -249,5 +249,7 @@ def test_archives_are_opened_by_one_function():
     assert [(file, name) for file, name in used if file not in UNPACKERS[name]] == [], (
         "use kernel.file_formats.archives"
     )
-    calls = [node for node in ast.walk(ast.parse(sources["domain/imports/storage.py"])) if isinstance(node, ast.Call)]
+    calls = [
+        node for node in ast.walk(ast.parse(sources["domain.imports.files.storage.py"])) if isinstance(node, ast.Call)
+    ]
     assert all("'w'" in ast.unparse(call) for call in calls if ast.unparse(call.func).endswith("ZipFile"))

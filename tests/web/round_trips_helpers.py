@@ -4,7 +4,7 @@ from pathlib import Path
 
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun
 from tests.support.factories.orgs import SEED
 

@@ -87,7 +87,7 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
 @contextmanager
 def _pack_if_several(files: list[Path], *, together: bool) -> Iterator[Path]:
     """Yield the file, or several packed into one."""
-    from taizhang.domain.imports.storage import pack_files
+    from taizhang.domain.imports.files.storage import pack_files
 
     for file in files:
         _require(file)
@@ -114,7 +114,7 @@ def _require(file: Path) -> None:
 
 def _numbers(preview: Any, *, whole: bool = False) -> dict[str, Any]:
     """Return what an import does; its tables only where the `whole` preview is wanted, else just their sums."""
-    from taizhang.domain.imports.preview import summarize_tables
+    from taizhang.domain.imports.previews.summaries import summarize_tables
 
     run = preview.run
     tables = summarize_tables(preview.remembered()["tables"])
@@ -195,7 +195,7 @@ def _format_sums(sums: Sequence[dict[str, Any]]) -> list[str]:
     """Say that the totals of the sheets agree with what was read, or which do not."""
     from django.utils.translation import gettext
 
-    from taizhang.domain.imports.preview import states_grand_totals
+    from taizhang.domain.imports.previews.summaries import states_grand_totals
 
     if sums and all(each["agrees"] for each in sums):
         if not states_grand_totals(sums):

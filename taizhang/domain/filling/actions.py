@@ -56,8 +56,8 @@ from taizhang.domain.forms.copies import Copy, carry_over
 from taizhang.domain.forms.cost import Demand, FormCost, estimate_cost
 from taizhang.domain.forms.models import Answer, BlankFile, CollectionForm, Frequency, Sending
 from taizhang.domain.forms.schedule import find_due_opening, list_versions
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions.import_runs import BLANK_FORM, store_file
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.actions.people import reveal_values
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.disclosure import require_daily_allowance

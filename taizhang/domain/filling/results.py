@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from taizhang.domain.filling.filling import Filling
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.archives import pack_archive

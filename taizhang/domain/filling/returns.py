@@ -22,7 +22,7 @@ from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.sources.source import Row
 from taizhang.domain.forms.copies import Copy, CopyLine, describe_missing, fill_fields
 from taizhang.domain.forms.models import Answer, BlankFile, Question, Sending
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE

@@ -9,8 +9,8 @@ from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
 from taizhang.domain.forms.models import BlankFile
-from taizhang.domain.imports import sheet_cache, storage
 from taizhang.domain.imports.actions.import_runs import BLANK_FORM
+from taizhang.domain.imports.files import sheet_cache, storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.errors import Refused

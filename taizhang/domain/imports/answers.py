@@ -9,10 +9,10 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, file_key, split_key
+from taizhang.domain.imports.answer_memory import SUBJECT, recall_subject, remember_subjects
 from taizhang.domain.imports.cells import LASTING_QUESTIONS
-from taizhang.domain.imports.doubts import DOUBT
-from taizhang.domain.imports.rules import HEADINGS, Findings, SpokenQuestion
-from taizhang.domain.imports.subject_memory import SUBJECT, recall_subject, remember_subjects
+from taizhang.domain.imports.checks.doubts import DOUBT
+from taizhang.domain.imports.checks.rules import HEADINGS, Findings, SpokenQuestion
 from taizhang.domain.imports.table_views import STORE, TableView
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState

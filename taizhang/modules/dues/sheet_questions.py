@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
-from taizhang.domain.imports.telling_words import ask_about_telling_rows, find_telling_rows
+from taizhang.domain.imports.checks.questions import ask_about_telling_rows, find_telling_rows
 from taizhang.kernel.dues.payers import Payer
 from taizhang.kernel.dues.sheet_columns import Meaning
 from taizhang.kernel.dues.sheets import AS_REMARKED, CELLS, DAYS, PAYER, REMARKS, YEAR, DuesTable, sheet_key

@@ -16,10 +16,10 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.changes import ImportSummary
-from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.files.sheets import load_sheets
+from taizhang.domain.imports.kinds import ImportKind
+from taizhang.domain.imports.rosters.changes import ImportSummary
 from taizhang.domain.imports.table_views import ADDED, UNCHANGED, ColumnView, Options, TableView
-from taizhang.domain.imports.writing import ImportKind
 from taizhang.kernel.questions import columns
 from taizhang.kernel.questions.question import Draft, Reading
 from taizhang.kernel.questions.sheets import LINES, read_workbook

@@ -14,7 +14,7 @@ from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part
 from taizhang.domain.filling.sources.source import Counted
 from taizhang.domain.filling.summary import show_cell
-from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.previews.table_records import Record
 from taizhang.kernel.filling.layout import CELLS
 from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place
 from taizhang.kernel.filling.words import is_word

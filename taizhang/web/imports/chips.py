@@ -7,7 +7,7 @@ from django.utils.translation import gettext, pgettext
 from django_stubs_ext import StrPromise
 
 from taizhang.core.import_questions import Answers, file_key
-from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.previews.table_records import Record
 from taizhang.domain.imports.table_views import STORE
 from taizhang.kernel.tables.cells import Correction, Sheet
 from taizhang.kernel.tables.corrections import (

@@ -9,8 +9,8 @@ from itertools import islice
 from typing import Any
 
 from taizhang.core.import_questions import Answers, file_key
-from taizhang.domain.imports.masking import find_protection, mask_text
-from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.previews.masks import find_protection, mask_text
+from taizhang.domain.imports.previews.table_records import Record
 from taizhang.domain.imports.table_views import ADDED, UNCHANGED, Protection
 from taizhang.kernel.tables.cells import Sheet, filled, is_empty, shown_text
 from taizhang.kernel.tables.corrections import SKIP, Role, list_roles, make_key

@@ -8,7 +8,7 @@ from django.http import QueryDict
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.domain.imports.rules import SpokenQuestion
+from taizhang.domain.imports.checks.rules import SpokenQuestion
 from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.imports.labels import KIND_CHOICES

@@ -5,7 +5,7 @@ from django.utils.translation import pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.imports import table_views
-from taizhang.domain.imports.recording import WAITING
+from taizhang.domain.imports.previews.table_records import WAITING
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.tables.corrections import CONTINUES, IMPORT, LEFT_OUT, NO, SKIP, YES, Role

@@ -15,14 +15,14 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import LEAVE_EMPTY, split_key
 from taizhang.core.models import AuditEntry
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions.import_runs import list_private_kinds
 from taizhang.domain.imports.actions.undoing import can_undo
 from taizhang.domain.imports.answers import corrects_reading
 from taizhang.domain.imports.cells import format_row_numbers
-from taizhang.domain.imports.loading import load_files
-from taizhang.domain.imports.preview import list_sums, states_grand_totals
-from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.files.sheets import load_files
+from taizhang.domain.imports.previews.summaries import list_sums, states_grand_totals
+from taizhang.domain.imports.previews.table_records import Record
 from taizhang.domain.imports.table_views import DROPPED
 from taizhang.domain.orgs.models import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.import_run import ImportState

@@ -11,10 +11,10 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports import workbooks
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.corrections import workbooks
+from taizhang.domain.imports.files.storage import PACKED, pack_files
 from taizhang.domain.imports.organizations.subjects import LIST_OF_MEETINGS
-from taizhang.domain.imports.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
 from taizhang.kernel.errors import N_, Refused

@@ -17,7 +17,7 @@ from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.kinds import CaseKind, CaseMove
 from taizhang.domain.cases.models import Case, CaseStep, Reading
 from taizhang.domain.cases.retention import clear_anonymous_cases, clear_corrections, clear_named_cases
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.orgs.models import ImportRun

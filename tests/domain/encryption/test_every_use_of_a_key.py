@@ -37,7 +37,7 @@ USES = {
         "domain/filling/matching.py": "blind_index",
         "domain/orgs/disclosure.py": "blind_index",
         "domain/orgs/fields.py": "blind_index",
-        "domain/imports/changes.py": "blind_index",
+        "domain/imports/rosters/changes.py": "blind_index",
         "domain/imports/organizations/posts.py": "blind_index",
         "domain/imports/rosters/members.py": "blind_index",
         "domain/imports/rosters/namesakes.py": "blind_index",
@@ -60,7 +60,7 @@ USES = {
     },
     "it is deleted": {"domain/access/attempts.py": "salted_hmac", "domain/access/sessions.py": "get_session_auth_hash"},
     "it signs a cache, which is not used without a valid signature": {
-        "domain/imports/sheet_cache.py": "django.core.signing"
+        "domain/imports/files/sheet_cache.py": "django.core.signing"
     },
     "it is the password of a workbook, not a key of ours": {"kernel/tables/old_workbooks.py": "load_key"},
     "it is not stored, and is issued again with the next page or sign-in": {

@@ -5,10 +5,10 @@ from pathlib import Path
 
 import openpyxl
 
-from taizhang.domain.imports import workbooks
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.corrections import workbooks
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
 from tests.domain.imports.offering import offer, sheet

@@ -6,7 +6,7 @@ from typing import Any
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import Preview
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.models import ImportRun
 from tests.domain.imports.offering import sheet
 from tests.support.factories.orgs import SEED

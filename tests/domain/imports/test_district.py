@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.models import Group
 from taizhang.kernel.errors import Refused
 from tests.domain.imports.offering import member, numbers, take, workbook

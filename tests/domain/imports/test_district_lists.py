@@ -7,9 +7,9 @@ import pytest
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports import workbooks
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.corrections import workbooks
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 from tests.domain.imports.district_lists_helpers import GIVEN, offered, told

@@ -7,7 +7,7 @@ import pytest
 
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Placement, Post
 from tests.domain.imports.offering import sheet

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import Reachable
 from taizhang.domain.access.roles import Reach
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import Person
 from tests.domain.imports.helpers import answer_and_apply

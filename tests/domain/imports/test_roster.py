@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 import pytest
 
-from taizhang.domain.imports import workbooks
+from taizhang.domain.imports.corrections import workbooks
 from taizhang.domain.imports.organizations.divisions import build_division
 from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS, read_roster
 from taizhang.domain.orgs.code_lists import ETHNICITIES, ETHNICITY_CODES

@@ -8,8 +8,8 @@ import pytest
 
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.imports.rosters.exchange import compare_export
-from taizhang.domain.imports.storage import pack_files
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.kinds import Kind

@@ -9,7 +9,7 @@ from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction
 from taizhang.domain.imports.actions.undoing import can_undo, undo_import
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import ImportUndo, Organization, Person

@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.access.policy import scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions.import_runs import apply_in_transaction, preview
-from taizhang.domain.imports.storage import pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.orgs.actions import placements
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.kinds import Category, Kind

@@ -4,9 +4,9 @@ from datetime import date, datetime, time, timedelta
 
 import pytest
 
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.preview import summarize_tables
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.previews.summaries import summarize_tables
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.drafting.basis import Basis
 from taizhang.domain.registers.drafting.definition import write_definition

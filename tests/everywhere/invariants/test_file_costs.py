@@ -13,10 +13,10 @@ import taizhang
 from taizhang.core import time_limits
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.examining import Examiner
+from taizhang.domain.imports.examination import Examiner
+from taizhang.domain.imports.files.storage import PACKED, pack_files
 from taizhang.domain.imports.holidays import read_holiday_sheet
 from taizhang.domain.imports.rosters.exchange import compare_export
-from taizhang.domain.imports.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.paper.workbook import read_workbook
 from taizhang.domain.registers.imports.recognition import rank_registers
@@ -49,13 +49,13 @@ READERS = {
 FORMS = "kernel/filling/workbooks/reading.py"
 # The steps of the kinds of import, which are tried through `IMPORT_KINDS`.
 IMPORTERS = {
-    *("domain/imports/examining.py", "domain/imports/loading.py", "domain/imports/sheet_cache.py"),
+    *("domain/imports/examination.py", "domain/imports/files/sheets.py", "domain/imports/files/sheet_cache.py"),
     *("domain/imports/organizations/divisions.py", "domain/imports/organizations/lists.py"),
     *("domain/registers/drafting/conversion.py", "domain/registers/imports/files.py"),
     *("domain/records/imports/reading.py", "modules/dues/import_kind.py", "modules/exams/import_kind.py"),
 }
 # These copy or draw the cells of a file that an importer has analysed.
-COPIERS = {"domain/imports/returned.py", "domain/imports/workbooks.py", "web/imports/shown.py"}
+COPIERS = {"domain/imports/corrections/returns.py", "domain/imports/corrections/workbooks.py", "web/imports/shown.py"}
 WAYS = [*READERS, *import_runs.IMPORT_KINDS]
 
 

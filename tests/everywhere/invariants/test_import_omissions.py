@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.storage import PACKED, pack_files
+from taizhang.domain.imports.files.storage import PACKED, pack_files
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.tables.vocabulary import items
 from taizhang.modules.exams.actions import imports as question_imports

@@ -13,7 +13,7 @@ from django.db import close_old_connections
 from schemathesis.checks import CHECKS, load_all_checks
 
 from taizhang.domain.access.actions.keys import CreatedKey
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.web.api.endpoint import Endpoint
 from taizhang.web.api.openapi import describe_api
 from taizhang.web.api.routes import ENDPOINTS

@@ -1,6 +1,6 @@
 """The user's sheet as the page draws it: merged, folded, masked, and with any row in reach."""
 
-from taizhang.domain.imports.recording import record_views
+from taizhang.domain.imports.previews.table_records import record_views
 from taizhang.domain.imports.table_views import ADDED, CHANGED, CellNote, ColumnView, TableView
 from taizhang.kernel.tables.cells import Merged, Sheet
 from taizhang.kernel.tables.sheets import outline_tables

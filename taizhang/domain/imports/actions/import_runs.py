@@ -18,7 +18,6 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.core.undo.row_log import log_rows
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.answers import (
     AnswerMemory,
     clean_answers,
@@ -27,18 +26,19 @@ from taizhang.domain.imports.answers import (
     refuse_unfit,
 )
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.changes import (
-    write_divisions,
-)
-from taizhang.domain.imports.examining import Examination, Examiner
-from taizhang.domain.imports.loading import cache_sheets
-from taizhang.domain.imports.omissions import shorten_omissions
+from taizhang.domain.imports.checks.omissions import shorten_omissions
+from taizhang.domain.imports.checks.rules import Findings
+from taizhang.domain.imports.corrections.returns import find_returned, join_returned
+from taizhang.domain.imports.examination import Examination, Examiner
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.files.sheets import cache_sheets
+from taizhang.domain.imports.kinds import COUNTED, ImportKind, TakenBack
 from taizhang.domain.imports.organizations.division_plan import plan_divisions
 from taizhang.domain.imports.organizations.divisions import read_divisions
 from taizhang.domain.imports.organizations.lists import DISTRICT_KINDS, read_district_kind
 from taizhang.domain.imports.organizations.plan import plan_district, write_district
 from taizhang.domain.imports.organizations.table_views import offer_meanings, show_district, show_divisions, show_people
-from taizhang.domain.imports.previewing import Preview, build_preview, describe_faults, describe_run, recall_run
+from taizhang.domain.imports.previews.preview import Preview, build_preview, describe_faults, describe_run, recall_run
 from taizhang.domain.imports.progress import (
     ImportCancelled,
     Progress,
@@ -46,12 +46,12 @@ from taizhang.domain.imports.progress import (
     SilentProgress,
     is_abandoned,
 )
-from taizhang.domain.imports.returned import find_returned, join_returned
+from taizhang.domain.imports.rosters.changes import (
+    write_divisions,
+)
 from taizhang.domain.imports.rosters.members import plan_roster
 from taizhang.domain.imports.rosters.posts import write_roster
 from taizhang.domain.imports.rosters.roster import read_roster
-from taizhang.domain.imports.rules import Findings
-from taizhang.domain.imports.writing import COUNTED, ImportKind, TakenBack
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import BLANK_FORM as BLANK_FORM
 from taizhang.domain.orgs.models.import_run import ImportState, ImportUndo

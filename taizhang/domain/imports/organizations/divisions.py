@@ -12,8 +12,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.imports.cells import CellParser, describe_reading, format_row_numbers
-from taizhang.domain.imports.loading import load_sheets
-from taizhang.domain.imports.table_questions import ask_about_tables
+from taizhang.domain.imports.checks.questions import ask_about_tables
+from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import CellError, Sheet, cell_text

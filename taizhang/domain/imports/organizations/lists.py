@@ -13,7 +13,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question, answers_of, file_key
 from taizhang.domain.imports.cells import CellParser, describe_reading
-from taizhang.domain.imports.loading import load_sheets, open_files
+from taizhang.domain.imports.checks.questions import ask_about_tables
+from taizhang.domain.imports.files.sheets import load_sheets, open_files
 from taizhang.domain.imports.organizations.divisions import DivisionList, read_division_tables
 from taizhang.domain.imports.organizations.listed import OrganizationList, read_list
 from taizhang.domain.imports.organizations.subjects import (
@@ -24,7 +25,6 @@ from taizhang.domain.imports.organizations.subjects import (
 )
 from taizhang.domain.imports.organizations.words import settle_words
 from taizhang.domain.imports.rosters.roster import Roster, read_members
-from taizhang.domain.imports.table_questions import ask_about_tables
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.corrections import SKIP, make_key

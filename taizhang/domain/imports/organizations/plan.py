@@ -11,7 +11,6 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import answers_of, file_key
 from taizhang.domain.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
-from taizhang.domain.imports.changes import ImportSummary, write_divisions, write_people
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions
 from taizhang.domain.imports.organizations.elections import describe_elections
@@ -31,6 +30,7 @@ from taizhang.domain.imports.organizations.posts import (
 )
 from taizhang.domain.imports.rosters.belonging import BranchSettler
 from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.changes import ImportSummary, write_divisions, write_people
 from taizhang.domain.imports.rosters.members import (
     RosterPlan,
     lacks_standing,

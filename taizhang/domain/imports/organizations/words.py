@@ -7,11 +7,11 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY
 from taizhang.domain.imports.cells import ask_word, shorten_cell, word_key
+from taizhang.domain.imports.checks.questions import AS_WRITTEN, ask_about_telling_rows, find_telling_rows
 from taizhang.domain.imports.finder.names import parse_category
 from taizhang.domain.imports.finder.places import unread_columns
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
 from taizhang.domain.imports.rosters.post_words import POST_SEPARATORS, find_post
-from taizhang.domain.imports.telling_words import AS_WRITTEN, ask_about_telling_rows, find_telling_rows
 from taizhang.domain.orgs.kinds import Category, PostKind
 from taizhang.domain.orgs.models.placement import UnitSituation
 from taizhang.kernel.tables.cells import readable_text

@@ -23,14 +23,14 @@ from taizhang.domain.imports.cells import (
     name_some,
     october_key,
 )
+from taizhang.domain.imports.checks.questions import ask_about_tables
 from taizhang.domain.imports.date_orders import complete_octobers, find_date_orders
+from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.imports.finder.places import column_texts, unread_columns
-from taizhang.domain.imports.loading import load_sheets
 from taizhang.domain.imports.rosters.coded_items import ask_occupations, ask_schooling, choose_highest_schooling
 from taizhang.domain.imports.rosters.row_checks import RosterRow, check_row, find_repeated_identities
 from taizhang.domain.imports.rosters.row_parser import DAY_COLUMNS, RowParser
 from taizhang.domain.imports.rosters.ticks import read_ticks
-from taizhang.domain.imports.table_questions import ask_about_tables
 from taizhang.domain.orgs.details import PLAIN_DETAILS, list_headings
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.kernel.errors import N_, Refused

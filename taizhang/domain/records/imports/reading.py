@@ -5,8 +5,8 @@ from datetime import date
 from pathlib import Path
 
 from taizhang.core.import_questions import Answers
-from taizhang.domain.imports.loading import load_sheets
-from taizhang.domain.imports.table_questions import ask_about_tables
+from taizhang.domain.imports.checks.questions import ask_about_tables
+from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.records.imports.columns import SUBJECT, find_meeting_tables, get_item, split_entry
 from taizhang.domain.records.imports.days import ask_for_days, read_days, separate_times
 from taizhang.domain.records.imports.kinds import KnownKinds, read_kinds

@@ -14,10 +14,10 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault, Question
-from taizhang.domain.imports.changes import ImportSummary, Step
-from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.files.sheets import load_sheets
+from taizhang.domain.imports.kinds import ImportKind
+from taizhang.domain.imports.rosters.changes import ImportSummary, Step
 from taizhang.domain.imports.table_views import TableView
-from taizhang.domain.imports.writing import ImportKind
 from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import is_numbering
 from taizhang.domain.registers.columns.kinds import ColumnKind

@@ -8,7 +8,7 @@ from pathlib import Path
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.procedures.admission.imports.tables import lists_stage, note_barred_columns
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import number_headings

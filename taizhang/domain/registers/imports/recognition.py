@@ -9,7 +9,7 @@ from pathlib import Path
 
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.forms.fields import normalize_label
-from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import (

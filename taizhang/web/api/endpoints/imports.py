@@ -10,8 +10,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
 from taizhang.domain.imports.actions.undoing import undo_import
-from taizhang.domain.imports.preview import summarize_tables
-from taizhang.domain.imports.storage import pack_files, split_upload
+from taizhang.domain.imports.files.storage import pack_files, split_upload
+from taizhang.domain.imports.previews.summaries import summarize_tables
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.actions.imports import decide_entry_days

@@ -13,6 +13,7 @@ from taizhang.core.language import in_site_language
 from taizhang.core.workbooks import CellWriter, create_workbook
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.imports.files.storage import temporary_file
 from taizhang.domain.imports.rosters.actions.exchange import MemberExport, export_members
 from taizhang.domain.imports.rosters.exchange import (
     EXPORT_HEADINGS,
@@ -24,7 +25,6 @@ from taizhang.domain.imports.rosters.exchange import (
     compare_export,
 )
 from taizhang.domain.imports.rosters.roster import MEMBER_TITLES
-from taizhang.domain.imports.storage import temporary_file
 from taizhang.domain.orgs.models.person import Ending, Sex, Standing
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.values import KnownDay

@@ -6,8 +6,8 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.kernel.errors import N_, Refused

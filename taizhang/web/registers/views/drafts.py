@@ -12,8 +12,8 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.import_questions import Answers
 from taizhang.core.language import join_sentences
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.versions.drafts import convert_workbook

@@ -6,8 +6,8 @@ from typing import Any
 from django.urls import reverse
 
 from taizhang.domain.access import policy
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions import import_runs
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from taizhang.domain.access import policy
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.imports.revising import is_revising, refuse_revision

@@ -15,7 +15,7 @@ from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.duties.corrections import Aspect
-from taizhang.domain.imports.storage import temporary_file
+from taizhang.domain.imports.files.storage import temporary_file
 from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.orgs.indicators.movements import TOTAL, CountedYear
 from taizhang.domain.orgs.indicators.return_form import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form

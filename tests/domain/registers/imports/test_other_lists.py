@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.models.person import Ending

@@ -2,10 +2,10 @@
 
 import pytest
 
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.files import storage
 from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused

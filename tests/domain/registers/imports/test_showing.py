@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.written_texts import give_out

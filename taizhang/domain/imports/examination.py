@@ -12,17 +12,17 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import Doubt, collect_doubts
 from taizhang.core.import_questions import Fault
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports import sheet_cache
 from taizhang.domain.imports.answers import AnswerMemory, hash_unrecognised
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.changes import ImportSummary
-from taizhang.domain.imports.doubts import ask_about_doubts, mark_doubtful_rows
-from taizhang.domain.imports.loading import load_sheets, open_files
-from taizhang.domain.imports.own_lists import find_own_lists
-from taizhang.domain.imports.rules import Findings, check_views, is_skipped_by_user
-from taizhang.domain.imports.storage import PACKED
+from taizhang.domain.imports.checks.doubts import ask_about_doubts, mark_doubtful_rows
+from taizhang.domain.imports.checks.rules import Findings, check_views, is_skipped_by_user
+from taizhang.domain.imports.files import sheet_cache
+from taizhang.domain.imports.files.own_lists import find_own_lists
+from taizhang.domain.imports.files.sheets import load_sheets, open_files
+from taizhang.domain.imports.files.storage import PACKED
+from taizhang.domain.imports.kinds import ImportKind, Step, Written, write_file
+from taizhang.domain.imports.rosters.changes import ImportSummary
 from taizhang.domain.imports.table_views import TableView
-from taizhang.domain.imports.writing import ImportKind, Step, Written, write_file
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet

@@ -13,11 +13,11 @@ from typing import Any
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, answers_of, file_key, split_key
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports import storage
-from taizhang.domain.imports.loading import load_sheets
+from taizhang.domain.imports.corrections.workbooks import NUMBER_TITLE, SentSheet, list_sent_sheets, write_sheets
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.files.sheets import load_sheets
+from taizhang.domain.imports.files.storage import PACKED
 from taizhang.domain.imports.rosters.roster import ERROR_TITLE
-from taizhang.domain.imports.storage import PACKED
-from taizhang.domain.imports.workbooks import NUMBER_TITLE, SentSheet, list_sent_sheets, write_sheets
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.file_formats.origins import read_origin

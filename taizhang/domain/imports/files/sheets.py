@@ -5,8 +5,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from taizhang.core.import_questions import Answers, answers_of
-from taizhang.domain.imports import sheet_cache
-from taizhang.domain.imports.storage import unpack_files
+from taizhang.domain.imports.files import sheet_cache
+from taizhang.domain.imports.files.storage import unpack_files
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.corrections import correct_sheets

@@ -11,7 +11,7 @@ from django.db import IntegrityError, transaction
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.changes import ImportSummary
+from taizhang.domain.imports.rosters.changes import ImportSummary
 from taizhang.domain.imports.table_views import Options, Protection, TableView
 from taizhang.kernel.errors import N_, Refused
 

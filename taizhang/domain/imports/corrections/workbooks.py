@@ -9,9 +9,9 @@ from typing import IO, Any
 from django.utils.translation import gettext
 
 from taizhang.core.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
-from taizhang.domain.imports import storage
-from taizhang.domain.imports.loading import load_files
-from taizhang.domain.imports.recording import Record
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.files.sheets import load_files
+from taizhang.domain.imports.previews.table_records import Record
 from taizhang.domain.imports.rosters.roster import ERROR_TITLE, EXPLANATION_SHEET
 from taizhang.domain.orgs.details import list_headings
 from taizhang.domain.orgs.models import ImportRun

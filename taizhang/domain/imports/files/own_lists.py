@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from taizhang.domain.imports.loading import open_files
-from taizhang.domain.imports.storage import PACKED
+from taizhang.domain.imports.files.sheets import open_files
+from taizhang.domain.imports.files.storage import PACKED
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.origins import Origin, read_origin
 

@@ -3,7 +3,7 @@
 1. Every cell is stored, is a title, heading or total, or is shown as left out; totals count what is stored.
 2. A cell that its importer marks as a misfit counts in no total.
 3. A type or unit that is undecided is a question.
-4. Free text decides nothing (telling_words.py).
+4. Free text decides nothing (questions.py).
 5. A question about a column or some rows can be answered by leaving them out.
 6. The preview and the result name the rows and cells that are not stored (omissions.py).
 7. The summary counts the rows that are left out, and those that look like entries are a question.
@@ -20,8 +20,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Fault, Question, file_key, split_key
 from taizhang.domain.imports.cells import format_row_numbers
-from taizhang.domain.imports.omissions import describe_misfits, describe_omissions
-from taizhang.domain.imports.table_questions import MOST_DOUBTS
+from taizhang.domain.imports.checks.omissions import describe_misfits, describe_omissions
+from taizhang.domain.imports.checks.questions import MOST_DOUBTS
 from taizhang.domain.imports.table_views import DROPPED, Choice, ColumnView, TableView
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from django.core.signing import Signer
 from django.utils.crypto import constant_time_compare
 
-from taizhang.domain.imports import storage
+from taizhang.domain.imports.files import storage
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets

@@ -7,16 +7,16 @@ from typing import Any
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports import storage
 from taizhang.domain.imports.answers import AnswerMemory, note_unused, refuse_unfit
 from taizhang.domain.imports.cells import describe_reading
-from taizhang.domain.imports.examining import Examination, Examiner
-from taizhang.domain.imports.omissions import offer_leaving_cells
-from taizhang.domain.imports.preview import PreviewTable, summarize_view
-from taizhang.domain.imports.recording import Record, record_views
-from taizhang.domain.imports.rules import group_by_file
+from taizhang.domain.imports.checks.omissions import offer_leaving_cells
+from taizhang.domain.imports.checks.rules import group_by_file
+from taizhang.domain.imports.examination import Examination, Examiner
+from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.kinds import COUNTED
+from taizhang.domain.imports.previews.summaries import PreviewTable, summarize_view
+from taizhang.domain.imports.previews.table_records import Record, record_views
 from taizhang.domain.imports.table_views import TableView
-from taizhang.domain.imports.writing import COUNTED
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.identity import mask_numbers
 
