@@ -20,8 +20,7 @@ from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.own_lists import find_own_lists
 from taizhang.domain.imports.files.sheets import load_sheets, open_files
 from taizhang.domain.imports.files.storage import PACKED
-from taizhang.domain.imports.kinds import ImportKind, Step, Written, write_file
-from taizhang.domain.imports.rosters.changes import ImportSummary
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step, Written, write_file
 from taizhang.domain.imports.table_views import TableView
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused

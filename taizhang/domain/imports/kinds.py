@@ -1,22 +1,30 @@
 """Do what a file says in one transaction, which an import keeps and a preview takes back."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
 from typing import Any
+from uuid import UUID
 
 from django.db import IntegrityError, transaction
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.rosters.changes import ImportSummary
 from taizhang.domain.imports.table_views import Options, Protection, TableView
 from taizhang.kernel.errors import N_, Refused
 
 Step = Callable[[], None]
 COUNTED = ("added", "changed", "unchanged")
+
+
+@dataclass(frozen=True, slots=True)
+class ImportSummary:
+    """The details of an import for the audit trail, and the other subjects whose history includes it."""
+
+    details: dict[str, Any] = field(default_factory=dict)
+    about: list[UUID] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)

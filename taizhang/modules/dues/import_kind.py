@@ -18,8 +18,7 @@ from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.imports.kinds import ImportKind
-from taizhang.domain.imports.rosters.changes import ImportSummary, Step
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.table_views import Protection, TableView
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.dues.amounts import ZERO, format_yuan

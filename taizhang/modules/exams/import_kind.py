@@ -17,8 +17,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.imports.kinds import ImportKind
-from taizhang.domain.imports.rosters.changes import ImportSummary
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary
 from taizhang.domain.imports.table_views import ADDED, UNCHANGED, ColumnView, Options, TableView
 from taizhang.kernel.questions import columns
 from taizhang.kernel.questions.question import Draft, Reading

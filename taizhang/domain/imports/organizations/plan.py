@@ -1,7 +1,7 @@
 """Preview and write what the workbooks of a district say, from organisations to posts."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 from uuid import UUID
@@ -12,6 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.import_questions import answers_of, file_key
 from taizhang.domain.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
 from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions
 from taizhang.domain.imports.organizations.elections import describe_elections
 from taizhang.domain.imports.organizations.lists import DistrictFiles
@@ -30,7 +31,7 @@ from taizhang.domain.imports.organizations.posts import (
 )
 from taizhang.domain.imports.rosters.belonging import BranchSettler
 from taizhang.domain.imports.rosters.branches import BranchFinder
-from taizhang.domain.imports.rosters.changes import ImportSummary, write_divisions, write_people
+from taizhang.domain.imports.rosters.changes import write_divisions, write_people
 from taizhang.domain.imports.rosters.members import (
     RosterPlan,
     lacks_standing,
@@ -42,7 +43,6 @@ from taizhang.domain.orgs.actions.posts import open_missing_offices
 from taizhang.domain.orgs.signals import posts_listed
 from taizhang.kernel.errors import N_, Refused
 
-Step = Callable[[], None]
 SHOWN_NAMES = 20  # strangers whom a note names
 
 

@@ -1,8 +1,7 @@
 """Write what a file changes, within the transaction of one import."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from hashlib import sha256
 from typing import Any
@@ -15,6 +14,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import copy_rows
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
+from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.division_plan import TreePlan
 from taizhang.domain.imports.rosters.members import (
     MemberChange,
@@ -48,7 +48,6 @@ EMPTY_DETAILS = {
 }
 MEMBERSHIP_COLUMNS = ("id", "person_id", "organization_id", "standing", "starts_on", "because")
 LONGEST_SEARCH = 240
-Step = Callable[[], None]
 
 
 def _list_changed_titles(change: MemberChange) -> list[str]:
@@ -199,14 +198,6 @@ def _update_column(column: str, pairs: Sequence[tuple[UUID, Any]]) -> None:
     keys, values = zip(*pairs, strict=True)
     with connection.cursor() as cursor:
         cursor.execute(statement.as_string(), [list(keys), list(values)])
-
-
-@dataclass(frozen=True, slots=True)
-class ImportSummary:
-    """The details of an import for the audit trail, and the other subjects whose history includes it."""
-
-    details: dict[str, Any] = field(default_factory=dict)
-    about: list[UUID] = field(default_factory=list)
 
 
 def write_people(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:

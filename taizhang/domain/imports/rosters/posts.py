@@ -9,7 +9,8 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.domain.imports.cells import name_some
-from taizhang.domain.imports.rosters.changes import ImportSummary, Step, write_people
+from taizhang.domain.imports.kinds import ImportSummary, Step
+from taizhang.domain.imports.rosters.changes import write_people
 from taizhang.domain.imports.rosters.members import MemberChange, RosterPlan
 from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, write_posts

@@ -9,9 +9,8 @@ from taizhang.core.import_questions import Answers
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.staffing import REVIEWING_ROLES
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.kinds import ImportKind, Step
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.organizations.table_views import list_meanings
-from taizhang.domain.imports.rosters.changes import ImportSummary
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.actions.imports import import_meetings, withdraw_imported

@@ -15,8 +15,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.imports.kinds import ImportKind
-from taizhang.domain.imports.rosters.changes import ImportSummary, Step
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.table_views import TableView
 from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import is_numbering

@@ -9,8 +9,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
-from taizhang.domain.imports.kinds import ImportKind
-from taizhang.domain.imports.rosters.changes import ImportSummary, Step
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.procedures.admission.actions.enrolment import enrol_people
 from taizhang.domain.procedures.roster.actions.entries import follow_people
