@@ -27,13 +27,12 @@ from taizhang.domain.registers.drafting.definition import LOG, name_columns, wri
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
 from taizhang.domain.registers.drafting.measuring import PERCENT, ask_units
 from taizhang.domain.registers.imports.amounts import UNIT
-from taizhang.domain.registers.imports.columns import NUMBER, STEP
 from taizhang.domain.registers.imports.files import read_entries
 from taizhang.domain.registers.imports.headless import add_headings
 from taizhang.domain.registers.imports.months import MONTH
 from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.reading import read_tables, rekey_table
-from taizhang.domain.registers.imports.rows import NEW, EntryReading
+from taizhang.domain.registers.imports.rows import NEW, NUMBER, STEP, EntryReading
 from taizhang.domain.registers.imports.showing import show_entries
 from taizhang.domain.registers.imports.writing import get_register_import, write_entries
 from taizhang.kernel.errors import N_, Refused

@@ -9,7 +9,7 @@ from taizhang.domain.procedures.admission.imports.cells import relax_field
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.matching import normalize_key
-from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
+from taizhang.domain.registers.imports.rows import TypedRow, Values
 from taizhang.domain.registers.values.protected_numbers import is_masked, refuse_masked
 from taizhang.domain.registers.values.validation import Place, read_value, split_names
 from taizhang.domain.registers.values.written_texts import (

@@ -11,11 +11,11 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.amounts import USUAL_UNITS
-from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
+from taizhang.domain.registers.imports.columns import list_columns
 from taizhang.domain.registers.imports.months import MONTH, list_month_columns, split_key
 from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.revising import OFFERED_TYPES
-from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading
+from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP, ColumnRule, EntryReading
 from taizhang.domain.registers.values.units import holds_percent
 
 TYPE_LABELS = {

@@ -11,16 +11,12 @@ from taizhang.domain.procedures.admission.imports.vocabulary import extend_field
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.rows import COLUMN, NUMBER, SECTION, STEP
 from taizhang.domain.registers.values.units import list_units
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.heads import find_head_by_shape
 from taizhang.kernel.tables.vocabulary import Headings, Item, choices, items, plain_heading
 
-ORGANIZATION = "organization"
-NUMBER = "number"  # the running number of a row
-SECTION = "section"  # the code of a field that takes the lines above a row, where it has no column
-COLUMN = "column:"  # before the key of a column, in the key of the answer which heading it has
-STEP = "step:"  # before the code of a step, in the key of the column with its days
 NOTHING: Mapping[str, str] = MappingProxyType({})
 
 

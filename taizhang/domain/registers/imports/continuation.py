@@ -15,18 +15,9 @@ from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import Rights
-from taizhang.domain.registers.imports.columns import SECTION
 from taizhang.domain.registers.imports.keepers import Keepers
-from taizhang.domain.registers.imports.matching import (
-    Matches,
-    count_same,
-    find_elsewhere,
-    name_row,
-    normalize_key,
-    read_key,
-)
-from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding
-from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.imports.matching import count_same, find_elsewhere, name_row, normalize_key, read_key
+from taizhang.domain.registers.imports.rows import NAMED, NEW, SECTION, EntryReading, Finding, Matches, TypedRow
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.written_texts import is_given, print_cell
 from taizhang.kernel.errors import N_, Refused

@@ -11,9 +11,7 @@ from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.actions.steps.takeover import not_importable
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
-from taizhang.domain.registers.imports.columns import STEP
-from taizhang.domain.registers.imports.matching import Matches
-from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.imports.rows import STEP, Matches, TypedRow
 from taizhang.domain.registers.models import StepTaken
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused

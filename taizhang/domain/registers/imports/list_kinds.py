@@ -11,7 +11,7 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
 from taizhang.domain.registers.imports.columns import is_running_number
 from taizhang.domain.registers.imports.last_file import find_last_period
-from taizhang.domain.registers.imports.matching import Matches, name_row
+from taizhang.domain.registers.imports.matching import name_row
 from taizhang.domain.registers.imports.periods import (
     Period,
     ask_period,
@@ -21,8 +21,7 @@ from taizhang.domain.registers.imports.periods import (
     read_titles,
     write_period,
 )
-from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, refuse_answer
-from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, Matches, TypedRow, refuse_answer
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.written_texts import field_code, is_given, is_same
 from taizhang.domain.registers.versions.revisions.revisions import Revision

@@ -10,9 +10,8 @@ from uuid import UUID
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import STEP, is_running_number
-from taizhang.domain.registers.imports.rows import EntryRow
-from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
+from taizhang.domain.registers.imports.columns import is_running_number
+from taizhang.domain.registers.imports.rows import STEP, EntryRow, Matches, TypedRow, Values
 from taizhang.domain.registers.models import Entry, StepTaken, is_left_behind
 from taizhang.domain.registers.values.keys import JOINT, is_named_by_text, name_entry
 from taizhang.domain.registers.values.protected_numbers import mask_written
@@ -36,7 +35,6 @@ IS_PAST = "is_past"  # the annotation of entries that stayed in an earlier year'
 
 Key = tuple[str, ...]
 Identity = tuple[UUID, Key]  # the owner and the key
-Matches = dict[TypedRow, Entry]
 
 
 @dataclass(frozen=True, slots=True)

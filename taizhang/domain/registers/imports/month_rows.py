@@ -7,8 +7,7 @@ from datetime import date
 
 from taizhang.domain.registers.actions.steps.takeover import Rows
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.matching import Matches
-from taizhang.domain.registers.imports.typed_rows import TypedRow, Values
+from taizhang.domain.registers.imports.rows import Matches, TypedRow, Values
 from taizhang.domain.registers.logs.changes import LogInput
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.values.validation import Stored

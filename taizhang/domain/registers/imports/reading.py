@@ -15,10 +15,10 @@ from taizhang.domain.procedures.admission.imports.tables import prepare_rows
 from taizhang.domain.procedures.admission.imports.vocabulary import list_stage_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import ORGANIZATION, SECTION, STEP, list_columns, list_needed
+from taizhang.domain.registers.imports.columns import list_columns, list_needed
 from taizhang.domain.registers.imports.months import MONTH, FileMonth, list_current_columns, list_month_columns
 from taizhang.domain.registers.imports.periods import settle_periods
-from taizhang.domain.registers.imports.rows import EntryReading, EntryRow, Finding
+from taizhang.domain.registers.imports.rows import ORGANIZATION, SECTION, STEP, EntryReading, EntryRow, Finding
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet, readable_text, shown_text

@@ -12,17 +12,11 @@ from taizhang.domain.forms.fields import normalize_label
 from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import (
-    NUMBER,
-    ORGANIZATION,
-    STEP,
-    is_running_number,
-    list_columns,
-    list_needed,
-)
+from taizhang.domain.registers.imports.columns import is_running_number, list_columns, list_needed
 from taizhang.domain.registers.imports.exported import drop_log_sheets, list_derived_headings
 from taizhang.domain.registers.imports.headless import add_known_headings
 from taizhang.domain.registers.imports.months import list_month_columns
+from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.models import Layout, Register
 from taizhang.domain.registers.versions.repetition import GENERAL
 from taizhang.kernel.tables.cells import Sheet

@@ -12,16 +12,23 @@ from typing import Any
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import ORGANIZATION
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.values.validation import Place
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import Table
 
+ORGANIZATION = "organization"
+NUMBER = "number"  # the running number of a row
+SECTION = "section"  # the code of a field that takes the lines above a row, where it has no column
+COLUMN = "column:"  # before the key of a column, in the key of the answer which heading it has
+STEP = "step:"  # before the code of a step, in the key of the column with its days
 NEW = "new"  # the answer that the file makes a new register, and the meaning of a column that makes a new field
 NAMED = 3  # examples in a question
 
 Finding = Fault | Question | str  # the last is a note
+Values = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -106,6 +113,28 @@ class ColumnRule:
     month: date | None = None  # of a column that fills a monthly log
     keeps_months: bool = False  # a month is stored as its first day, but still counts as a month
     asked: tuple[str, ...] = ()  # the keys of the open questions about it
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class TypedRow:
+    """A row with what it says: whose it is, its values, the days of its steps, and the rows of its monthly logs."""
+
+    row: EntryRow
+    place: Place
+    values: dict[str, Any] = dataclasses.field(default_factory=dict)
+    steps: dict[str, date] = dataclasses.field(default_factory=dict)
+    months: dict[tuple[str, date], dict[str, Any]] = dataclasses.field(default_factory=dict)  # by log and first day
+    # Cells with masked numbers can be read only once the row's entry is known.
+    masked: dict[str, Any] = dataclasses.field(default_factory=dict)
+    waiting: list[str] = dataclasses.field(default_factory=list)  # the columns whose cells wait for an answer
+    undated: set[str] = dataclasses.field(default_factory=set)  # the steps that were taken on a day which is not known
+    # The roster has the result of these steps, or gets it with this row.
+    vouched: set[str] = dataclasses.field(default_factory=set)
+    # The cells of these columns are not stored as they are written.
+    unstored: list[str] = dataclasses.field(default_factory=list)
+
+
+Matches = dict[TypedRow, Entry]
 
 
 def refuse_answer(key: str, answer: str, allowed: Iterable[str]) -> Refused:

@@ -15,11 +15,9 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.column_views import list_meanings, show_column
-from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan
-from taizhang.domain.registers.imports.rows import NEW, ColumnRule
-from taizhang.domain.registers.imports.typed_rows import Values
+from taizhang.domain.registers.imports.rows import NEW, STEP, ColumnRule, Values
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.queries import Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_own_size, find_size

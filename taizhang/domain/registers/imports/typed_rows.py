@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import date
 from functools import cache, partial
 from typing import Any
@@ -14,10 +14,9 @@ from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.column_rules import Rules
-from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.owners import Owners
-from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading, EntryRow, Verdict
+from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, TypedRow, Values, Verdict
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.memberships import assign_step_days
 from taizhang.domain.registers.values.names import Names
@@ -29,24 +28,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import identify_cell, readable_text, shown_text
 from taizhang.kernel.tables.vocabulary import plain_word
 
-Values = Mapping[str, Any]
 Reader = Callable[[Any, EntryRow, Place], Values | None]  # None while a question about the cell is open
-
-
-@dataclass(frozen=True, slots=True, eq=False)
-class TypedRow:
-    """A row with what it says: whose it is, its values, the days of its steps, and the rows of its monthly logs."""
-
-    row: EntryRow
-    place: Place
-    values: dict[str, Any] = field(default_factory=dict)
-    steps: dict[str, date] = field(default_factory=dict)
-    months: dict[tuple[str, date], dict[str, Any]] = field(default_factory=dict)  # by log and first day
-    masked: dict[str, Any] = field(default_factory=dict)  # cells with masked numbers, which only its entry explains
-    waiting: list[str] = field(default_factory=list)  # the columns whose cells wait for an answer
-    undated: set[str] = field(default_factory=set)  # the steps that were taken on a day which is not known
-    vouched: set[str] = field(default_factory=set)  # the steps whose result the roster has, or gets with this row
-    unstored: list[str] = field(default_factory=list)  # the columns whose cells are not stored as they are written
 
 
 def read_typed_rows(

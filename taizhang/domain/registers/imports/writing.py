@@ -24,14 +24,13 @@ from taizhang.domain.registers.actions.steps.takeover import (
 from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.column_views import list_meanings
-from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.continuation import FINISH, GONE, REMOVE, find_last_step
 from taizhang.domain.registers.imports.files import read_entries
 from taizhang.domain.registers.imports.layouts import keep_layout
 from taizhang.domain.registers.imports.month_rows import list_log_inputs
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan, plan_entries
 from taizhang.domain.registers.imports.revising import refuse_revision
-from taizhang.domain.registers.imports.rows import NEW, EntryRow
+from taizhang.domain.registers.imports.rows import NEW, STEP, EntryRow
 from taizhang.domain.registers.imports.showing import show_entries
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.steps.beginnings import list_implied_steps

@@ -9,8 +9,7 @@ from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.procedures.admission.applicants import Match
-from taizhang.domain.registers.imports.columns import STEP
-from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.imports.rows import STEP, TypedRow
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.identity import mask_numbers
 

@@ -15,9 +15,8 @@ from taizhang.domain.procedures.admission.person_fields import BIRTH
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.days import FIRST, Gap, settle_days
-from taizhang.domain.registers.imports.rows import ColumnRule, EntryReading, EntryRow, Finding, Verdict
+from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, Finding, Verdict
 from taizhang.kernel.tables.cells import ShownMonth, identify_cell
 
 

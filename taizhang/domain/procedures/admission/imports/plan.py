@@ -24,12 +24,9 @@ from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
 from taizhang.domain.procedures.admission.milestones import list_reached
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import ORGANIZATION
 from taizhang.domain.registers.imports.dated_steps import Reach
-from taizhang.domain.registers.imports.matching import Matches
 from taizhang.domain.registers.imports.owners import Owners
-from taizhang.domain.registers.imports.rows import EntryReading, EntryRow, Finding
-from taizhang.domain.registers.imports.typed_rows import TypedRow
+from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, Matches, TypedRow
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 
 # The questions, and their answers.

@@ -12,7 +12,7 @@ from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, ask_a
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
 from taizhang.domain.procedures.admission.milestones import Milestone, list_milestones, list_reached, list_steps_through
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import STEP
+from taizhang.domain.registers.imports.rows import STEP
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.kernel.errors import N_
 from taizhang.kernel.tables.cells import ShownMonth
