@@ -25,7 +25,7 @@ from taizhang.domain.registers.entries.responsibilities import (
     list_party_responsibilities,
     list_responsibilities,
 )
-from taizhang.domain.registers.versions.supplied import find_example
+from taizhang.domain.registers.imports.examples import find_example
 
 READERS = tuple(role for role, form in ROLES.items() if Permission.REGISTERS_VIEW in form.permissions)
 ACT_LABELS = {

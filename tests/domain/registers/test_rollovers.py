@@ -25,12 +25,13 @@ from taizhang.domain.registers.catalogue.year_end import find_ending_registers, 
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.imports.earlier_lists import LIST_YEAR, PAST
+from taizhang.domain.registers.imports.examples import find_example
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.links import find_links
 from taizhang.domain.registers.values.queries import find_register
 from taizhang.domain.registers.versions.revisions.revisions import Revision
-from taizhang.domain.registers.versions.supplied import date_supplied, find_example, find_supplied
+from taizhang.domain.registers.versions.supplied import date_supplied, find_supplied
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from tests.domain.registers.imports.offering import workbook

@@ -1,9 +1,8 @@
-"""Find the supplied registers, their newer editions, their example rows, and which documents are demo names."""
+"""Find the supplied registers, their newer editions, and which documents are demo names."""
 
 import re
 import tomllib
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
 from datetime import date
 from functools import cache
 from hashlib import sha256
@@ -13,29 +12,16 @@ from typing import Any
 
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import STEP, list_columns
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.versions.repetition import is_next_version
-from taizhang.kernel.periods import add_months, full_years
 from taizhang.packs import REGISTERS
 
 EXAMPLES = REGISTERS / "examples.toml"
 EARLIER = REGISTERS / "earlier.toml"
 # Supplied registers that are no longer offered, each with the one that holds its subject. Their files can be published.
 REPLACED = {"face-to-face": "secretary-talks"}
-YEAR = "year"  # the column of an example that has years as numbers
 HEADER = re.compile(r"^(version|valid|basis):.*$", re.MULTILINE)
 VALID = re.compile(r"^valid: \{.*\}$", re.MULTILINE)
-
-
-@dataclass(frozen=True, slots=True)
-class Example:
-    """Fictional rows of a register, below the keys and headings of their columns; `words` stand around them."""
-
-    keys: Sequence[str]
-    headings: Sequence[str]
-    rows: Sequence[Sequence[Any]]
-    words: Mapping[str, str]
 
 
 @cache
@@ -121,42 +107,12 @@ def hash_supplied(definition: RegisterDefinition) -> str:
 def find_demo_document(definition: RegisterDefinition) -> str:
     """Return the document on which a register rests if its name only stands in for a real one."""
     document = definition.basis.zh.partition(" ")[0]
-    return document if document in _load()["demo_documents"] else ""
-
-
-def find_example(definition: RegisterDefinition, on: date = date.min) -> Example | None:
-    """Return the example of a supplied register, unless an office has changed it so that the rows no longer fit.
-
-    Its days are moved by whole years, as near to a day as they can be while its steps lie in the past.
-    """
-    stored = _load()["workbooks"].get(definition.code)
-    if stored is None:
-        return None
-    keys = stored["columns"]
-    headings = {item.key: item.title for item in list_columns(definition)}
-    required = {code for code, field in definition.typed_fields.items() if field.required}
-    if not required <= set(keys) <= headings.keys():
-        return None
-    rows = _move_days(keys, stored["rows"], on)
-    return Example(keys, [headings[key] for key in keys], rows, _load()["words"])
-
-
-def _move_days(keys: Sequence[str], rows: Sequence[Sequence[Any]], on: date) -> list[list[Any]]:
-    cells = [(key, cell) for row in rows for key, cell in zip(keys, row, strict=True) if isinstance(cell, date)]
-    past = [day for key, day in cells if key.startswith(STEP)] or [day for _key, day in cells]
-    last = max(past, default=on)
-    years = max(0, full_years(last, on))
-    return [[_move_cell(key, cell, years) for key, cell in zip(keys, row, strict=True)] for row in rows]
-
-
-def _move_cell(key: str, cell: Any, years: int) -> Any:
-    if isinstance(cell, date):
-        return add_months(cell, 12 * years)
-    return cell + years if key == YEAR else cell
+    return document if document in load_examples()["demo_documents"] else ""
 
 
 @cache
-def _load() -> dict[str, Any]:
+def load_examples() -> dict[str, Any]:
+    """Load the file with the example rows and the names of demo documents."""
     return tomllib.loads(EXAMPLES.read_text("utf-8"))
 
 

@@ -10,9 +10,9 @@ from taizhang.core.workbooks import CellWriter, create_workbook, to_cell_text
 from taizhang.domain.access import policy
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.examples import Example, find_example
 from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.values.units import list_added
-from taizhang.domain.registers.versions.supplied import Example, find_example
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.files import file_name, sheet_name
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all

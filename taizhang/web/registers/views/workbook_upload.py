@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.registers.versions.supplied import find_example
+from taizhang.domain.registers.imports.examples import find_example
 from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.endings import find_ended, render_choice
 from taizhang.web.registers.forms import FileForm

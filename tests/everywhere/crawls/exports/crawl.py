@@ -18,8 +18,8 @@ from pytest import MonkeyPatch
 
 import taizhang
 from taizhang.domain.assessments.models import ReviewMeeting
+from taizhang.domain.registers.imports.examples import find_example
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.versions.supplied import find_example
 from taizhang.modules.exams.models import Sitting
 from taizhang.packs import REGISTERS
 from taizhang.web.ui.lists.exports import XLSX_TYPE
