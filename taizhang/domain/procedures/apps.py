@@ -13,9 +13,10 @@ class ProceduresConfig(AppConfig):
         """Register the procedures, the general ones before those that build on them."""
         from taizhang.domain.procedures import receivers  # noqa: F401
         from taizhang.domain.procedures.admission.actions import details  # noqa: F401
-        from taizhang.domain.procedures.admission.imports.rules import ApplicantImportRules
+        from taizhang.domain.procedures.admission.imports.rules import AdmissionImportRules, ApplicantImportRules
         from taizhang.domain.procedures.admission.procedure import AdmissionProcedure, ApplicantProcedure
         from taizhang.domain.procedures.roster.procedure import RosterProcedure
+        from taizhang.domain.procedures.transfers.imports import TransferImportRules
         from taizhang.domain.procedures.transfers.procedure import TransferProcedure
         from taizhang.domain.registers.procedure import add_part, register_procedure
 
@@ -23,4 +24,6 @@ class ProceduresConfig(AppConfig):
         register_procedure(AdmissionProcedure())
         register_procedure(ApplicantProcedure())
         register_procedure(TransferProcedure())
+        add_part(AdmissionProcedure, AdmissionImportRules())
         add_part(ApplicantProcedure, ApplicantImportRules())
+        add_part(TransferProcedure, TransferImportRules())

@@ -5,13 +5,12 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.vocabulary import is_barred
 from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import guess_kind
 from taizhang.domain.registers.columns.fields import make_labels, write_type
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import is_empty
@@ -24,7 +23,8 @@ def list_lacking(titles: Iterable[str], definition: RegisterDefinition) -> list[
     """Return of the headings that are not read those that name no field, not even a calculated one."""
     fields = Headings(Item(code, field.label.zh) for code, field in definition.fields.items())
     lacking = [title for title in dict.fromkeys(titles) if title and fields.find(title) is None]
-    return [title for title in lacking if not (is_about_applicants(definition) and is_barred(title))]
+    rules = find_import_rules(definition)
+    return [title for title in lacking if not rules.is_barred(title)]
 
 
 def read_column(table: Table, column: int) -> Iterator[Any]:

@@ -5,11 +5,11 @@ from decimal import Decimal
 from typing import Any
 
 from taizhang.core.import_questions import Fault
-from taizhang.domain.procedures.admission.imports.cells import relax_field
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.matching import normalize_key
 from taizhang.domain.registers.imports.rows import TypedRow, Values
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.values.protected_numbers import is_masked, refuse_masked
 from taizhang.domain.registers.values.validation import Place, read_value, split_names
 from taizhang.domain.registers.values.written_texts import (
@@ -26,7 +26,7 @@ from taizhang.kernel.tables.cells import shown_text
 
 def list_checked_fields(definition: RegisterDefinition) -> list[FieldDefinition]:
     """Return the fields whose new values are checked: for their limits, and for who or what can be chosen."""
-    fields = (relax_field(field, definition) for field in definition.typed_fields.values())
+    fields = map(find_import_rules(definition).adapt_field, definition.typed_fields.values())
     return [field for field in fields if field.type in REFERENCES or {field.least, field.most} != {None}]
 
 

@@ -5,8 +5,6 @@ from dataclasses import replace
 
 from django.utils.translation import gettext
 
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.cells import relax_field, settle_case_days
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -24,6 +22,7 @@ from taizhang.domain.registers.imports.rows import (
     Verdict,
     group_rows,
 )
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.imports.words import settle_words
 from taizhang.domain.registers.values.protected_numbers import is_masked
 from taizhang.kernel.tables.cells import identify_cell
@@ -71,7 +70,7 @@ def _list_fields(table: Table, definition: RegisterDefinition) -> Iterator[tuple
     """Yield the field of each column that has one; the day of a step is read like a strict field."""
     for key in table.head.columns:
         if key in definition.typed_fields:
-            yield key, relax_field(definition.fields[key], definition)
+            yield key, find_import_rules(definition).adapt_field(definition.fields[key])
         elif key.startswith(STEP):
             step = definition.steps[key.removeprefix(STEP)]
             yield key, FieldDefinition(step.code, FieldType.DAY, step.label, strict=True)
@@ -94,8 +93,8 @@ def _settle_column(
     if others and field.type in NUMBERS:
         rule, findings = settle_numbers(reading, others, key, field)
     elif others and field.type in (FieldType.DAY, FieldType.MONTH):
-        is_of_applicants = reading.definition and is_about_applicants(reading.definition)
-        rule, findings = (settle_case_days if is_of_applicants else settle_days)(reading, others, key, field)
+        by_procedure = find_import_rules(reading.definition).settle_days(reading, others, key, field)
+        rule, findings = by_procedure or settle_days(reading, others, key, field)
     elif others and field.type in CHOICE_TYPES:
         rule, findings = settle_words(reading.answers, others, key, field, may_add=may_publish and ":" not in key)
     else:

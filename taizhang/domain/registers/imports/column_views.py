@@ -6,7 +6,6 @@ from django.utils.translation import gettext, pgettext_lazy
 
 from taizhang.core.import_questions import LEAVE_EMPTY
 from taizhang.domain.imports.table_views import Choice, ColumnView, Options, Protection
-from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, list_stage_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -16,6 +15,7 @@ from taizhang.domain.registers.imports.months import MONTH, list_month_columns, 
 from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.revising import OFFERED_TYPES
 from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP, ColumnRule, EntryReading
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.values.units import holds_percent
 
 TYPE_LABELS = {
@@ -46,9 +46,8 @@ def list_meanings(reading: EntryReading, present: Iterable[str] = ()) -> Options
     """Return what a column can mean: a field, the day of a step, the owner, or a month of this year."""
     if reading.definition is None:
         return ()
-    meanings = {
-        item.key: item.title for item in (*list_columns(reading.definition), *list_stage_columns(reading.definition))
-    }
+    own = find_import_rules(reading.definition).list_own_columns()
+    meanings = {item.key: item.title for item in (*list_columns(reading.definition), *own)}
     months = {item.key: item.title for item in list_month_columns(reading.definition, reading.today)}
     meanings |= {key: title for key, title in months.items() if "-" not in key.rpartition(":")[2]}
     for key in (key for key in present if key.startswith(MONTH)):
@@ -61,11 +60,8 @@ def show_column(plan: EntryPlan, definition: RegisterDefinition, part: int, colu
     """Return a column that is stored or used; its type and key can be chosen by those who may change the register."""
     rule = plan.rules[part].get(key)
     if rule is None:
-        words = {
-            NUMBER: gettext("running number"),
-            ORGANIZATION: gettext("whose entry it is"),
-            STAGE: gettext("Present stage"),
-        }
+        words = {item.key: text for item, text in find_import_rules(definition).list_own_columns().items()}
+        words |= {NUMBER: gettext("running number"), ORGANIZATION: gettext("whose entry it is")}
         return ColumnView(key, described=words.get(key) or gettext("unit of the amounts"))
     field = rule.field
     is_open = plan.may_publish and key in definition.fields

@@ -6,16 +6,16 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Answers
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.vocabulary import extend_field, extend_organization, extend_step
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.rows import COLUMN, NUMBER, SECTION, STEP
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.values.units import list_units
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.heads import find_head_by_shape
-from taizhang.kernel.tables.vocabulary import Headings, Item, choices, items, plain_heading
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.vocabulary import Headings, Item, choices, items
 
 NOTHING: Mapping[str, str] = MappingProxyType({})
 
@@ -26,25 +26,9 @@ def list_columns(definition: RegisterDefinition, answers: Answers = NOTHING) -> 
         Item(code, field_definition.label.zh, (field_definition.label.en, code, *_list_spellings(field_definition)))
         for code, field_definition in definition.typed_fields.items()
     ]
-    columns = [*named, *_list_step_columns(definition), *items("register")]
-    if is_about_applicants(definition):
-        columns = _add_usual_headings(columns, definition)
+    usual = [*named, *_list_step_columns(definition), *items("register")]
+    columns = find_import_rules(definition).extend_columns(definition, usual)
     return tuple(_add_chosen(item, answers) for item in columns)
-
-
-def _add_usual_headings(columns: list[Item], definition: RegisterDefinition) -> list[Item]:
-    """Add the headings of offices' lists of applicants; the register's own headings keep their meanings."""
-    titles = {plain_heading(item.title) for item in columns}
-    extended = []
-    for item in columns:
-        if item.key in definition.fields:
-            usual = extend_field(item, definition.fields[item.key], definition)
-        elif item.key.startswith(STEP):
-            usual = extend_step(item, item.key.removeprefix(STEP), definition)
-        else:
-            usual = extend_organization(item)
-        extended.append(replace(usual, also=tuple(word for word in usual.also if plain_heading(word) not in titles)))
-    return extended
 
 
 def _add_chosen(item: Item, answers: Answers) -> Item:
@@ -72,6 +56,13 @@ def list_needed(definition: RegisterDefinition) -> list[str]:
     outside = (definition.period, SECTION)
     keys = [code for code in definition.keys if code not in outside]
     return keys or [code for code in (definition.key, *definition.typed_fields) if code not in outside][:1]
+
+
+def list_barred_columns(table: Table, definition: RegisterDefinition) -> list[int]:
+    """List the columns that the register's procedure forbids to store, unless a field has that very heading."""
+    rules = find_import_rules(definition)
+    barred = [at for at, parts in enumerate(table.head.parts) if rules.is_barred("".join(parts))]
+    return [at for at in barred if table.choice("meaning", at) or not table.meaning(at)]
 
 
 def is_running_number(title: str) -> bool:

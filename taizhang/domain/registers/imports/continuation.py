@@ -10,7 +10,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Question
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
@@ -18,6 +17,7 @@ from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.imports.keepers import Keepers
 from taizhang.domain.registers.imports.matching import count_same, find_elsewhere, name_row, normalize_key, read_key
 from taizhang.domain.registers.imports.rows import NAMED, NEW, SECTION, EntryReading, Finding, Matches, TypedRow
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.written_texts import is_given, print_cell
 from taizhang.kernel.errors import N_, Refused
@@ -124,7 +124,9 @@ def ask_gone(answers: Answers, definition: RegisterDefinition, gone: Sequence[En
 
 def find_last_step(definition: RegisterDefinition) -> StepDefinition | None:
     """Return the step by which an entry ends, if it needs nobody and nothing else."""
-    steps = (step for step in definition.steps.values() if step.closes and not is_about_applicants(definition))
+    if not find_import_rules(definition).may_close_missing:
+        return None
+    steps = (step for step in definition.steps.values() if step.closes)
     return next((step for step in steps if not (step.review or step.membership or step.requires)), None)
 
 

@@ -9,7 +9,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.procedures.admission.imports.tables import lists_stage, note_barred_columns
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import number_headings
 from taizhang.domain.registers.imports.exported import drop_log_sheets
@@ -19,6 +18,7 @@ from taizhang.domain.registers.imports.own_rows import mark_own_rows
 from taizhang.domain.registers.imports.reading import find_entry_tables, read_tables
 from taizhang.domain.registers.imports.revising import is_revising, revise_by_answers
 from taizhang.domain.registers.imports.rows import EntryReading
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.queries import find_register
 from taizhang.domain.registers.versions.revisions.revisions import Revision
@@ -36,7 +36,7 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
         return EntryReading(None, answers, today, questions=(question,))
     definition = find_register(answers["register"], today).definition
     found = _find_tables(path, definition, EntryReading(definition, answers, today, is_export=bool(read_origin(path))))
-    found = found.add(note_barred_columns(found.tables, definition))
+    found = found.add(find_import_rules(definition).check_tables(definition, found.tables))
     if found.tables and is_revising(answers):
         found = revise_by_answers(found, Revision(definition))
         definition = found.definition or definition
@@ -65,10 +65,11 @@ def _find_tables(path: Path, definition: RegisterDefinition, reading: EntryReadi
 def _drop_other_lists(tables: Sequence[Table], definition: RegisterDefinition) -> list[Table]:
     """Keep the tables that are like the one with the most known columns, and those that the user has picked."""
     main = max(tables, key=lambda table: len(table.head.columns), default=None)
+    rules = find_import_rules(definition)
     return [
         table
         for table in tables
-        if main and (table.answer or table.continues or _is_alike(table, main) or lists_stage(table, definition))
+        if main and (table.answer or table.continues or _is_alike(table, main) or rules.keeps_table(definition, table))
     ]
 
 

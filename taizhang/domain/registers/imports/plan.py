@@ -5,13 +5,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 
 from taizhang.core.actor import Actor
-from taizhang.core.doubts import Doubt, report_doubts
+from taizhang.core.doubts import report_doubts
 from taizhang.domain.imports.cells import ImportScope, describe_reading
 from taizhang.domain.imports.finder.directory import Directory
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.plan import CasePlan, CasePlanner
-from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
-from taizhang.domain.procedures.transfers.destinations import Destinations
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports import continuation
 from taizhang.domain.registers.imports.admission import find_changes, list_checked_fields
@@ -28,7 +24,17 @@ from taizhang.domain.registers.imports.owners import Owners, find_owners
 from taizhang.domain.registers.imports.periods import PERIOD
 from taizhang.domain.registers.imports.repetitions import choose_sheet, find_doubles
 from taizhang.domain.registers.imports.revising import may_publish, publish_revision
-from taizhang.domain.registers.imports.rows import COLUMN, NUMBER, ORGANIZATION, EntryReading, Matches, TypedRow, Values
+from taizhang.domain.registers.imports.rows import (
+    COLUMN,
+    NUMBER,
+    ORGANIZATION,
+    EntryReading,
+    EntryRow,
+    Matches,
+    TypedRow,
+    Values,
+)
+from taizhang.domain.registers.imports.rules import RowPlan, find_import_rules
 from taizhang.domain.registers.imports.typed_rows import read_typed_rows
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.validation import missing
@@ -60,18 +66,15 @@ class EntryPlan:
     unchanged: Sequence[EntryChange] = ()
     gone: Sequence[Entry] = ()  # that the last file had, and this one lacks
     opened_on: Mapping[TypedRow, date] = field(default_factory=dict)  # of new entries for an earlier year's list
-    cases: CasePlan = field(default_factory=CasePlan)  # of a list of applicants
+    by_procedure: RowPlan = field(default_factory=RowPlan)  # This is empty if the rows were matched by their key.
 
     def list_used_columns(self, part: int) -> dict[int, str]:
         """Return the keys of the columns of a table that are stored or used; an empty key for one of units."""
         table = self.reading.tables[part]
         rules = self.rules[part]
-        used = {
-            at: key
-            for key, columns in table.head.columns.items()
-            for at in columns
-            if key in rules or key in (NUMBER, STAGE)
-        }
+        own = find_import_rules(self.reading.definition).list_own_columns()
+        keys = {NUMBER, *rules, *(item.key for item in own)}
+        used = {at: key for key, columns in table.head.columns.items() for at in columns if key in keys}
         if any(rule.row_units for rule in rules.values()) and (column := find_unit_column(table)[0]) is not None:
             used.setdefault(column, "")
         return used | ({self.owners.columns[part]: ORGANIZATION} if part in self.owners.columns else {})
@@ -97,43 +100,43 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
     rules, about_columns = settle_columns(reading, definition, may_publish=is_publisher)
     rows, faults = read_typed_rows(reading, definition, owners, rules)
     plan = EntryPlan(reading.add([*about_owners, *about_columns, *faults]), is_publisher, owners, rules)
-    if is_about_applicants(definition):
-        plan, rows, matches = _match_cases(plan, definition, rows, where)
+    import_rules = find_import_rules(definition)
+    if by_procedure := import_rules.match_rows(definition, plan.reading, rows, owners.assumed, where):
+        plan, rows, matches = _adopt_matches(plan, definition, by_procedure, where)
     else:
         plan, rows, matches = _match_rows(plan, definition, rows, keepers)
     plan = _compare_rows(plan, definition, rows, matches, where, by=by)
-    report_doubts(_doubt_destinations(plan, definition))
+    report_doubts(import_rules.find_doubts(definition, _list_new_values(plan), reading.today))
     notes = describe_reading([plan.account_for(part) for part in range(len(rules))], reading.sheets)
     opened_on, about_years = place_late_rows(plan.reading, definition, (change.typed for change in plan.added))
     return replace(plan, reading=plan.reading.add([*about_years, *notes]), opened_on=opened_on)
 
 
-def _doubt_destinations(plan: EntryPlan, definition: RegisterDefinition) -> Iterator[Doubt]:
-    destinations = Destinations(plan.reading.today)
-    for change in (change for change in (*plan.added, *plan.changed) if change.values):
-        stored = change.entry.values if change.entry else {}
-        for doubt in destinations.find_doubts(definition, {**stored, **change.values}):
-            doubt.row = (change.typed.row.table, change.typed.row.number)
-            yield doubt
+def _list_new_values(plan: EntryPlan) -> Iterator[tuple[EntryRow, Values]]:
+    """Yield each row that changes values, with all values that its entry will have."""
+    for change in (*plan.added, *plan.changed):
+        if change.values:
+            stored = change.entry.values if change.entry else {}
+            yield change.typed.row, {**stored, **change.values}
 
 
-def _match_cases(
-    plan: EntryPlan, definition: RegisterDefinition, rows: Sequence[TypedRow], where: ImportScope
+def _adopt_matches(
+    plan: EntryPlan, definition: RegisterDefinition, by_procedure: RowPlan, where: ImportScope
 ) -> tuple[EntryPlan, list[TypedRow], Matches]:
-    """Match the rows of applicants, who are recognised as people and not by a key."""
+    """Return what `_match_rows` returns, for rows that the register's procedure has matched."""
     reading = plan.reading
     layout = find_layout(definition.code, reading.office)
     if layout:
-        reading = reading.add(
-            ask_renamed_columns(layout, reading.tables[0], definition, reading.answers, reading.today)
-        )
-    reach = Reach(where, reading.today)
-    planner = CasePlanner(reading, definition, plan.owners, reach)
-    cases = planner.plan(rows)
-    missing = continuation.find_gone(reading, definition, layout, cases.matches)
-    gone = [entry for entry in missing if reach.covers(entry.organization_id)]
-    reading = reading.add([*planner.findings, *continuation.ask_gone(reading.answers, definition, gone)])
-    return replace(plan, reading=reading, cases=cases, gone=gone), cases.rows, cases.matches
+        renamed = ask_renamed_columns(layout, reading.tables[0], definition, reading.answers, reading.today)
+        reading = reading.add(renamed)
+    gone = continuation.find_gone(reading, definition, layout, by_procedure.matches)
+    if gone:
+        # An entry may have moved with its person to an organisation that the user does not manage.
+        reach = Reach(where, reading.today)
+        gone = [entry for entry in gone if reach.covers(entry.organization_id)]
+    reading = reading.add([*by_procedure.findings, *continuation.ask_gone(reading.answers, definition, gone)])
+    plan = replace(plan, reading=reading, by_procedure=by_procedure, gone=gone)
+    return plan, list(by_procedure.rows), by_procedure.matches
 
 
 def _match_rows(
@@ -216,11 +219,10 @@ def _compare_rows(
             values = {**values, **restore_cells({}, emptied[typed])}
         change = EntryChange(typed, entry, values, steps.get(typed, {}), months.get(typed, ()))
         if not refused and not lacking:
-            (added if entry is None else changed if _is_change(change, plan.cases) else unchanged).append(change)
+            (added if entry is None else changed if _is_change(change, plan.by_procedure) else unchanged).append(change)
     return replace(plan, reading=reading.add([*findings, *faults]), added=added, changed=changed, unchanged=unchanged)
 
 
-def _is_change(change: EntryChange, cases: CasePlan) -> bool:
+def _is_change(change: EntryChange, by_procedure: RowPlan) -> bool:
     typed = change.typed
-    changes_person = typed in cases.enrolments or typed in cases.moved
-    return bool(change.values or change.steps or change.months or typed.undated or changes_person)
+    return bool(change.values or change.steps or change.months or typed.undated or by_procedure.changes_more(typed))

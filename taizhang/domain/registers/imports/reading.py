@@ -10,15 +10,13 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.imports.date_orders import complete_octobers
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.tables import prepare_rows
-from taizhang.domain.procedures.admission.imports.vocabulary import list_stage_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import list_columns, list_needed
 from taizhang.domain.registers.imports.months import MONTH, FileMonth, list_current_columns, list_month_columns
 from taizhang.domain.registers.imports.periods import settle_periods
 from taizhang.domain.registers.imports.rows import ORGANIZATION, SECTION, STEP, EntryReading, EntryRow, Finding
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet, readable_text, shown_text
@@ -45,7 +43,7 @@ def find_entry_tables(
     columns = (
         *list_columns(definition, answers),
         *list_month_columns(definition, today),
-        *list_stage_columns(definition),
+        *find_import_rules(definition).list_own_columns(),
     )
     needed = tuple((key,) for key in keys)
     tables = find_tables(sheets, columns, needed, keys)
@@ -105,7 +103,7 @@ def read_tables(definition: RegisterDefinition, tables: Sequence[Table], answers
         label = table.sheet.name if len(tables) > 1 else ""
         shared = {definition.period: periods[part]} if part in periods else {}
         read, faults = _read_rows(EntryRow(table, part, 0, shared, label=label), definition)
-        rows += prepare_rows(read, definition, today) if is_about_applicants(definition) else read
+        rows += find_import_rules(definition).prepare_rows(definition, read, today)
         findings += faults
     layout = sha256("\n".join(tables[0].head.titles).encode()).hexdigest() if tables else ""
     return EntryReading(definition, answers, today, tables, rows, layout=layout).add(findings)

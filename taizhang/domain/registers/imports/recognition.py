@@ -10,13 +10,13 @@ from pathlib import Path
 from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.forms.fields import normalize_label
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import is_running_number, list_columns, list_needed
 from taizhang.domain.registers.imports.exported import drop_log_sheets, list_derived_headings
 from taizhang.domain.registers.imports.headless import add_known_headings
 from taizhang.domain.registers.imports.months import list_month_columns
-from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
+from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.models import Layout, Register
 from taizhang.domain.registers.versions.repetition import GENERAL
 from taizhang.kernel.tables.cells import Sheet
@@ -57,7 +57,7 @@ def _rank_by_headings(sheets: Sequence[Sheet], name: str, today: date) -> list[l
 
 def _rate_file(head: Head, definition: RegisterDefinition, layouts: Collection[Columns]) -> Fraction:
     share = _rate_head(head, definition, layouts)
-    return max(share, LEAST_SHARE) if _lists_applicants(head, definition) else share
+    return max(share, LEAST_SHARE) if find_import_rules(definition).recognizes(definition, head) else share
 
 
 def _rate_head(head: Head, definition: RegisterDefinition, layouts: Collection[Columns]) -> Fraction:
@@ -73,13 +73,6 @@ def _rate_head(head: Head, definition: RegisterDefinition, layouts: Collection[C
     if set(map(normalize_label, known)) <= GENERAL:  # 姓名 and 备注 alone stand in lists of all sorts.
         return Fraction()
     return Fraction(len(known), max(len(known), len(telling)))
-
-
-def _lists_applicants(head: Head, definition: RegisterDefinition) -> bool:
-    """Check for the days of steps that no roster has; such a list has many other columns, which say nothing."""
-    milestones = {f"{STEP}{milestone.decision}" for milestone in list_milestones(definition)}
-    steps = [key for key in head.columns if key.startswith(STEP) and key not in milestones]
-    return bool(milestones) and definition.key in head.columns and len(steps) > 1
 
 
 def _list_titles(head: Head, keys: Iterable[str]) -> list[str]:

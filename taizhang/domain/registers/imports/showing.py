@@ -10,11 +10,11 @@ from django.utils.translation import gettext
 from taizhang.domain.imports.cells import describe_table
 from taizhang.domain.imports.table_views import ADDED, CHANGED, UNCHANGED, CellNote, TableView
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.procedures.admission.imports.tables import list_barred_columns
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.column_views import list_meanings, show_column
+from taizhang.domain.registers.imports.columns import list_barred_columns
 from taizhang.domain.registers.imports.months import split_key
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan
 from taizhang.domain.registers.imports.rows import NEW, STEP, ColumnRule, Values
@@ -78,7 +78,7 @@ def _show_table(
         ],
         missing_count=len(gone),
         unstored={number: keys for change in states for number, keys in _list_unstored(change)},
-        asked={row.number: key for row, key in plan.cases.asked.items() if row.part == part},
+        asked={row.number: key for row, key in plan.by_procedure.asked.items() if row.part == part},
         barred=list_barred_columns(table, definition),
         remarks=tuple(describe_table(plan.account_for(part))),
     )
@@ -86,7 +86,7 @@ def _show_table(
 
 def _number_states(plan: EntryPlan, part: int, states: Mapping[EntryChange, str]) -> dict[int, str]:
     rows = [(change.typed.row, state) for change, state in states.items()]
-    rows += [(row, state) for row, state in plan.cases.others.items() if row.part == part]
+    rows += [(row, state) for row, state in plan.by_procedure.others.items() if row.part == part]
     return {number: state for row, state in rows for number in (row.number, *row.joined)}
 
 

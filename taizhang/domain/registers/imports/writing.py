@@ -10,10 +10,6 @@ from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
-from taizhang.domain.orgs.models import Membership
-from taizhang.domain.procedures.admission.actions.enrolment import enrol_people
-from taizhang.domain.procedures.roster.actions.entries import follow_people
-from taizhang.domain.procedures.roster.actions.handovers import pass_entry
 from taizhang.domain.registers.actions.entries.entries import EntryInput, change_entries, remove_entries
 from taizhang.domain.registers.actions.steps.takeover import (
     EntryHistory,
@@ -49,10 +45,11 @@ def write_entries(plan: EntryPlan, by: Actor, step: Step) -> ImportSummary:
         return ImportSummary({"register": reading.answers.get("register", "")}, [])
     register = _find_or_publish(plan, definition, by)
     changes = {change.entry.pk if change.entry else uuid7(): change for change in (*plan.added, *plan.changed)}
+    rows = {key: change.typed for key, change in changes.items()}
     try:
-        _pass_entries(plan, by)
+        plan.by_procedure.write_before(rows, by)
         _write(plan, register, changes, by)
-        _follow_roster(plan, changes, by)
+        plan.by_procedure.write_after(rows, by)
     except EntriesRefused as refused:
         faults = ((changes[key].typed.row, fault) for key, fault in refused.faults.items() if key in changes)
         reading.faults.extend(row.refuse(_find_column(definition, row, fault), fault) for row, fault in faults)
@@ -112,36 +109,15 @@ def _write(plan: EntryPlan, register: Register, changes: Mapping[UUID, EntryChan
 
 
 def _build_input(plan: EntryPlan, key: UUID, change: EntryChange) -> EntryInput:
-    """Return a new entry. The preview has asked about namesakes, so an applicant without a person is a new one."""
+    """Return a new entry. The preview has asked about namesakes, so a row without a person means somebody new."""
     typed = change.typed
-    person = plan.cases.people.get(typed)
+    person = plan.by_procedure.people.get(typed)
     return EntryInput(typed.place.organization, change.values, plan.opened_on.get(typed), key, person, is_another=True)
 
 
 def _list_undated_steps(definition: RegisterDefinition, change: EntryChange) -> frozenset[str]:
     undated = change.typed.undated
     return frozenset(undated).union(step.code for step in list_implied_steps(definition, {*change.steps, *undated}))
-
-
-def _pass_entries(plan: EntryPlan, by: Actor) -> None:
-    for change in plan.changed:
-        if change.entry and change.typed in plan.cases.moved:
-            try:
-                pass_entry(entry=change.entry, to=change.typed.place.organization, on=by.on, by=by)
-            except Refused as refused:
-                raise EntriesRefused({change.entry.pk: refused}) from refused
-
-
-def _follow_roster(plan: EntryPlan, changes: Mapping[UUID, EntryChange], by: Actor) -> None:
-    """Let roster and entries agree before the import ends, so that undoing it takes this back too."""
-    enrolments = plan.cases.enrolments
-    if enrolments:
-        enrol_people(
-            {key: enrolments[change.typed] for key, change in changes.items() if change.typed in enrolments}, by
-        )
-    if known := [person.pk for change in changes.values() if (person := plan.cases.people.get(change.typed))]:
-        ended = Membership.objects.filter(person__in=known).exclude(ending="")
-        follow_people(set(ended.values_list("person", flat=True)), by)
 
 
 def _note_proposals(plan: EntryPlan, count: int) -> None:

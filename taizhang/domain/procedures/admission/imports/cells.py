@@ -9,21 +9,12 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import LEAVE_EMPTY
 from taizhang.domain.imports.cells import format_row_numbers
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.procedures.admission.person_fields import BIRTH
-from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.days import FIRST, Gap, settle_days
 from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, Finding, Verdict
 from taizhang.kernel.tables.cells import ShownMonth, identify_cell
-
-
-def relax_field(field: FieldDefinition, definition: RegisterDefinition) -> FieldDefinition:
-    """Let mentors and sponsors be kept as text: those of an old case may never have been on this roster."""
-    is_relaxed = field.type is FieldType.PEOPLE and is_about_applicants(definition)
-    return replace(field, strict=False) if is_relaxed else field
 
 
 def settle_case_days(

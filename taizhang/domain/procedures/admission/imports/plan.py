@@ -1,17 +1,18 @@
 """Plan the import of a list of applicants: stages, people, and agreement with the roster."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from uuid import UUID
 
 from django.utils.translation import gettext
 
+from taizhang.core.actor import Actor
 from taizhang.core.doubts import report_doubts
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.imports.table_views import DROPPED, UNCHANGED
-from taizhang.domain.orgs.models import Organization, Person
-from taizhang.domain.procedures.admission.actions.enrolment import Enrolment
+from taizhang.domain.orgs.models import Membership, Organization
+from taizhang.domain.procedures.admission.actions.enrolment import Enrolment, enrol_people
 from taizhang.domain.procedures.admission.applicants import find_matches, is_open
 from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, ask_about_cases
 from taizhang.domain.procedures.admission.imports.details import drop_masked_numbers, settle_details
@@ -22,12 +23,16 @@ from taizhang.domain.procedures.admission.imports.roster import RosterComparison
 from taizhang.domain.procedures.admission.imports.stages import settle_later_days, settle_stages
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
 from taizhang.domain.procedures.admission.milestones import list_reached
+from taizhang.domain.procedures.roster.actions.entries import follow_people
+from taizhang.domain.procedures.roster.actions.handovers import pass_entry
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.dated_steps import Reach
-from taizhang.domain.registers.imports.owners import Owners
-from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, Matches, TypedRow
+from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, TypedRow
+from taizhang.domain.registers.imports.rules import RowPlan
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
+from taizhang.domain.registers.values.refusals import EntriesRefused
+from taizhang.kernel.errors import Refused
 
 # The questions, and their answers.
 DIFFERENCES = "differences"
@@ -38,36 +43,54 @@ MOVE = "move"
 
 
 @dataclass(frozen=True)
-class CasePlan:
+class CasePlan(RowPlan):
     """The rows of applicants that are imported, whom they mean, and what follows for the roster."""
 
-    rows: list[TypedRow] = field(default_factory=list)
-    matches: Matches = field(default_factory=dict)
-    people: Mapping[TypedRow, Person | None] = field(default_factory=dict)
     enrolments: Mapping[TypedRow, Enrolment] = field(default_factory=dict)
-    moved: frozenset[TypedRow] = frozenset()  # whose cases pass to the branch that they name
-    others: Mapping[EntryRow, str] = field(default_factory=dict)  # what becomes of the rows that are not among these
-    asked: Mapping[EntryRow, str] = field(default_factory=dict)  # the key of the question for which a row waits
+    moved: frozenset[TypedRow] = frozenset()  # Their cases pass to the branch that they name.
+
+    def changes_more(self, typed: TypedRow) -> bool:
+        """Check whether a row changes the roster, or the branch of its applicant."""
+        return typed in self.enrolments or typed in self.moved
+
+    def write_before(self, rows: Mapping[UUID, TypedRow], by: Actor) -> None:
+        """Pass the entries of applicants who have moved to their new branches."""
+        for key, typed in rows.items():
+            if typed in self.moved and typed in self.matches:
+                try:
+                    pass_entry(entry=self.matches[typed], to=typed.place.organization, on=by.on, by=by)
+                except Refused as refused:
+                    raise EntriesRefused({key: refused}) from refused
+
+    def write_after(self, rows: Mapping[UUID, TypedRow], by: Actor) -> None:
+        """Make the roster and the entries agree before the import ends, so that undoing it reverts this too."""
+        if self.enrolments:
+            enrol_people({key: self.enrolments[typed] for key, typed in rows.items() if typed in self.enrolments}, by)
+        if known := [person.pk for typed in rows.values() if (person := self.people.get(typed))]:
+            ended = Membership.objects.filter(person__in=known).exclude(ending="")
+            follow_people(set(ended.values_list("person", flat=True)), by)
 
 
 class CasePlanner:
     """Takes the rows of one file through the steps of the plan, and collects the questions."""
 
-    def __init__(self, reading: EntryReading, definition: RegisterDefinition, owners: Owners, reach: Reach) -> None:
+    def __init__(
+        self, reading: EntryReading, definition: RegisterDefinition, unowned: Collection[EntryRow], reach: Reach
+    ) -> None:
         self._reading = reading
         self._definition = definition
-        self._owners = owners
+        self._unowned = unowned
         self._reach = reach
         self._others: dict[Case, str] = {}
         self._asked: dict[Case, str] = {}
-        self.findings: list[Finding] = []
+        self._findings: list[Finding] = []
 
     def plan(self, rows: Sequence[TypedRow]) -> CasePlan:
         """Return the plan for some rows, whose steps and values it completes."""
         all_cases = self._read_cases(rows)
         matcher = PeopleMatcher(self._reading, self._definition, all_cases, self._reach)
         cases = self._match(matcher, all_cases)
-        self.findings += settle_later_days(self._reading.answers, list(dict.fromkeys([*all_cases, *self._others])))
+        self._findings += settle_later_days(self._reading.answers, list(dict.fromkeys([*all_cases, *self._others])))
         moved = self._place(cases, matcher.former_keepers)
         enrolments = self._compare(cases)
         cases = [case for case in cases if case not in self._others and case not in self._asked]
@@ -75,6 +98,7 @@ class CasePlanner:
         return CasePlan(
             rows=[case.typed for case in cases],
             matches={case.typed: case.entry for case in all_cases if case.entry},
+            findings=self._findings,
             people={case.typed: case.person for case in cases},
             enrolments={case.typed: enrolment for case, enrolment in enrolments.items()},
             moved=frozenset(case.typed for case in moved),
@@ -86,24 +110,24 @@ class CasePlanner:
         described = [(typed.place.organization.pk, typed.values) for typed in rows]
         matches = zip(rows, find_matches(self._definition, described, self._reading.today), strict=True)
         cases = [Case(typed, match, {**dict.fromkeys(typed.undated), **typed.steps}) for typed, match in matches]
-        self.findings += settle_stages(self._reading, self._definition, cases)
+        self._findings += settle_stages(self._reading, self._definition, cases)
         if joined := join_sheets(self._definition, cases):
             text = gettext("These people are on several sheets, and each gets one entry: %(names)s.")
-            self.findings.append(text % {"names": name_some(list(dict.fromkeys(case.name for case in joined)))})
+            self._findings.append(text % {"names": name_some(list(dict.fromkeys(case.name for case in joined)))})
         self._others |= dict.fromkeys(joined, UNCHANGED)
         return [case for case in cases if case not in joined]
 
     def _match(self, matcher: PeopleMatcher, cases: Sequence[Case]) -> list[Case]:
-        self.findings += matcher.match()
+        self._findings += matcher.match()
         if matcher.elsewhere:
             text = gettext(
                 "These people belong to an organisation that you do not manage, and are left out: %(names)s."
             )
-            self.findings.append(text % {"names": name_some([case.name for case in matcher.elsewhere])})
+            self._findings.append(text % {"names": name_some([case.name for case in matcher.elsewhere])})
         self._set_aside(matcher.unsettled | dict.fromkeys(matcher.elsewhere, SKIP))
         settled = [case for case in cases if case not in self._others and case not in matcher.unsettled]
         doubles = find_doubles(self._definition, settled)
-        self.findings += doubles.values()
+        self._findings += doubles.values()
         return [case for case in settled if case not in doubles]
 
     def _set_aside(self, unsettled: Mapping[Case, str]) -> None:
@@ -121,7 +145,7 @@ class CasePlanner:
         for case, home in away.items():
             named = case.typed.place.organization.pk
             is_past = case.entry and ((case.entry.pk, named) in former_keepers or not is_open(case.entry))
-            is_stated = not is_past and case.typed.row not in self._owners.assumed
+            is_stated = not is_past and case.typed.row not in self._unowned
             if is_stated and case not in members:
                 applicants.append(case)
                 continue
@@ -132,7 +156,7 @@ class CasePlanner:
             (MOVE, gettext("They have moved: pass the entries on")),
             (KEEP, gettext("Leave the entries where they are")),
         )
-        self.findings += ask_about_cases(
+        self._findings += ask_about_cases(
             self._reading.answers, MOVED, text, options, [case.name for case in applicants]
         )
         return applicants if self._reading.answers.get(MOVED) == MOVE else []
@@ -154,7 +178,7 @@ class CasePlanner:
             )
         differing = [case for case in cases if case.differences]
         self._set_aside(comparison.unsettled | dict.fromkeys(differing if answer == SKIP else (), SKIP))
-        self.findings += [*comparison.ask(), *self._ask_differences(differing)]
+        self._findings += [*comparison.ask(), *self._ask_differences(differing)]
         return comparison.enrolments
 
     def _ask_differences(self, cases: Sequence[Case]) -> Iterator[Question]:

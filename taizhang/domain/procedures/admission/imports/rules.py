@@ -1,9 +1,87 @@
 """The rules by which the engine of registers imports a list of applicants."""
 
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.utils.translation import gettext
+
+from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.procedures.admission.imports import vocabulary
+from taizhang.domain.procedures.admission.imports.cells import settle_case_days
+from taizhang.domain.procedures.admission.imports.plan import CasePlan, CasePlanner
+from taizhang.domain.procedures.admission.imports.tables import find_titled_stage, note_barred_columns, prepare_rows
+from taizhang.domain.procedures.admission.milestones import list_milestones
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, Finding, TypedRow
 from taizhang.domain.registers.imports.rules import ImportRules
+from taizhang.kernel.tables.heads import Head
+from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.vocabulary import Item
 
 
-class ApplicantImportRules(ImportRules):
+class AdmissionImportRules(ImportRules):
+    """Recognises the lists of any register of admissions."""
+
+    def recognizes(self, definition: RegisterDefinition, head: Head) -> bool:
+        """Check for names, and for the days of at least two steps that a roster does not have."""
+        milestones = {f"{STEP}{milestone.decision}" for milestone in list_milestones(definition)}
+        steps = [key for key in head.columns if key.startswith(STEP) and key not in milestones]
+        return definition.key in head.columns and len(steps) > 1
+
+
+class ApplicantImportRules(AdmissionImportRules):
     """Imports applicants together with their people, and keeps them in agreement with the roster."""
 
     rows_name_branches = True
+    may_close_missing = False
+
+    def extend_columns(self, definition: RegisterDefinition, columns: Sequence[Item]) -> Sequence[Item]:
+        """Add the headings that offices use in their lists of applicants."""
+        return vocabulary.add_usual_headings(definition, columns)
+
+    def list_own_columns(self) -> Mapping[Item, str]:
+        """Return the column that says which stage an applicant has reached."""
+        title, *others = vocabulary.get_words("stage")
+        return {Item(vocabulary.STAGE, title, tuple(others)): gettext("Present stage")}
+
+    def is_barred(self, heading: str) -> bool:
+        """Bar views, beliefs, relatives and the content of a political review."""
+        return vocabulary.is_barred(heading)
+
+    def keeps_table(self, definition: RegisterDefinition, table: Table) -> bool:
+        """Keep the list of one stage, whose columns may differ from those of the other stages."""
+        stages = vocabulary.list_step_words(definition, "stages")
+        return bool(find_titled_stage((*table.above, table.sheet.name), stages))
+
+    def check_tables(self, definition: RegisterDefinition, tables: Sequence[Table]) -> Iterable[Finding]:
+        """Name the barred columns, and refuse an answer that would store one."""
+        return note_barred_columns(tables, definition)
+
+    def prepare_rows(self, definition: RegisterDefinition, rows: Sequence[EntryRow], today: date) -> Iterable[EntryRow]:
+        """Join the columns of mentors and of sponsors, and spell personal details as the roster does."""
+        return prepare_rows(rows, definition, today)
+
+    def adapt_field(self, field: FieldDefinition) -> FieldDefinition:
+        """Let mentors and sponsors be kept as text: those of an old case may never have been on this roster."""
+        return replace(field, strict=False) if field.type is FieldType.PEOPLE else field
+
+    def settle_days(
+        self, reading: EntryReading, rows: Sequence[EntryRow], key: str, field: FieldDefinition
+    ) -> tuple[ColumnRule, list[Finding]]:
+        """Leave out planned days, and accept a month of birth without a day."""
+        return settle_case_days(reading, rows, key, field)
+
+    def match_rows(
+        self,
+        definition: RegisterDefinition,
+        reading: EntryReading,
+        rows: Sequence[TypedRow],
+        unowned: Collection[EntryRow],
+        where: ImportScope,
+    ) -> CasePlan:
+        """Recognise applicants as people, since namesakes have the same key."""
+        return CasePlanner(reading, definition, unowned, Reach(where, reading.today)).plan(rows)

@@ -10,11 +10,11 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.details import PLAIN_DETAILS
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.imports.vocabulary import get_words, has_word, is_barred, list_step_words
+from taizhang.domain.procedures.admission.imports.vocabulary import get_words, has_word
 from taizhang.domain.procedures.admission.person_fields import BIRTH, CODE_LISTS, map_person_fields
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.columns import list_barred_columns
 from taizhang.domain.registers.imports.rows import EntryRow
 from taizhang.domain.registers.values.validation import split_names
 from taizhang.kernel.errors import N_, Refused
@@ -26,14 +26,6 @@ from taizhang.kernel.tables.vocabulary import choices, plain_word, says_nothing,
 from taizhang.kernel.text.names import normal_name
 
 BETWEEN_NAMES = re.compile(r"[\s/]+")
-
-
-def list_barred_columns(table: Table, definition: RegisterDefinition) -> list[int]:
-    """List the columns that must not be stored about an applicant, unless the register has them by that heading."""
-    if not is_about_applicants(definition):
-        return []
-    unknown = (at for at in range(len(table.head.parts)) if table.choice("meaning", at) or not table.meaning(at))
-    return [at for at in unknown if is_barred("".join(table.head.parts[at]))]
 
 
 def note_barred_columns(tables: Iterable[Table], definition: RegisterDefinition) -> list[str]:
@@ -107,9 +99,3 @@ def find_titled_stage(lines: Iterable[str], stages: Mapping[str, Sequence[str]])
         if codes := [code for code, words in stages.items() if any(word in plain_word(line) for word in words)]:
             return codes[0] if len(codes) == 1 and not has_word(line, "planned") else ""
     return ""
-
-
-def lists_stage(table: Table, definition: RegisterDefinition) -> bool:
-    """Check whether a table is the list of one stage, whose columns may differ from those of the other stages."""
-    stages = list_step_words(definition, "stages") if is_about_applicants(definition) else {}
-    return bool(find_titled_stage((*table.above, table.sheet.name), stages))

@@ -8,11 +8,11 @@ from itertools import product
 from pathlib import Path
 
 from taizhang.domain.orgs.details import list_headings
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.rows import STEP
 from taizhang.kernel.tables.vocabulary import Item, plain_heading, plain_word
 
 FILE = Path(__file__).with_name("vocabulary.toml")
@@ -59,13 +59,22 @@ def name_stage(definition: RegisterDefinition, taken: Collection[str]) -> str:
     return words[-1] if words else ""
 
 
-def list_stage_columns(definition: RegisterDefinition) -> tuple[Item, ...]:
-    """Return the column of stages, if a register is about applicants."""
-    title, *others = get_words("stage")
-    return (Item(STAGE, title, tuple(others)),) if is_about_applicants(definition) else ()
+def add_usual_headings(definition: RegisterDefinition, columns: Sequence[Item]) -> list[Item]:
+    """Add the headings of offices' lists of applicants; the register's own headings keep their meanings."""
+    titles = {plain_heading(item.title) for item in columns}
+    extended = []
+    for item in columns:
+        if item.key in definition.fields:
+            usual = _extend_field(item, definition.fields[item.key], definition)
+        elif item.key.startswith(STEP):
+            usual = _extend_step(item, item.key.removeprefix(STEP), definition)
+        else:
+            usual = _extend_organization(item)
+        extended.append(replace(usual, also=tuple(word for word in usual.also if plain_heading(word) not in titles)))
+    return extended
 
 
-def extend_field(item: Item, field: FieldDefinition, definition: RegisterDefinition) -> Item:
+def _extend_field(item: Item, field: FieldDefinition, definition: RegisterDefinition) -> Item:
     """Add the headings that offices use for a field; mentors and sponsors may each have a column."""
     code = "name" if field.code == definition.key else field.code
     headings = [*_load()["fields"].get(code, ()), *_list_roster_headings(code)]
@@ -75,14 +84,14 @@ def extend_field(item: Item, field: FieldDefinition, definition: RegisterDefinit
     return replace(_extend(item, numbered, "planned"), several=True)
 
 
-def extend_step(item: Item, code: str, definition: RegisterDefinition) -> Item:
+def _extend_step(item: Item, code: str, definition: RegisterDefinition) -> Item:
     """Add the headings that offices use for the day of a step."""
     stages = product(get_words("verbs"), list_step_words(definition, "stages").get(code, ()))
     names = [*list_step_words(definition, "steps").get(code, ()), *map("".join, stages)]
     return _extend(item, list(map("".join, product(names, get_words("day")))), "planned", "others")
 
 
-def extend_organization(item: Item) -> Item:
+def _extend_organization(item: Item) -> Item:
     """Add the headings that the roster knows for a branch."""
     return _extend(item, (*_list_roster_headings("branch"), *get_words("branch_headings")), "others")
 
