@@ -39,6 +39,7 @@ class Fault:
     refusal: Refused
     key: str = ""  # the item of the cell
     sheet: str = ""  # where a file has several
+    is_cell_needed: bool = False  # the row would be stored wrongly without the cell, so leaving it out is no remedy
 
     def spoken(self) -> dict[str, object]:
         """Return the fault as it is stored and returned: {row, column, message}, in the reader's language."""

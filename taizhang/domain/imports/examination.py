@@ -7,6 +7,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from django.db import IntegrityError, transaction
+
 from taizhang.core.actions import attempt
 from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import Doubt, collect_doubts
@@ -19,13 +21,28 @@ from taizhang.domain.imports.checks.rules import Findings, check_views, is_skipp
 from taizhang.domain.imports.files import sheet_cache
 from taizhang.domain.imports.files.own_lists import find_own_lists
 from taizhang.domain.imports.files.sheets import load_sheets, open_files
-from taizhang.domain.imports.files.storage import PACKED
-from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step, Written, write_file
+from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
 from taizhang.domain.imports.table_views import TableView
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import list_skipped_tables
+
+COUNTED = ("added", "changed", "unchanged")
+
+
+@dataclass(frozen=True, slots=True)
+class Written:
+    """What writing a file has done: its numbers, its tables, and what the audit trail keeps."""
+
+    reading: Any
+    counts: dict[str, int]
+    views: Sequence[TableView]
+    summary: ImportSummary
+
+
+class TakenBack(Exception):
+    """Raised within the transaction of an import, to roll back what a file with faults or questions has written."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,7 +108,7 @@ class Examiner:
     def write(self, reading: Any, step: Step) -> Examination:
         """Do what a file says, and check it by the rules; the caller takes it back if they stand in its way."""
         with collect_doubts() as doubts:
-            written = write_file(self.kind, reading, self.where, self.by, step)
+            written = _write_file(self.kind, reading, self.where, self.by, step)
         with limit_analysis(self.path):
             return self._check(written, doubts)
 
@@ -110,11 +127,11 @@ class Examiner:
         return Examination(written, check_views(views, questions, faults, set_aside, is_for_program=is_for_program))
 
     def _find_own_lists(self) -> dict[str, Refused]:
-        return {} if self.kind.takes_any_export else find_own_lists(self.path, self.kind.key)
+        return {} if self.kind.takes_any_export else find_own_lists(self.path, self.kind)
 
     def _add_skipped(self, views: Sequence[TableView], reading: Any) -> Iterator[TableView]:
         """Yield the tables that are imported and everything else of the files, in the order in which they have it."""
-        with open_files(self.path, packed=self.kind.key == PACKED) as files:
+        with open_files(self.path, packed=bool(self.kind.combines)) as files:
             for file, path in files:
                 own = [view for view in views if view.file == file]
                 sheets = self._load(path, file, own)
@@ -131,6 +148,34 @@ class Examiner:
         with suppress(Refused):  # its importer has said why
             return load_sheets(path, self.run.answers, file)
         return []
+
+
+def _write_file(kind: ImportKind, reading: Any, where: ImportScope, by: Actor, step: Step) -> Written:
+    """Compare a file with the register and do what it says; a row that is refused meanwhile is a fault of the file."""
+    plan = kind.plan(reading, where, by, True)
+    reading = getattr(plan, "reading", reading)
+    summary = ImportSummary()
+    faults = len(reading.faults)
+    try:
+        with transaction.atomic():
+            summary = kind.write(plan, by, step)
+    except Refused:
+        if len(reading.faults) == faults:  # it is about no single row
+            raise
+    except IntegrityError as error:
+        raise _contradiction_error() from error
+    counts = {key: len(getattr(plan, key)) for key in COUNTED}
+    return Written(reading, counts, kind.show(plan), summary)
+
+
+def _contradiction_error() -> Refused:
+    return Refused(
+        N_("These rows contradict what the register already has, so the database did not take them."),
+        N_(
+            "Upload fewer rows to find the one that is wrong, or send the file to the operator: the log has the reason."
+        ),
+        code="imports.contradiction",
+    )
 
 
 def _place(view: TableView, sheets: dict[str, int]) -> tuple[int, int, int]:

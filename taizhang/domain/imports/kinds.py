@@ -1,4 +1,4 @@
-"""Do what a file says in one transaction, which an import keeps and a preview takes back."""
+"""What a kind of import gives the engine, and the kinds that are registered."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -7,16 +7,15 @@ from pathlib import Path
 from typing import Any
 from uuid import UUID
 
-from django.db import IntegrityError, transaction
-
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.table_views import Options, Protection, TableView
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.models.import_run import BLANK_FORM
 from taizhang.kernel.errors import N_, Refused
 
-Step = Callable[[], None]
-COUNTED = ("added", "changed", "unchanged")
+Step = Callable[[], None]  # `write` calls it for each row, which reports progress and notices a cancellation
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,45 +47,35 @@ class ImportKind:
     undo: Callable[[Mapping[str, Any], Actor], object] | None = None  # by its summary's details; no rows are logged
     recall: Callable[[Actor], Answers] | None = None  # the answers that hold for an importer's files of any layout
     is_checked_by_plan: bool = False  # `write` can refuse nothing that `plan` has passed, so a preview leaves it out
+    combines: tuple[str, ...] = ()  # the kinds whose files it takes together, as one archive made by `pack_files`
 
 
-@dataclass(frozen=True, slots=True)
-class Written:
-    """What writing a file has done: its numbers, its tables, and what the audit trail keeps."""
-
-    reading: Any
-    counts: dict[str, int]
-    views: Sequence[TableView]
-    summary: ImportSummary
+# The kinds by their keys. An app adds its own in `ready()`.
+IMPORT_KINDS: dict[str, ImportKind] = {}
 
 
-class TakenBack(Exception):
-    """Takes back what was written."""
+def get_import_kind(kind: str) -> ImportKind:
+    """Return the import kind with a key; refuse an unknown one."""
+    if kind not in IMPORT_KINDS:
+        raise unknown_kind_error(kind)
+    return IMPORT_KINDS[kind]
 
 
-def write_file(about: ImportKind, reading: Any, where: ImportScope, by: Actor, step: Step) -> Written:
-    """Compare a file with the register and do what it says; a row that is refused meanwhile is a fault of the file."""
-    plan = about.plan(reading, where, by, True)
-    reading = getattr(plan, "reading", reading)
-    summary = ImportSummary()
-    faults = len(reading.faults)
-    try:
-        with transaction.atomic():
-            summary = about.write(plan, by, step)
-    except Refused:
-        if len(reading.faults) == faults:  # it is about no single row
-            raise
-    except IntegrityError as error:
-        raise _contradiction_error() from error
-    counts = {key: len(getattr(plan, key)) for key in COUNTED}
-    return Written(reading, counts, about.show(plan), summary)
-
-
-def _contradiction_error() -> Refused:
+def unknown_kind_error(kind: str) -> Refused:
+    """Return the refusal of a kind of file that cannot be imported here."""
     return Refused(
-        N_("These rows contradict what the register already has, so the database did not take them."),
-        N_(
-            "Upload fewer rows to find the one that is wrong, or send the file to the operator: the log has the reason."
-        ),
-        code="imports.contradiction",
+        N_("You cannot import files of the kind “{kind}”."),
+        N_("Choose divisions or people."),
+        code="imports.kind",
+        kind=kind,
     )
+
+
+def list_private_kinds() -> list[str]:
+    """Return the keys of the kinds whose runs only their uploaders see, on pages of their own."""
+    return [BLANK_FORM, *(key for key, kind in IMPORT_KINDS.items() if kind.private)]
+
+
+def is_packed(run: ImportRun) -> bool:
+    """Return whether the stored file of a run is an archive of the files that were uploaded together."""
+    return run.kind in IMPORT_KINDS and bool(IMPORT_KINDS[run.kind].combines)

@@ -5,7 +5,9 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from taizhang.core.import_questions import file_key
+from taizhang.domain.orgs.details import list_headings
 from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.vocabulary import items
 
 # What becomes of a row.
 ADDED = "added"
@@ -14,6 +16,7 @@ UNCHANGED = "unchanged"
 GONE = "gone"
 DROPPED = "dropped"  # a row of data that the importer does not store
 STORE = "+"  # the meaning of a column that is stored as whatever its heading says
+MOST_SHOWN = 50  # rows of each state that say how their cells were read, and stored entries that the file lacks
 
 Options = tuple[tuple[str, str], ...]  # answers with their labels
 
@@ -103,3 +106,10 @@ class TableView:
         """Return the heading of a column, which may have none."""
         titles = self.table.head.titles
         return titles[column] if column < len(titles) else ""
+
+
+def list_meanings(subject: str) -> Options:
+    """List what a column can mean in a list about a subject of `list_headings`."""
+    titles = {heading.key: heading.title for heading in list_headings(subject)}
+    common = items("common")[0]
+    return (*titles.items(), (common.key, common.title))

@@ -12,7 +12,7 @@ class RecordsConfig(AppConfig):
 
     def ready(self) -> None:
         """Connect the signal receivers, and register the import of meetings."""
-        from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS
+        from taizhang.domain.imports.kinds import IMPORT_KINDS
         from taizhang.domain.records import receivers  # noqa: F401
         from taizhang.domain.records.imports import import_kind
 

@@ -12,7 +12,7 @@ class RegistersConfig(AppConfig):
 
     def ready(self) -> None:
         """Register what registers supply: figures, fields of documents, facts that meet duties, and an import."""
-        from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS
+        from taizhang.domain.imports.kinds import IMPORT_KINDS
         from taizhang.domain.records.facts import register_facts
         from taizhang.domain.registers import receivers  # noqa: F401
         from taizhang.domain.registers.drafting.conversion import build_import_kind

@@ -17,7 +17,7 @@ class DuesConfig(AppConfig):
         from taizhang.domain.access.roles import Permission
         from taizhang.domain.archives.books.chapters import register_chapter
         from taizhang.domain.archives.parts import Part, register_part
-        from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS
+        from taizhang.domain.imports.kinds import IMPORT_KINDS
         from taizhang.domain.procedures.transfers.papers import register_paid_months
         from taizhang.domain.records.facts import register_facts
         from taizhang.modules.dues import book_chapter, editions, facts, import_kind, ledger_table, members

@@ -9,7 +9,7 @@ from django.db.models import F, Func, IntegerField, Q, QuerySet
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.imports.actions.import_runs import list_private_kinds
+from taizhang.domain.imports.kinds import list_private_kinds
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
 from taizhang.kernel.errors import N_, Refused

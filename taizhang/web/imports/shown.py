@@ -15,12 +15,12 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import LEAVE_EMPTY, split_key
 from taizhang.core.models import AuditEntry
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports.actions.import_runs import list_private_kinds
 from taizhang.domain.imports.actions.undoing import can_undo
 from taizhang.domain.imports.answers import corrects_reading
 from taizhang.domain.imports.cells import format_row_numbers
 from taizhang.domain.imports.files import storage
 from taizhang.domain.imports.files.sheets import load_files
+from taizhang.domain.imports.kinds import is_packed, list_private_kinds
 from taizhang.domain.imports.previews.summaries import list_sums, states_grand_totals
 from taizhang.domain.imports.previews.table_records import Record
 from taizhang.domain.imports.table_views import DROPPED
@@ -128,7 +128,7 @@ def _draw(run: ImportRun, stored: Mapping[str, Any], opened: Sequence[tuple[int,
     if stored["sheets"]:
         # The file may be gone, as after a restored backup; saving says so.
         with suppress(Refused), limit_analysis(storage.stored(run)):
-            files = load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED)
+            files = load_files(storage.stored(run), run.answers, packed=is_packed(run))
             return draw_sheets(files, stored["sheets"], DrawingState(run.answers, run.refused, stored["taken"], opened))
     return []
 

@@ -12,8 +12,9 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.corrections import workbooks
-from taizhang.domain.imports.files.storage import PACKED, pack_files
+from taizhang.domain.imports.empty_lists import write_empty_list
+from taizhang.domain.imports.files.storage import pack_files
+from taizhang.domain.imports.organizations.import_kinds import DISTRICT
 from taizhang.domain.imports.organizations.subjects import LIST_OF_MEETINGS
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.imports.import_kind import KIND as MEETINGS
@@ -60,11 +61,11 @@ def imports(request: PageRequest) -> HttpResponseBase:
 def _preview_files(request: PageRequest, kind: str, files: Sequence[Any]) -> ImportRun:
     """Preview one file as its kind, or let the headings decide; they may show a single file to list meetings."""
     name = "、".join(file.name for file in files)
-    if kind != PACKED and len(files) == 1:
+    if kind != DISTRICT and len(files) == 1:
         return import_runs.preview(kind=kind, file=files[0], name=name, **import_rights(request)).run
     try:
         packed = pack_files([(file.name, file) for file in files])
-        return import_runs.preview(kind=PACKED, file=packed, name=name, **import_rights(request)).run
+        return import_runs.preview(kind=DISTRICT, file=packed, name=name, **import_rights(request)).run
     except Refused as refusal:
         if refusal.code != LIST_OF_MEETINGS or len(files) > 1:
             raise
@@ -81,6 +82,6 @@ def template(request: PageRequest) -> FileResponse:
             N_("This template does not exist."), N_("Choose one on the imports page."), code="imports.unknown"
         )
     file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
-    workbooks.template(file, about)
+    write_empty_list(file, about)
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=f"{TEMPLATES[about]}.xlsx", content_type=XLSX_TYPE)

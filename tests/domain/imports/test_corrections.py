@@ -8,12 +8,13 @@ from datetime import timedelta
 import pytest
 
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction, clear_waiting_files
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction, clear_waiting_files
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.answers import describe_unused
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.corrections.workbooks import write_sheets
 from taizhang.domain.imports.files import storage
+from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import Sheet

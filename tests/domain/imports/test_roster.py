@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 import pytest
 
-from taizhang.domain.imports.corrections import workbooks
+from taizhang.domain.imports.empty_lists import write_empty_list
 from taizhang.domain.imports.organizations.divisions import build_division
 from taizhang.domain.imports.rosters.roster import MEMBER_HEADINGS, read_roster
 from taizhang.domain.orgs.code_lists import ETHNICITIES, ETHNICITY_CODES
@@ -91,7 +91,7 @@ def test_the_empty_template_is_a_roster_once_it_is_filled(tmp_path, cast):
 
     path = tmp_path / "template.xlsx"
     with path.open("wb") as file:
-        workbooks.template(file)
+        write_empty_list(file)
     book = openpyxl.load_workbook(path)
     offered = [heading for heading in MEMBER_HEADINGS if heading.offered]
     assert [cell.value for cell in book.worksheets[0][1]] == [heading.title for heading in offered]

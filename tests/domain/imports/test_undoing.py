@@ -6,15 +6,16 @@ import pytest
 from django.db import connection
 
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import can_undo, undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.files.storage import pack_files
+from taizhang.domain.imports.kinds import IMPORT_KINDS
+from taizhang.domain.imports.retention import import_undo
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import ImportUndo, Organization, Person
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.orgs.retention import import_undo
 from tests.domain.imports.offering import BORN, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
 from tests.support.factories.orgs import SEED, id_number

@@ -11,11 +11,12 @@ import pytest
 
 import taizhang
 from taizhang.core import time_limits
-from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.examination import Examiner
-from taizhang.domain.imports.files.storage import PACKED, pack_files
+from taizhang.domain.imports.files.storage import pack_files
 from taizhang.domain.imports.holidays import read_holiday_sheet
+from taizhang.domain.imports.kinds import IMPORT_KINDS
+from taizhang.domain.imports.organizations.import_kinds import DISTRICT
 from taizhang.domain.imports.rosters.exchange import compare_export
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.paper.workbook import read_workbook
@@ -56,7 +57,7 @@ IMPORTERS = {
 }
 # These copy or draw the cells of a file that an importer has analysed.
 COPIERS = {"domain/imports/corrections/returns.py", "domain/imports/corrections/workbooks.py", "web/imports/shown.py"}
-WAYS = [*READERS, *import_runs.IMPORT_KINDS]
+WAYS = [*READERS, *IMPORT_KINDS]
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -80,10 +81,10 @@ def read(way: str, path: Path) -> object:
         return read_blank(path)
     if way in READERS:
         return READERS[way](path)
-    if way == PACKED:
+    if way == DISTRICT:
         path.write_bytes(pack_files([(path.name, BytesIO(path.read_bytes()))]).read())
     run = ImportRun(kind=way, answers={"new": "yes"})
-    return Examiner(import_runs.IMPORT_KINDS[way], run, path, WholeTree(), SEED, True).read()
+    return Examiner(IMPORT_KINDS[way], run, path, WholeTree(), SEED, True).read()
 
 
 def loads_sheets(source: Path) -> bool:
@@ -134,7 +135,7 @@ def test_an_analysis_that_takes_too_much_memory_is_refused(path, monkeypatch):
     monkeypatch.setattr(time_limits, "INTERRUPTIBLE", (__name__,))
     monkeypatch.setattr(files, "check_extents", hold_memory)
     with refused("imports.bomb"):
-        read(PACKED, path)
+        read(DISTRICT, path)
 
 
 @pytest.mark.child_process

@@ -10,7 +10,9 @@ from django.urls import reverse
 
 from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.cells import WholeTree
-from taizhang.domain.imports.files.storage import PACKED, pack_files
+from taizhang.domain.imports.files.storage import pack_files
+from taizhang.domain.imports.kinds import IMPORT_KINDS
+from taizhang.domain.imports.organizations.import_kinds import DISTRICT
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.tables.vocabulary import items
 from taizhang.modules.exams.actions import imports as question_imports
@@ -104,7 +106,7 @@ def write_rows(*rows: dict[str, str]) -> BytesIO:
 
 
 def offer(town, kind: str, file: BytesIO, answers: dict[str, str] | None = None):
-    sent = pack_files([("表.csv", file)]) if kind == PACKED else file
+    sent = pack_files([("表.csv", file)]) if kind == DISTRICT else file
     given = SAMPLES[kind].answers | (answers or {})
     return import_runs.preview(kind=kind, file=sent, name="表.csv", answers=given, **get_rights(town))
 
@@ -124,7 +126,7 @@ def list_words(town, kind: str, row: dict[str, str]) -> set[str]:
 
 
 def test_every_importer_has_a_sample():
-    assert SAMPLES.keys() == import_runs.IMPORT_KINDS.keys()
+    assert SAMPLES.keys() == IMPORT_KINDS.keys()
     assert {item.title for item in items("post")} - {"上级党组织"} == {*POSTS.row, *POSTS.changes}
 
 
@@ -209,22 +211,22 @@ def test_a_member_whose_confirmation_is_planned_can_be_stored_as_probationary(to
 def test_a_corrected_subject_holds_for_later_files_until_it_is_taken_back(town):
     row = {"姓名": "赵小甲", "性别": "男", "所在党支部": BRANCH, "甲栏": "2005-07-01", "乙栏": "门卫"}
     corrections = {"subject:A1": "member", "meaning:D1": "joined_on", "meaning:E1": "address"}
-    run = offer(town, PACKED, write_rows(row)).run
+    run = offer(town, DISTRICT, write_rows(row)).run
     store(town, import_runs.answer(run=run, answers=corrections, **get_rights(town)))
     for name in ("钱小乙", "孙小丙"):
-        preview = offer(town, PACKED, write_rows(row | {"姓名": name}))
+        preview = offer(town, DISTRICT, write_rows(row | {"姓名": name}))
         assert preview.taken == corrections
         store(town, preview)
         assert Person.objects.get(name=name).joined_on == date(2005, 7, 1)
-    run = offer(town, PACKED, write_rows(row)).run
+    run = offer(town, DISTRICT, write_rows(row)).run
     preview = import_runs.answer(run=run, answers=dict.fromkeys(corrections, ""), **get_rights(town))
     assert preview.sheets[0]["subject"]["value"] == "post"
 
 
 def test_nobody_becomes_a_secretary_unless_the_file_or_the_user_says_so(town):
     row = {"姓名": "王师傅", "所在党支部": BRANCH}
-    death = offer(town, PACKED, write_rows(row | {"党籍状态": "死亡", "减员日期": "2018-05-02"}))
+    death = offer(town, DISTRICT, write_rows(row | {"党籍状态": "死亡", "减员日期": "2018-05-02"}))
     assert (death.sheets[0]["subject"]["value"], death.run.changed) == ("member", 1)
-    run = offer(town, PACKED, write_rows(row)).run
+    run = offer(town, DISTRICT, write_rows(row)).run
     assert ([question["key"] for question in run.open_questions], run.changed) == (["subject:A1"], 0)
     assert store(town, import_runs.answer(run=run, answers={"subject:A1": "post"}, **get_rights(town))).changed == 1

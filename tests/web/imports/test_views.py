@@ -11,8 +11,9 @@ import openpyxl
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from tests.domain.imports.offering import BORN, member, sheet, workbook

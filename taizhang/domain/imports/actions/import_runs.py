@@ -29,15 +29,10 @@ from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.checks.omissions import shorten_omissions
 from taizhang.domain.imports.checks.rules import Findings
 from taizhang.domain.imports.corrections.returns import find_returned, join_returned
-from taizhang.domain.imports.examination import Examination, Examiner
+from taizhang.domain.imports.examination import COUNTED, Examination, Examiner, TakenBack
 from taizhang.domain.imports.files import storage
 from taizhang.domain.imports.files.sheets import cache_sheets
-from taizhang.domain.imports.kinds import COUNTED, ImportKind, TakenBack
-from taizhang.domain.imports.organizations.division_plan import plan_divisions
-from taizhang.domain.imports.organizations.divisions import read_divisions
-from taizhang.domain.imports.organizations.lists import DISTRICT_KINDS, read_district_kind
-from taizhang.domain.imports.organizations.plan import plan_district, write_district
-from taizhang.domain.imports.organizations.table_views import offer_meanings, show_district, show_divisions, show_people
+from taizhang.domain.imports.kinds import get_import_kind, is_packed, list_private_kinds
 from taizhang.domain.imports.previews.preview import Preview, build_preview, describe_faults, describe_run, recall_run
 from taizhang.domain.imports.progress import (
     ImportCancelled,
@@ -46,12 +41,6 @@ from taizhang.domain.imports.progress import (
     SilentProgress,
     is_abandoned,
 )
-from taizhang.domain.imports.rosters.changes import (
-    write_divisions,
-)
-from taizhang.domain.imports.rosters.members import plan_roster
-from taizhang.domain.imports.rosters.posts import write_roster
-from taizhang.domain.imports.rosters.roster import read_roster
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import BLANK_FORM as BLANK_FORM
 from taizhang.domain.orgs.models.import_run import ImportState, ImportUndo
@@ -62,59 +51,6 @@ PRIVATE_LIFETIME = timedelta(days=1)
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
 LONGEST_SUMMARY = 400  # characters of `ImportRun.because`
 log = logging.getLogger(__name__)
-
-
-IMPORT_KINDS = {
-    "people": ImportKind(
-        "people",
-        lambda path, today, fictional, answers: read_roster(path, today, fictional=fictional, answers=answers),
-        lambda reading, where, by, lock: plan_roster(reading, where, by.on, lock=lock),
-        write_roster,
-        show=show_people,
-        meanings=offer_meanings("people"),
-    ),
-    "divisions": ImportKind(
-        "divisions",
-        lambda path, today, _fictional, answers: read_divisions(path, today, answers),
-        lambda reading, where, by, _lock: plan_divisions(reading, where, by.on),
-        write_divisions,
-        show=show_divisions,
-        meanings=offer_meanings("divisions"),
-    ),
-    **{  # one list of a district, or several files that are recognised by their content
-        key: ImportKind(
-            key,
-            partial(read_district_kind, about),
-            plan_district,
-            write_district,
-            show=show_district,
-            meanings=offer_meanings(key),
-        )
-        for key, about in DISTRICT_KINDS.items()
-    },
-}
-
-
-def get_import_kind(kind: str) -> ImportKind:
-    """Return the import kind with a key; refuse an unknown one."""
-    if kind not in IMPORT_KINDS:
-        raise unknown_kind_error(kind)
-    return IMPORT_KINDS[kind]
-
-
-def unknown_kind_error(kind: str) -> Refused:
-    """Return the refusal of a kind of file that cannot be imported here."""
-    return Refused(
-        N_("You cannot import files of the kind “{kind}”."),
-        N_("Choose divisions or people."),
-        code="imports.kind",
-        kind=kind,
-    )
-
-
-def list_private_kinds() -> list[str]:
-    """Return the keys of the kinds whose runs only their uploaders see, on pages of their own."""
-    return [BLANK_FORM, *(key for key, kind in IMPORT_KINDS.items() if kind.private)]
 
 
 class PreviewOptions(TypedDict, total=False):
@@ -136,7 +72,7 @@ def preview(
     try:
         corrected = _join_corrections(run, by)
         path = storage.stored(run)
-        cache_sheets(path, packed=run.kind == storage.PACKED)
+        cache_sheets(path, packed=is_packed(run))
         examiner = _build_examiner(run, path, where, by, options.get("fictional", False))
         result = build_preview(examiner, recall_run(run, corrected, by), {})
         storage.remember(run, result.remembered())

@@ -8,7 +8,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
 from taizhang.core.undo.row_log import Changes
 from taizhang.core.undo.undoing import refuse_later_acts, undo_changes
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS
+from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo, Membership, Person
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.signals import ending_changed, import_undone

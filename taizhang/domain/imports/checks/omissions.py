@@ -7,7 +7,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Fault, file_key
 from taizhang.domain.imports.cells import describe_hidden_rows, format_row_numbers, name_some
-from taizhang.domain.imports.rosters.roster import CONFIRMATION_AHEAD
 from taizhang.domain.imports.table_views import DROPPED, TableView
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import has_lost_digits, is_empty, lost_digits_error
@@ -67,7 +66,7 @@ def offer_leaving_cells(views: Sequence[TableView], faults: Sequence[Fault]) -> 
         file_key(view.file, make_key("cell", view.table.sheet, fault.row, column))
         for fault in (faults if len(faults) <= MOST_OFFERED_CELLS else ())
         for view in views
-        if fault.refusal.code != CONFIRMATION_AHEAD  # Without the day, the member would be a formal one too early.
+        if not fault.is_cell_needed
         if fault.sheet in ("", view.label) and view.table.roles.get(fault.row) is Role.DATA
         for column in view.columns
         if fault.column and view.title(column) == fault.column and _is_dispensable(view, fault.row, column)

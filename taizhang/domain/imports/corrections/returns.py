@@ -13,11 +13,16 @@ from typing import Any
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, answers_of, file_key, split_key
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports.corrections.workbooks import NUMBER_TITLE, SentSheet, list_sent_sheets, write_sheets
+from taizhang.domain.imports.corrections.workbooks import (
+    ERROR_TITLE,
+    NUMBER_TITLE,
+    SentSheet,
+    list_sent_sheets,
+    write_sheets,
+)
 from taizhang.domain.imports.files import storage
 from taizhang.domain.imports.files.sheets import load_sheets
-from taizhang.domain.imports.files.storage import PACKED
-from taizhang.domain.imports.rosters.roster import ERROR_TITLE
+from taizhang.domain.imports.kinds import is_packed
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.file_formats.origins import read_origin
@@ -79,11 +84,13 @@ def join_returned(run: ImportRun, returned: Returned) -> None:
             prefix = name if len(stored) + len(returned.others) > 1 else ""
             answers |= {file_key(prefix, key): value for key, value in corrections.items()}
     files += returned.others
-    packed = earlier.kind == PACKED or len(files) > 1
+    packed = is_packed(earlier) or len(files) > 1
     joined = storage.pack_files([(name, io.BytesIO(content)) for name, content in files]) if packed else None
     storage.forget(run)
     run.stored = run.sha256 = storage.keep(joined or io.BytesIO(files[0][1]))
-    run.kind = PACKED if packed else earlier.kind
+    # A single file that is corrected together with new ones needs the kind of this upload, which combines files.
+    if is_packed(earlier) or not returned.others:
+        run.kind = earlier.kind
     run.file_name = earlier.file_name
     run.layout = earlier.layout
     run.answers = {**answers, **run.answers}
@@ -92,7 +99,7 @@ def join_returned(run: ImportRun, returned: Returned) -> None:
 @contextmanager
 def _open_files(run: ImportRun) -> Iterator[Sequence[tuple[str, Path]]]:
     """Yield the files that are stored as one import."""
-    if run.kind == PACKED:
+    if is_packed(run):
         with storage.unpack_files(storage.stored(run)) as files:
             yield files
     else:

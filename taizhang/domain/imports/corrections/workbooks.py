@@ -1,4 +1,4 @@
-"""Workbooks for download: the empty template, and a sent file with the faults of each row."""
+"""Write a sent file as a workbook with the faults of each row, for the user to correct."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -11,37 +11,19 @@ from django.utils.translation import gettext
 from taizhang.core.workbooks import FORMATS, CellWriter, create_workbook, to_cell_text
 from taizhang.domain.imports.files import storage
 from taizhang.domain.imports.files.sheets import load_files
+from taizhang.domain.imports.kinds import is_packed
 from taizhang.domain.imports.previews.table_records import Record
-from taizhang.domain.imports.rosters.roster import ERROR_TITLE, EXPLANATION_SHEET
-from taizhang.domain.orgs.details import list_headings
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.file_formats.files import sheet_name
 from taizhang.kernel.file_formats.origins import Origin
 from taizhang.kernel.tables.cells import CellError, Sheet, shown_text
 from taizhang.kernel.tables.corrections import SKIP, Role, list_roles
 from taizhang.kernel.tables.shown import Formatted
+from taizhang.kernel.tables.vocabulary import items
 
+ERROR_TITLE = items("common")[-1].title  # heads the faults of the rows
 NUMBER_TITLE = "原行号"  # heads the numbers that rows had in the file that is corrected
-SHEETS = {"member": "党员名册", "organization": "党组织一览表", "post": "党组织书记名册", "meeting": "会议台账"}
-
-
-def template(file: IO[bytes], about: str = "member") -> None:
-    """Write an empty list: the headings, its columns formatted as text, and a sheet that explains each."""
-    offered = [heading for heading in list_headings(about) if heading.offered]
-    workbook = create_workbook(file)
-    text = workbook.add_format({"num_format": FORMATS["text"]})
-    bold = workbook.add_format({"bold": True, "num_format": FORMATS["text"]})
-    wrap = workbook.add_format({"text_wrap": True, "valign": "top"})
-    sheet = workbook.add_worksheet(SHEETS[about])
-    explained = workbook.add_worksheet(EXPLANATION_SHEET)
-    for each in (sheet, explained):
-        each.set_column(0, len(offered) - 1, 16, text if each is sheet else wrap)
-        each.freeze_panes(1, 0)
-        for place, heading in enumerate(offered):
-            each.write_string(0, place, heading.title, bold)
-    for place, heading in enumerate(offered):
-        explained.write_string(1, place, heading.filled, wrap)
-    workbook.close()
+UNNAMED_SHEET = "党员名册"  # the name for a sheet that had none, such as that of a CSV file
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,10 +45,10 @@ def list_sent_sheets(run: ImportRun) -> list[SentSheet]:
         if record["status"] != SKIP:
             tables[record["file"], record["sheet"]].append(record)
     sent: list[SentSheet] = []
-    for file, sheets in load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED):
+    for file, sheets in load_files(storage.stored(run), run.answers, packed=is_packed(run)):
         for sheet in (sheet for sheet in sheets if (file, sheet.name) in tables):
             records = tables[file, sheet.name]
-            name = sheet_name(sheet.name or SHEETS["member"], [other.name for other in sent])
+            name = sheet_name(sheet.name or UNNAMED_SHEET, [other.name for other in sent])
             entries = sorted(set(_list_entries(records)))
             faults = _group_faults(run, records)
             sent.append(SentSheet(name, file, sheet, records[0]["headed"], entries, faults))
@@ -111,7 +93,7 @@ def write_sheets(file: IO[bytes], sheets: Sequence[Sheet], origin: Origin | None
 
 def _add_worksheet(workbook: Any, sheet: Sheet, text: Any) -> Any:
     """Add an empty worksheet with the name, the merged cells and the hidden parts of a sheet."""
-    worksheet = workbook.add_worksheet(sheet_name(sheet.name or SHEETS["member"], workbook.sheetnames))
+    worksheet = workbook.add_worksheet(sheet_name(sheet.name or UNNAMED_SHEET, workbook.sheetnames))
     if sheet.hidden:
         worksheet.hide()
     _set_columns(worksheet, sheet, text)

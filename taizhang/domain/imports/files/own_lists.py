@@ -3,25 +3,25 @@
 from pathlib import Path
 
 from taizhang.domain.imports.files.sheets import open_files
-from taizhang.domain.imports.files.storage import PACKED
+from taizhang.domain.imports.kinds import IMPORT_KINDS, ImportKind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.file_formats.origins import Origin, read_origin
 
-OF_DISTRICTS = frozenset({PACKED, "people", "organizations", "secretaries", "divisions"})
 
-
-def find_own_lists(path: Path, kind: str) -> dict[str, Refused]:
+def find_own_lists(path: Path, kind: ImportKind) -> dict[str, Refused]:
     """Return the refusals of our lists that a kind of import does not take back, by file; an only file has no name."""
-    with open_files(path, packed=kind == PACKED) as files:
+    with open_files(path, packed=bool(kind.combines)) as files:
         origins = {name: read_origin(place) for name, place in files}
     return {
         name: _not_taken(origin) for name, origin in origins.items() if origin and not _is_taken(origin.taken_by, kind)
     }
 
 
-def _is_taken(taken_by: str, kind: str) -> bool:
-    """Return whether a kind of import takes a list back that says by which one it is taken."""
-    return taken_by == kind or (PACKED in (taken_by, kind) and {taken_by, kind} <= OF_DISTRICTS)
+def _is_taken(taken_by: str, kind: ImportKind) -> bool:
+    """Return whether `kind` takes an exported list that was written for the kind with the key `taken_by`."""
+    if taken_by == kind.key or taken_by in kind.combines:
+        return True
+    return taken_by in IMPORT_KINDS and kind.key in IMPORT_KINDS[taken_by].combines
 
 
 def _not_taken(origin: Origin) -> Refused:

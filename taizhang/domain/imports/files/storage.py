@@ -30,7 +30,6 @@ DISK_FULL_ERRORS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)  # no space, no quo
 LEFTOVER_AGE = 3600  # seconds; a younger file may be read at this moment, before its run is saved
 LIVE = (ImportState.PREVIEWED, ImportState.APPLYING)
 MOST_FILES = 50
-PACKED = "district"  # the kind of which several files are stored as one
 MEMORY_LIMIT = 10 * 1024 * 1024  # bytes that stay in memory
 PICTURE = re.compile(rb"\xff\xd8\xff|\x89PNG\r\n|RIFF....WEBP|\x00...ftyp(?:hei[cx]|mif1|avif)", re.DOTALL)
 EMPTY_PICTURE = b"\xff\xd8\xff"  # the signature of a JPEG, by which the preview says that a file is a picture

@@ -5,8 +5,13 @@ from dataclasses import dataclass, field
 from datetime import date
 from graphlib import CycleError, TopologicalSorter
 
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.imports.cells import ImportScope
+from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.divisions import Division, DivisionList, DivisionRow
+from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
+from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.orgs.keepers import keeps_from_above, own_change_error
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind
@@ -259,3 +264,37 @@ class _DivisionPlanner:
             raise other_kind_error(place)
         if place.parent is not None and place.parent.code != row.parent and not row.derived:
             raise other_parent_error(place)
+
+
+def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
+    """Found new organisations and rename those that are called otherwise; each has its own audit entry."""
+    since = first_day() or by.on
+    entries = [
+        OrganizationEntry(
+            code=organization.row.code,
+            name=organization.to.name,
+            short_name=organization.to.short_name,
+            kind=organization.to.kind,
+            category=organization.to.category,
+            founded_on=organization.row.founded_on or since,
+            parent=organization.parent or None,
+        )
+        for organization in plan.added
+    ]
+    create_organizations(entries=entries, by=by)
+    for _entry in entries:
+        step()
+    because = in_site_language(N_("Import of divisions"))
+    for planned_renaming in plan.changed:
+        name = planned_renaming.to.name
+        short = planned_renaming.to.short_name
+        rename_organization(
+            organization=planned_renaming.place.organization,
+            name=name,
+            short_name=short,
+            on=by.on,
+            because=because,
+            by=by,
+        )
+        step()
+    return ImportSummary()

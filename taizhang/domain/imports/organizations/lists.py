@@ -30,7 +30,6 @@ from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.corrections import SKIP, make_key
 from taizhang.kernel.tables.sheets import Table
 
-DISTRICT_KINDS = {"organizations": "organization", "secretaries": "post", "district": ""}  # what a kind of import holds
 SKIP_FILE = "skip-file"  # the key of the question about a file that holds no sheets
 
 

@@ -13,7 +13,7 @@ from taizhang.core.import_questions import answers_of, file_key
 from taizhang.domain.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.kinds import ImportSummary, Step
-from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions
+from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions, write_divisions
 from taizhang.domain.imports.organizations.elections import describe_elections
 from taizhang.domain.imports.organizations.lists import DistrictFiles
 from taizhang.domain.imports.organizations.organizations import (
@@ -31,7 +31,7 @@ from taizhang.domain.imports.organizations.posts import (
 )
 from taizhang.domain.imports.rosters.belonging import BranchSettler
 from taizhang.domain.imports.rosters.branches import BranchFinder
-from taizhang.domain.imports.rosters.changes import write_divisions, write_people
+from taizhang.domain.imports.rosters.changes import write_people
 from taizhang.domain.imports.rosters.members import (
     RosterPlan,
     lacks_standing,

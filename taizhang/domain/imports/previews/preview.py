@@ -11,9 +11,8 @@ from taizhang.domain.imports.answers import AnswerMemory, note_unused, refuse_un
 from taizhang.domain.imports.cells import describe_reading
 from taizhang.domain.imports.checks.omissions import offer_leaving_cells
 from taizhang.domain.imports.checks.rules import group_by_file
-from taizhang.domain.imports.examination import Examination, Examiner
+from taizhang.domain.imports.examination import COUNTED, Examination, Examiner
 from taizhang.domain.imports.files import storage
-from taizhang.domain.imports.kinds import COUNTED
 from taizhang.domain.imports.previews.summaries import PreviewTable, summarize_view
 from taizhang.domain.imports.previews.table_records import Record, record_views
 from taizhang.domain.imports.table_views import TableView

@@ -1,4 +1,4 @@
-"""Write what a file changes, within the transaction of one import."""
+"""Write the people and memberships that a roster adds or changes, within the transaction of one import."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -15,7 +15,6 @@ from taizhang.core.bulk import copy_rows
 from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.imports.kinds import ImportSummary, Step
-from taizhang.domain.imports.organizations.division_plan import TreePlan
 from taizhang.domain.imports.rosters.members import (
     MemberChange,
     NewMember,
@@ -28,14 +27,11 @@ from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.domain.orgs.absences import keep_ended_absences
 from taizhang.domain.orgs.actions.first_days import save_first_days
 from taizhang.domain.orgs.actions.memberships import change_memberships, end_membership
-from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.actions.people import tell_people_apart
-from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.orgs.details import PLAIN_DETAILS
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Registration, Standing
-from taizhang.domain.orgs.names import first_day
 from taizhang.domain.orgs.secrets import blind_index, seal
 from taizhang.domain.orgs.spelling import search_text, sort_key
 from taizhang.kernel.errors import N_, Refused
@@ -225,37 +221,3 @@ def write_people(plan: RosterPlan, by: Actor, step: Step) -> ImportSummary:
     counts = Counter(item for change in plan.changed for item in _list_changed_titles(change))
     digest = sha256("\n".join(map(str, keys)).encode()).hexdigest()
     return ImportSummary({"items": dict(counts), "ids_sha256": digest}, keys)
-
-
-def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
-    """Found new organisations and rename those that are called otherwise; each has its own audit entry."""
-    since = first_day() or by.on
-    entries = [
-        OrganizationEntry(
-            code=organization.row.code,
-            name=organization.to.name,
-            short_name=organization.to.short_name,
-            kind=organization.to.kind,
-            category=organization.to.category,
-            founded_on=organization.row.founded_on or since,
-            parent=organization.parent or None,
-        )
-        for organization in plan.added
-    ]
-    create_organizations(entries=entries, by=by)
-    for _entry in entries:
-        step()
-    because = in_site_language(N_("Import of divisions"))
-    for planned_renaming in plan.changed:
-        name = planned_renaming.to.name
-        short = planned_renaming.to.short_name
-        rename_organization(
-            organization=planned_renaming.place.organization,
-            name=name,
-            short_name=short,
-            on=by.on,
-            because=because,
-            by=by,
-        )
-        step()
-    return ImportSummary()

@@ -38,12 +38,10 @@ from taizhang.kernel.periods import add_months
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.limits import MOST_ROWS, refuse_empty, too_many_rows
 from taizhang.kernel.tables.sheets import Table, find_tables
-from taizhang.kernel.tables.vocabulary import items, plain_word, row_words
+from taizhang.kernel.tables.vocabulary import plain_word, row_words
 
 MEMBER_HEADINGS = list_headings("member")
 MEMBER_TITLES = {heading.key: heading.title for heading in MEMBER_HEADINGS}
-ERROR_TITLE = items("common")[-1].title  # heads the faults in a correction file
-EXPLANATION_SHEET = "填写说明"  # the second sheet of the template
 MEMBER_COLUMNS = ("standing", "joined_on", "confirmed_on", "ethnicity", "education", "born_on")
 NAME_COLUMN = (("name",),)
 NEEDED_COLUMNS = (*NAME_COLUMN, ("id_number", *MEMBER_COLUMNS))
@@ -83,7 +81,9 @@ class Roster:
     def refuse(self, row: RosterRow, key: str, refusal: Refused) -> None:
         """Note what is wrong with an item of a row."""
         row.wrong += (key,)
-        self.faults.append(Fault(row.number, self.title(key, row.table), refusal, key, row.sheet))
+        # Without a day of confirmation that has not come, the member would be a formal one too early.
+        is_cell_needed = refusal.code == CONFIRMATION_AHEAD
+        self.faults.append(Fault(row.number, self.title(key, row.table), refusal, key, row.sheet, is_cell_needed))
 
     def ask(self, question: Question, rows: Iterable[RosterRow]) -> None:
         """Add a question, and let some rows wait for its answer."""

@@ -10,7 +10,7 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.access.staffing import REVIEWING_ROLES
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.kinds import ImportKind, ImportSummary, Step
-from taizhang.domain.imports.organizations.table_views import list_meanings
+from taizhang.domain.imports.table_views import list_meanings
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.records.actions.imports import import_meetings, withdraw_imported

@@ -6,8 +6,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from django.utils.translation import gettext
 
 from taizhang.domain.imports.cells import describe_table, format_row_numbers
-from taizhang.domain.imports.organizations.table_views import MOST_SHOWN, list_meanings
-from taizhang.domain.imports.table_views import ADDED, UNCHANGED, CellNote, ColumnView, TableView
+from taizhang.domain.imports.table_views import (
+    ADDED,
+    MOST_SHOWN,
+    UNCHANGED,
+    CellNote,
+    ColumnView,
+    TableView,
+    list_meanings,
+)
 from taizhang.domain.records.doubts import GAPS, STORED_CLAUSES
 from taizhang.domain.records.imports.columns import SUBJECT, get_item
 from taizhang.domain.records.imports.meeting_list import MeetingRow

@@ -8,9 +8,10 @@ from pydantic import Field
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS, apply_in_transaction, list_private_kinds
+from taizhang.domain.imports.actions.import_runs import apply_in_transaction
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.files.storage import pack_files, split_upload
+from taizhang.domain.imports.kinds import IMPORT_KINDS, get_import_kind, list_private_kinds, unknown_kind_error
 from taizhang.domain.imports.previews.summaries import summarize_tables
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
@@ -208,8 +209,8 @@ def preview(request: PageRequest) -> Created:
     kind = request.GET["kind"]
     name = request.GET["name"]
     if kind in list_private_kinds():
-        raise import_runs.unknown_kind_error(kind)
-    file: Any = pack_files(split_upload(name, request)) if kind == "district" else request
+        raise unknown_kind_error(kind)
+    file: Any = pack_files(split_upload(name, request)) if get_import_kind(kind).combines else request
     run = import_runs.preview(kind=kind, file=file, name=name, **import_rights(request)).run
     return Created(_told(request, run))
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from django.utils.translation import override
 
-from taizhang.domain.imports.actions.import_runs import IMPORT_KINDS
+from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.file_formats.origins import Origin, read_origin
 from tests.everywhere.authorization.matrix import ROWS

@@ -1,0 +1,28 @@
+"""The empty lists that users download, fill and import."""
+
+from typing import IO
+
+from taizhang.core.workbooks import FORMATS, create_workbook
+from taizhang.domain.orgs.details import list_headings
+
+SHEETS = {"member": "党员名册", "organization": "党组织一览表", "post": "党组织书记名册", "meeting": "会议台账"}
+EXPLANATION_SHEET = "填写说明"
+
+
+def write_empty_list(file: IO[bytes], about: str = "member") -> None:
+    """Write an empty list: the headings, its columns formatted as text, and a sheet that explains each."""
+    offered = [heading for heading in list_headings(about) if heading.offered]
+    workbook = create_workbook(file)
+    text = workbook.add_format({"num_format": FORMATS["text"]})
+    bold = workbook.add_format({"bold": True, "num_format": FORMATS["text"]})
+    wrap = workbook.add_format({"text_wrap": True, "valign": "top"})
+    sheet = workbook.add_worksheet(SHEETS[about])
+    explained = workbook.add_worksheet(EXPLANATION_SHEET)
+    for each in (sheet, explained):
+        each.set_column(0, len(offered) - 1, 16, text if each is sheet else wrap)
+        each.freeze_panes(1, 0)
+        for place, heading in enumerate(offered):
+            each.write_string(0, place, heading.title, bold)
+    for place, heading in enumerate(offered):
+        explained.write_string(1, place, heading.filled, wrap)
+    workbook.close()

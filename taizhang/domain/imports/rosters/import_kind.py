@@ -1,0 +1,17 @@
+"""The roster of members as a kind of import."""
+
+from taizhang.domain.imports.kinds import ImportKind
+from taizhang.domain.imports.rosters.members import plan_roster
+from taizhang.domain.imports.rosters.posts import write_roster
+from taizhang.domain.imports.rosters.roster import read_roster
+from taizhang.domain.imports.rosters.table_views import show_people
+from taizhang.domain.imports.table_views import list_meanings
+
+ROSTER_IMPORT = ImportKind(
+    "people",
+    read=lambda path, today, fictional, answers: read_roster(path, today, fictional=fictional, answers=answers),
+    plan=lambda roster, where, by, lock: plan_roster(roster, where, by.on, lock=lock),
+    write=write_roster,
+    show=show_people,
+    meanings=lambda _roster: list_meanings("member"),
+)

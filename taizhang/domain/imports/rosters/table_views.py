@@ -1,0 +1,127 @@
+"""Describe the tables of a roster for the page of an import."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.import_questions import Question, file_key
+from taizhang.domain.imports.rosters.free_text import PHONES
+from taizhang.domain.imports.rosters.members import RosterPlan
+from taizhang.domain.imports.rosters.row_checks import RosterRow, list_unstored_items
+from taizhang.domain.imports.rosters.row_parser import DAY_COLUMNS
+from taizhang.domain.imports.rosters.table_marks import OTHER_COLUMNS, TableMarks, join_labels
+from taizhang.domain.imports.table_views import (
+    ADDED,
+    CHANGED,
+    MOST_SHOWN,
+    UNCHANGED,
+    TableView,
+    list_meanings,
+)
+from taizhang.domain.orgs.details import PLAIN_DETAILS
+from taizhang.domain.orgs.models.person import Registration, Sex, Standing
+from taizhang.domain.orgs.plain_detail import month_key
+from taizhang.kernel.tables.values import KnownDay
+
+PERSON_PAGE = "/people/{}/"
+
+
+def show_people(plan: RosterPlan, label: str = "", prefix: str = "") -> list[TableView]:
+    """Return the tables of a roster; `prefix` stands before the keys of its questions."""
+    marks = {id(table): TableMarks(table) for table in plan.roster.tables}
+    added = [member.row for member in plan.added]
+    changed = [change.row for change in plan.changed]
+    for state, rows in ((ADDED, added), (CHANGED, changed), (UNCHANGED, plan.unchanged)):
+        for place, row in enumerate(rows):
+            if row.known or state == ADDED:  # somebody who had left before is not entered
+                marks[id(row.table)].states[row.number] = state
+            if place < MOST_SHOWN or row.worded or row.hints:
+                _note_reading(marks[id(row.table)], row)
+    for change in plan.changed:
+        for key, before in change.before.items():
+            marks[id(change.row.table)].note(change.row.number, key, before=_write_value(key, before))
+    rows_of = defaultdict[int, list[RosterRow]](list)
+    for row in plan.roster.rows:
+        rows_of[id(row.table)].append(row)
+    about_items = _group_by_item(plan.roster.questions, prefix)
+    views = [_view_roster(marks[key], rows_of[key], about_items, label, prefix) for key in marks]
+    return [*views[:-1], _add_missing(views[-1], plan)] if views else []
+
+
+def _group_by_item(questions: Iterable[Question], prefix: str) -> dict[str, tuple[str, ...]]:
+    """Return the keys of the open questions about whole columns, by item."""
+    keys = defaultdict[str, tuple[str, ...]](tuple)
+    for question in questions:
+        topic, _colon, rest = question.key.partition(":")
+        if topic in ("word", "order", "october") and not question.usual:
+            keys[rest.partition(":")[0]] += (file_key(prefix, question.key),)
+    return keys
+
+
+def _view_roster(
+    marks: TableMarks, rows: Sequence[RosterRow], about_items: Mapping[str, tuple[str, ...]], label: str, prefix: str
+) -> TableView:
+    view = marks.view(list_meanings("member"), join_labels(label, rows[0].sheet if rows else ""), about_items)
+    is_placed = bool(marks.table.head.columns.keys() & {"branch", *OTHER_COLUMNS["branch"]})
+    owners = {} if is_placed else {row.number: row.branch.name for row in rows if row.branch}
+    asked = {row.number: file_key(prefix, row.waits_for) for row in rows if row.waits_for}
+    unstored = {row.number: keys for row in rows if row.number in marks.states and (keys := list_unstored_items(row))}
+    return replace(view, owners=owners, asked=asked, unstored=unstored)
+
+
+def _add_missing(view: TableView, plan: RosterPlan) -> TableView:
+    """Add the members whom the roster lacks, each with the branch and a link to the person's page."""
+    column = view.table.head.columns["name"][0]
+    names = plan.branches.names
+    first = plan.missing[:MOST_SHOWN]
+    named = gettext("%(name)s (%(details)s)")
+    return replace(
+        view,
+        missing=[{column: named % {"name": member.name, "details": names[member.branch]}} for member in first],
+        missing_links=[PERSON_PAGE.format(member.key) for member in first],
+        missing_count=len(plan.missing),
+    )
+
+
+def _note_reading(marks: TableMarks, row: RosterRow) -> None:
+    """Note what a row was understood to say, where its cells do not show that."""
+    said = row.said
+    columns = row.table.head.columns
+    for key in (key for key in (*DAY_COLUMNS, "born_on") if key in said and key in columns):
+        day = KnownDay(said[key], month_only=bool(said.get(month_key(key))))
+        marks.note(row.number, key, read_as=str(day))
+    headings = {part for column in columns.get("education", ()) for part in row.table.head.parts[column]}
+    if "education" in said and said["education"] not in headings:  # a tick says it
+        marks.note(row.number, "education", read_as=said["education"])
+    for key in (key for key in row.worded if key in ("name", *PHONES)):
+        marks.note(row.number, key, read_as=said.get(key, ""))
+    if row.branch is not None and columns.keys() & {"branch", *OTHER_COLUMNS["branch"]}:
+        marks.note(row.number, "branch", read_as=row.branch.name)
+    if row.hints:
+        marks.note(row.number, "remark", read_as=" · ".join(_list_facts(said)))
+
+
+def _list_facts(said: Mapping[str, Any]) -> Iterator[str]:
+    """Yield what holds of a person about whom a remark says something."""
+    if "ending" in said:
+        yield str(said["ending"].label)
+    if said.get("standing") is Standing.PROBATIONARY:
+        yield str(Standing.PROBATIONARY.label)
+    labels = {"floating": gettext("Floating"), "lost": gettext("Out of contact")}
+    yield from (label for key, label in labels.items() if said.get(key))
+
+
+def _write_value(key: str, value: Any) -> str:
+    """Return a value of the register as a person reads it."""
+    words: dict[str, Callable[[Any], Any]] = {
+        **{name: detail.name_value for name, detail in PLAIN_DETAILS.items()},
+        "registration": lambda code: Registration(code).label,
+        "standing": lambda code: Standing(code).label,
+        "sex": lambda code: Sex(code).label,
+        "address": lambda _sealed: "****",
+        "id_number": lambda _sealed: "",
+    }
+    return "" if value in (None, "") else str(words[key](value) if key in words else value)
