@@ -1,14 +1,22 @@
 """Decide who may change the name, kind, place or term of an organisation: users who maintain the level above it."""
 
+from typing import Protocol
+
 from taizhang.core.actor import Actor
-from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.signals import placement_changing
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
 
-def keeps_from_above(scope: ImportScope, path: str) -> bool:
+class TreeScope(Protocol):
+    """The part of the tree that a user maintains. The app `access`, which lies above this one, supplies it."""
+
+    def covers(self, path: str) -> bool:
+        """Check whether the organisation at a path is within the scope."""
+
+
+def keeps_from_above(scope: TreeScope, path: str) -> bool:
     """Check whether a scope includes the level above an organisation; the top has nothing above it."""
     return scope.covers(trees.parent(path) if trees.depth(path) > 1 else path)
 
