@@ -30,7 +30,8 @@ from taizhang.kernel.identity import mask_numbers
 P = ParamSpec("P")
 R = TypeVar("R")
 
-action_finishing = Signal()  # changes, notes: of the outermost action; a receiver may add notes, or raise to undo it
+# Sent with the `changes` and `notes` of the outermost action. A receiver may add `consequences`, or raise to undo it.
+action_finishing = Signal()
 action_committing = Signal()  # sent when an action has changed something and is about to commit
 
 NOTES_AT_ONCE = 2000  # An import notes every row, and the entries of all rows would fill the memory.
@@ -116,6 +117,18 @@ def attempt() -> Iterator[None]:
             transaction.set_rollback(True)
     finally:
         _pending.reset(token)
+
+
+@contextmanager
+def consequences(changes: Changes, notes: list[Note]) -> Iterator[None]:
+    """Add what a receiver of `action_finishing` does meanwhile to the changes and notes of the finishing action.
+
+    The new notes come before all earlier ones, because what is undone later must be the last entry of its action.
+    """
+    count = len(notes)
+    with track_changes(changes):
+        yield
+    notes[:] = [*notes[count:], *notes[:count]]
 
 
 def note(notes: Note) -> None:

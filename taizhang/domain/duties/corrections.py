@@ -16,7 +16,7 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.core.actions import Note
+from taizhang.core.actions import Note, consequences
 from taizhang.core.language import in_words
 from taizhang.core.models import AuditEntry
 from taizhang.core.statements import bind_keys
@@ -97,8 +97,8 @@ def note_corrections(changes: Changes, notes: list[Note]) -> None:
     report_change(effect, (seal for seal, aspects in corrected.items() if dated.intersection(aspects)))
     details = {str(seal.period): aspects for seal, aspects in corrected.items()}
     subjects = [seal.pk for seal in corrected]
-    # It comes first, because what is undone later must be the last entry of its action.
-    notes.insert(0, Note(VERB, None, notes[-1].by, label=" ".join(details), details=details, subjects=subjects))
+    with consequences(changes, notes):
+        notes.append(Note(VERB, None, notes[-1].by, label=" ".join(details), details=details, subjects=subjects))
 
 
 def describe_correction(seal: Seal, path: str, also: Collection[Aspect] = ()) -> str:

@@ -12,7 +12,6 @@ class ProceduresConfig(AppConfig):
     def ready(self) -> None:
         """Register the procedures, the general ones before those that build on them."""
         from taizhang.domain.procedures import receivers  # noqa: F401
-        from taizhang.domain.procedures.admission.actions import details  # noqa: F401
         from taizhang.domain.procedures.admission.imports.rules import AdmissionImportRules, ApplicantImportRules
         from taizhang.domain.procedures.admission.procedure import AdmissionProcedure, ApplicantProcedure
         from taizhang.domain.procedures.roster.procedure import RosterProcedure

@@ -1,14 +1,89 @@
-"""Receive signals: let letters of transfer follow every change of their entries."""
+"""Receive signals: keep entries, turns and applicants in line with every action, the tree and the day."""
 
 from collections.abc import Sequence
 from typing import Any
 
 from django.dispatch import receiver
 
+from taizhang.core.actions import Note, action_finishing, consequences
 from taizhang.core.actor import Actor
+from taizhang.core.tracking import Changes
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
+from taizhang.domain.procedures.admission.actions.details import mirror_details
+from taizhang.domain.procedures.changes import read_changes
+from taizhang.domain.procedures.roster.actions.entries import (
+    pass_entries_to_successors,
+    relocate_all_entries,
+    relocate_changed_entries,
+)
 from taizhang.domain.procedures.transfers.actions.letters import follow_letters
+from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers
+from taizhang.domain.registers.actions.effects.turns import update_changed_turns
+from taizhang.domain.registers.actions.steps.meetings import follow_records
+from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
+from taizhang.domain.registers.imports.writing import get_register_import
 from taizhang.domain.registers.models import Correction, Entry
 from taizhang.domain.registers.signals import entries_changed, entries_corrected
+from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
+
+# After these, a record may no longer support the step that names it as its meeting.
+RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
+
+
+@receiver(action_finishing, dispatch_uid="taizhang.procedures-after-an-action")
+def update_after_action(changes: Changes, notes: list[Note], **_signal: Any) -> None:
+    """Bring registers into line with whatever an action has changed, so that no action has to remember them.
+
+    An action that concerns none of the five parts costs no query.
+    """
+    if not notes:
+        return
+    changed = read_changes(changes, notes)
+
+    # The roster comes first. It may refuse the action, and it decides who keeps each entry and whether it is open.
+    with consequences(changes, notes):
+        relocate_changed_entries(changed)
+
+    # A letter is compared with the roster only once its entry is with the right keeper.
+    with consequences(changes, notes):
+        reconcile_transfers(changed)
+
+    # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
+    update_changed_turns(changes, notes)
+
+    # An application shares its details only with a person of its own branch, so it must have moved already. A reopened
+    # one is refused here if the roster has just closed it, or its rival, as a duplicate.
+    with consequences(changes, notes):
+        mirror_details(changed)
+
+    # Meetings only send notices, which go to those who keep the entries in the end.
+    if records := {note.subject.pk for note in changed.notes if note.subject and note.verb in RECORD_VERBS}:
+        follow_records(records, changed.by)
+
+
+@receiver(tree_changed, dispatch_uid="taizhang.turns-in-a-changed-tree")
+def update_after_tree_change(by: Actor, **_signal: Any) -> None:
+    """Pass the entries of merged organisations on, and then turns and deadlines to their new owners."""
+    pass_entries_to_successors(by)
+    follow_tree(by)
+
+
+@receiver(day_begun, dispatch_uid="taizhang.turns-of-a-new-day")
+def update_for_new_day(by: Actor, **_signal: Any) -> None:
+    """Move the entries whose day to move has come, and then store the turns that time alone has made necessary."""
+    relocate_all_entries(by)
+    follow_day(by)
+
+
+@receiver(import_undone, dispatch_uid="taizhang.duties-of-undone-registers")
+def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> None:
+    """Reopen the duties that the rows of a register's import had met. Any other import may have changed the tree."""
+    if run.kind == get_register_import().key:
+        follow_all_register_facts(by)
+    else:
+        pass_entries_to_successors(by)
+        follow_all_turns(by=by)
 
 
 @receiver(entries_changed, dispatch_uid="taizhang.letters-of-changed-entries")

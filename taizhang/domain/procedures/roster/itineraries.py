@@ -13,6 +13,7 @@ from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.past_places import choose_nearest, ended_before
 from taizhang.domain.orgs.successions import find_mergers
+from taizhang.domain.procedures.changes import Memberships, load_memberships
 from taizhang.domain.registers.calculation.endings import DUPLICATE
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.people import find_changing_step, follows_person
@@ -47,16 +48,20 @@ class Itinerary:
 
 
 class Whereabouts:
-    """The memberships of some people, and the tree; each is loaded once, when it is first needed."""
+    """The memberships of some people, and the tree; each is loaded once, when it is first needed.
 
-    def __init__(self, people: Collection[UUID | None], on: date) -> None:
-        self._people = [key for key in people if key]
+    `loaded` has the memberships that the caller has read already.
+    """
+
+    def __init__(self, people: Collection[UUID | None], on: date, loaded: Memberships | None = None) -> None:
+        self._people = {key for key in people if key}
+        self._loaded = loaded or {}
         self.on = on
 
     def list_memberships(self, person_id: UUID | None, since: date = date.min) -> list[Membership]:
         """List the memberships of a person that have begun, except those that ended before a day."""
-        rows = self._memberships[person_id] if person_id else []
-        return [row for row in rows if (row.ends_on or date.max) >= since]
+        rows = self._memberships.get(person_id, ()) if person_id else ()
+        return [row for row in rows if row.starts_on <= self.on and (row.ends_on or date.max) >= since]
 
     def is_within(self, organization_id: UUID, keeper_id: UUID) -> bool:
         """Check whether an organisation is another one, or stands below it."""
@@ -80,11 +85,8 @@ class Whereabouts:
         return {key: (keys[code], day + ONE_DAY) for key, code in codes.items() if code in keys and (day := ended[key])}
 
     @cached_property
-    def _memberships(self) -> dict[UUID, list[Membership]]:
-        by_person = defaultdict[UUID, list[Membership]](list)
-        for row in Membership.objects.filter(person__in=self._people, starts_on__lte=self.on).order_by("starts_on"):
-            by_person[row.person_id].append(row)
-        return by_person
+    def _memberships(self) -> Memberships:
+        return load_memberships(self._people, self._loaded)
 
     @cached_property
     def _places(self) -> dict[UUID, list[Placement]]:

@@ -1,7 +1,6 @@
 """Read from the roster where members came and went, before and after an action."""
 
-import json
-from collections import defaultdict
+from bisect import insort
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
@@ -10,11 +9,10 @@ from operator import attrgetter
 from typing import NamedTuple
 from uuid import UUID
 
-from taizhang.core.statements import bind_keys
-from taizhang.core.tracking import Changes, TableChanges
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Membership, Person, PersonMerge
+from taizhang.domain.orgs.models import Membership, PersonMerge
 from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.procedures.changes import ActionChanges, load_memberships
 
 
 class Stay(NamedTuple):
@@ -91,41 +89,26 @@ class History:
         return None
 
 
-def find_changed_members(changes: Changes) -> set[UUID]:
+def find_changed_members(changed: ActionChanges) -> set[UUID]:
     """Find the people whose memberships an action wrote or merged, except those whom it registered."""
-    written = changes.get(Membership._meta.db_table)
-    if not written:
-        return set()
-    rows = Membership.objects.filter(pk__in=bind_keys([UUID(key) for key in written.before]))
-    people = {*rows.values_list("person", flat=True), *(stay.person_id for stay in _list_earlier(written))}
-    merges = PersonMerge.objects.filter(pk__in=changes.get(PersonMerge._meta.db_table, TableChanges()).before)
-    people.update(filter(None, merges.values_list("survivor", flat=True)))
-    records = changes.get(Person._meta.db_table, TableChanges())
-    return people.difference(map(UUID, records.before.keys() - records.earlier.keys()))
+    people = set(changed.members)
+    if people and changed.merges:
+        survivors = PersonMerge.objects.filter(pk__in=changed.merges).values_list("survivor", flat=True)
+        people.update(filter(None, survivors))
+    return people.difference(changed.added_people)
 
 
-def load_histories(people: Collection[UUID], changes: Changes) -> dict[UUID, History]:
-    """Load the histories of some people with one query."""
-    written = changes.get(Membership._meta.db_table, TableChanges())
-    rows = Membership.objects.filter(person__in=bind_keys(list(people))).order_by("starts_on")
-    stays = [Stay(*row) for row in rows.values_list(*Stay._fields)]
-    unchanged = (stay for stay in stays if str(stay.id) not in written.before)
-    histories = defaultdict[UUID, History](History)
-    for stay in stays:
-        histories[stay.person_id].after.append(stay)
-    for stay in sorted([*unchanged, *_list_earlier(written)], key=attrgetter("starts_on")):
-        histories[stay.person_id].before.append(stay)
-    return {key: histories[key] for key in sorted(people)}
+def load_histories(people: Collection[UUID], changed: ActionChanges) -> dict[UUID, History]:
+    """Load the histories of some people, with one query at most."""
+    memberships = load_memberships(people, changed.members)
+    histories = {key: History(after=list(map(_read_stay, memberships[key]))) for key in sorted(people)}
+    for history in histories.values():
+        history.before = [stay for stay in history.after if stay.id not in changed.written_memberships]
+    for row in changed.earlier_memberships:
+        if row.person_id in histories:
+            insort(histories[row.person_id].before, _read_stay(row), key=attrgetter("starts_on"))
+    return histories
 
 
-def _list_earlier(written: TableChanges) -> Iterator[Stay]:
-    for key, text in written.earlier.items():
-        row = json.loads(text)
-        yield Stay(
-            id=UUID(key),
-            person_id=UUID(row["person_id"]),
-            organization_id=UUID(row["organization_id"]),
-            starts_on=date.fromisoformat(row["starts_on"]),
-            ends_on=row["ends_on"] and date.fromisoformat(row["ends_on"]),
-            ending=row["ending"],
-        )
+def _read_stay(row: Membership) -> Stay:
+    return Stay(row.pk, row.person_id, row.organization_id, row.starts_on, row.ends_on, row.ending)

@@ -13,7 +13,7 @@ from taizhang.domain.procedures.roster.actions.floating_members import find_step
 from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
 from taizhang.domain.registers.actions.effects.names import rename_entries
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
-from taizhang.domain.registers.actions.effects.turns import follow_turns
+from taizhang.domain.registers.actions.effects.turns import update_turns
 from taizhang.domain.registers.actions.entries.entries import EntryInput
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory, insert_histories
 from taizhang.domain.registers.calculation.states import load_states
@@ -39,12 +39,12 @@ def follow_registers(*, by: Actor) -> None:
 @action
 def follow_all_turns(*, by: Actor) -> None:
     """Calculate the turns of all entries, as after an upgrade; it is safe to repeat."""
-    follow_turns(Entry.objects.all(), by)
+    update_turns(Entry.objects.all(), by)
 
 
 def follow_day(by: Actor) -> None:
     """Let turns follow a new day. The audit entry makes cached lists expire."""
-    if count := follow_turns(Entry.objects.all(), by):
+    if count := update_turns(Entry.objects.all(), by):
         note(Note("registers.turns", None, by, details={"count": count}))
 
 
@@ -54,7 +54,7 @@ def follow_tree(by: Actor) -> None:
     has_moved = ~Q(path__in=places.values("path")) | Q(owner_id__in=find_ended(by.on))
     turns = Turn.objects.filter(has_moved | Q(is_party=True))
     if turns.exists():
-        follow_turns(Entry.objects.filter(pk__in=turns.values("entry")), by)
+        update_turns(Entry.objects.filter(pk__in=turns.values("entry")), by)
 
 
 def _find_open(register: Register) -> EntryQuerySet:

@@ -1,6 +1,5 @@
 """Keep applications and the details of their people equal, whichever action has changed one of them."""
 
-import json
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from copy import copy
@@ -8,18 +7,13 @@ from itertools import permutations
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Model
-from django.dispatch import receiver
-
-from taizhang.core.actions import Note, action_finishing
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import collect_doubts
 from taizhang.core.statements import bind_keys
-from taizhang.core.tracking import Changes, track_changes
 from taizhang.domain.orgs.actions.admissions import ADMIT
 from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
 from taizhang.domain.orgs.applicants import build_elsewhere_refusal
-from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models import Person
 from taizhang.domain.procedures.admission.actions.applicants import lock_known
 from taizhang.domain.procedures.admission.applicants import (
     Known,
@@ -28,6 +22,7 @@ from taizhang.domain.procedures.admission.applicants import (
     is_open,
 )
 from taizhang.domain.procedures.admission.person_fields import EMPTY, NUMBER, TYPES, read_details, write_details
+from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.registers.actions.entries.entries import record_corrections
 from taizhang.domain.registers.calculation.endings import DUPLICATE
 from taizhang.domain.registers.entries.rights import Rights
@@ -38,55 +33,37 @@ from taizhang.kernel.errors import Refused
 # The columns in which a change of a detail shows. An address is never copied into an entry.
 COLUMNS = {name: name for name in TYPES if name != "address"} | {NUMBER: "id_index", "phone": "phone_index"}
 
-Earlier = Mapping[UUID, Mapping[str, Any]]
 
-
-@receiver(action_finishing, dispatch_uid="taizhang.details-of-applicants")
-def mirror_changes(changes: Changes, notes: list[Note], **_signal: Any) -> None:
+def mirror_details(changed: ActionChanges) -> None:
     """Bring the applications and people that an action has touched into line; one query if there are none."""
-    if not notes:
-        return
-    mirror = _Mirror(changes, notes)
+    mirror = _Mirror(changed)
     if people := mirror.find_people():
-        count = len(notes)
-        with track_changes(changes), collect_doubts():
-            mirror.follow(people)
-        notes[:] = [*notes[count:], *notes[:count]]  # What is undone later must be the last entry of its action.
-
-
-def _read_earlier(changes: Changes, model: type[Model]) -> Earlier:
-    table = changes.get(model._meta.db_table)
-    return {UUID(key): json.loads(row) for key, row in table.earlier.items()} if table else {}
-
-
-def _list_people(rows: Earlier) -> set[UUID]:
-    return {UUID(row["person_id"]) for row in rows.values() if row["person_id"]}
+        with collect_doubts():
+            mirror.update(people)
 
 
 class _Mirror:
     """Compares people and their applications with what they were before an action."""
 
-    def __init__(self, changes: Changes, notes: list[Note]) -> None:
-        self._by: Actor = notes[-1].by
-        self._people = _read_earlier(changes, Person)
-        self._entries = {key: row for key, row in _read_earlier(changes, Entry).items() if row["person_id"]}
-        self._earlier_members = _list_people(_read_earlier(changes, Membership))
-        memberships = changes.get(Membership._meta.db_table)
-        self._memberships = [UUID(key) for key in memberships.before] if memberships else []
-        self._admitted = {note.subject.pk for note in notes if note.verb == ADMIT and note.subject}
+    def __init__(self, changed: ActionChanges) -> None:
+        self._by = changed.by
+        self._people = changed.earlier_people
+        self._entries = {key: row for key, row in changed.read_earlier_entries().items() if row["person_id"]}
+        self._members = changed.members
+        self._earlier_members = {row.person_id for row in changed.earlier_memberships}
+        self._admitted = {note.subject.pk for note in changed.notes if note.verb == ADMIT and note.subject}
 
     def find_people(self) -> set[UUID | None]:
         """Find the touched people who have applications."""
-        keys = {*self._people, *self._earlier_members, *_list_people(self._entries)}
-        if not (keys or self._memberships):
+        keys = {*self._people, *self._members, *(UUID(row["person_id"]) for row in self._entries.values())}
+        if not keys:
             return set()
-        members = Membership.objects.filter(pk__in=bind_keys(self._memberships)).values("person")
         moved = Entry.objects.filter(pk__in=bind_keys(self._entries.keys())).order_by().values("person")
-        people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(members, moved)
+        people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(moved)
         entries = Entry.objects.filter(person__in=people).only("person", "register").prefetch_related("register")
         return {entry.person_id for entry in entries if is_about_applicants(entry.register.readable)}
 
-    def follow(self, keys: Collection[UUID | None]) -> None:
+    def update(self, keys: Collection[UUID | None]) -> None:
         """Update whose applicant each person is, and copy what has changed to the other side."""
         people = lock_known(keys, self._by).values()
         for known in people:

@@ -23,7 +23,7 @@ from taizhang.domain.orgs.spelling import search_text, sort_key
 from taizhang.domain.procedures.admission.applicants import is_open
 from taizhang.domain.procedures.admission.outcomes import list_applicant_versions
 from taizhang.domain.procedures.admission.person_fields import NUMBER, TYPES, read_details
-from taizhang.domain.procedures.roster.actions.entries import follow_everybody, follow_people
+from taizhang.domain.procedures.roster.actions.entries import relocate_all_entries, relocate_entries_of
 from taizhang.domain.registers.models import Entry, UncertainMatch
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.text.characters import strip_hidden_characters
@@ -42,7 +42,7 @@ def link_stored_applicants(*, by: Actor) -> None:
     entries: list[Entry] = list(rows.filter(person__applicant_of=None).prefetch_related("register", "person"))
     if entries:
         _link(entries, by)
-    follow_everybody(by)
+    relocate_all_entries(by)
 
 
 def _link(entries: list[Entry], by: Actor) -> None:
@@ -58,7 +58,7 @@ def _link(entries: list[Entry], by: Actor) -> None:
     update_many(Entry, unlinked, ["person"])
     if unlinked or has_changed:
         note(Note("registers.link", None, by, details={"count": len(unlinked)}))
-    follow_people({entry.person_id for entry in entries if entry.person_id}, by)
+    relocate_entries_of({entry.person_id for entry in entries if entry.person_id}, by)
 
 
 def _accepts(person: Person, changes: Mapping[str, Any], by: Actor) -> bool:

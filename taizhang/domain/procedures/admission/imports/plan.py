@@ -23,7 +23,7 @@ from taizhang.domain.procedures.admission.imports.roster import RosterComparison
 from taizhang.domain.procedures.admission.imports.stages import settle_later_days, settle_stages
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
 from taizhang.domain.procedures.admission.milestones import list_reached
-from taizhang.domain.procedures.roster.actions.entries import follow_people
+from taizhang.domain.procedures.roster.actions.entries import relocate_entries_of
 from taizhang.domain.procedures.roster.actions.handovers import pass_entry
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -68,7 +68,7 @@ class CasePlan(RowPlan):
             enrol_people({key: self.enrolments[typed] for key, typed in rows.items() if typed in self.enrolments}, by)
         if known := [person.pk for typed in rows.values() if (person := self.people.get(typed))]:
             ended = Membership.objects.filter(person__in=known).exclude(ending="")
-            follow_people(set(ended.values_list("person", flat=True)), by)
+            relocate_entries_of(set(ended.values_list("person", flat=True)), by)
 
 
 class CasePlanner:

@@ -1,10 +1,8 @@
 """Bring entries into line with the roster and the tree, whichever action has changed these."""
 
-import json
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
@@ -14,13 +12,13 @@ from django.db.models.fields.json import KeyTransform
 from taizhang.core.actions import Note
 from taizhang.core.actor import Actor
 from taizhang.core.statements import bind_keys
-from taizhang.core.tracking import Changes, track_changes
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.waiting import find_ended
+from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.procedures.roster.actions.relocations import Relocation
 from taizhang.domain.procedures.roster.disagreements import has_change, list_lost_changes
 from taizhang.domain.procedures.roster.itineraries import Whereabouts, plan_endings, plan_itinerary
-from taizhang.domain.registers.actions.effects.turns import follow_turns
+from taizhang.domain.registers.actions.effects.turns import update_turns
 from taizhang.domain.registers.calculation.operators import build_sql, is_true
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.versions import list_all_versions
@@ -34,62 +32,72 @@ MERGES = ("people.merge", "people.undo-merge")
 VERBS = ("registers.add", "registers.unstep", "registers.restore", "registers.remove", "registers.resume")
 
 
-def follow_roster(changes: Changes, notes: list[Note]) -> None:
-    """Follow a finishing action; one that touched neither a membership nor a person's entry costs no query."""
-    by = notes[-1].by
-    written = changes.get(Membership._meta.db_table)
-    earlier = [Membership(**json.loads(row)) for row in written.earlier.values()] if written else []
-    members = {UUID(str(row.person_id)) for row in earlier}
-    members |= _find_known_people(written.before.keys() - written.earlier.keys()) if written else set()
-    count = len(notes)
-    with track_changes(changes):
-        if people := members | _list_noted_people(notes):
-            states = follow_people(people, by)
-            _refuse_lost_changes(states, earlier, by.on)
-        if members:
-            _follow_named(members, by)
-    notes[:] = [*notes[count:], *notes[:count]]  # What is undone later must be the last entry of its action.
+def relocate_changed_entries(changed: ActionChanges) -> None:
+    """Move, close or reopen the entries of the people whom a finishing action concerns.
+
+    An action that touched neither a membership nor a person's entry costs no query.
+    """
+    people = {*changed.members, *_list_noted_people(changed.notes)}
+    if not people:
+        return
+    by = changed.by
+    states = _lock_states(Entry.objects.filter(person__in=bind_keys(people)), by)
+    where = Whereabouts([state.entry.person_id for state in states], by.on, changed.members)
+    relocated = _relocate(states, where, by)
+    _refuse_lost_changes(states, changed.earlier_memberships, where)
+    if changed.members:
+        _update_naming_turns(changed.members, relocated, by)
 
 
-def follow_people(people: Collection[UUID], by: Actor) -> list[EntryState]:
-    """Move, close or reopen the entries about some people, and return them; part of an action."""
-    entries = Entry.objects.filter(person__in=bind_keys(list(people)))
-    return _follow(entries, by)
+def relocate_entries_of(people: Collection[UUID], by: Actor) -> None:
+    """Move, close or reopen the entries about some people; part of an action."""
+    _relocate_entries(Entry.objects.filter(person__in=bind_keys(list(people))), by)
 
 
-def follow_organizations(by: Actor) -> None:
+def pass_entries_to_successors(by: Actor) -> None:
     """Pass the entries of merged organisations to their successors, or back; part of an action."""
     ended = find_ended(by.on)
     undone = EntryMove.objects.filter(cause=MoveCause.MERGER).exclude(left__in=ended)
-    _follow_with_siblings(Q(organization__in=ended) | Q(pk__in=undone.values("entry")), by)
+    _relocate_with_siblings(Q(organization__in=ended) | Q(pk__in=undone.values("entry")), by)
 
 
-def follow_everybody(by: Actor) -> None:
-    """Follow the changes that were entered ahead of their day, or before an upgrade; part of an action."""
+def relocate_all_entries(by: Actor) -> None:
+    """Apply the changes of the roster that were entered ahead of their day, or before an upgrade; part of an action."""
     versions = [version for version in list_all_versions() if version.readable and follows_person(version.definition)]
     rows = Membership.objects.filter(person=OuterRef("person"))
     is_at_home = Exists(rows.on(by.on).filter(organization=OuterRef("organization")))
-    _follow_with_siblings(Q(Exists(rows), ~is_at_home | ~Q(ending=""), register__in=versions), by)
-    follow_organizations(by)
+    _relocate_with_siblings(Q(Exists(rows), ~is_at_home | ~Q(ending=""), register__in=versions), by)
+    pass_entries_to_successors(by)
 
 
-def _follow_with_siblings(condition: Q, by: Actor) -> None:
-    """Follow some entries and the others of their people, of which they may be duplicates."""
+def _relocate_with_siblings(condition: Q, by: Actor) -> None:
+    """Relocate some entries and the others of their people, of which they may be duplicates."""
     if people := dict(Entry.objects.standing().filter(condition).values_list("pk", "person")):
         is_sibling = Q(person__in=bind_keys(list(filter(None, people.values()))))
-        _follow(Entry.objects.filter(Q(pk__in=bind_keys(list(people))) | is_sibling), by)
+        _relocate_entries(Entry.objects.filter(Q(pk__in=bind_keys(list(people))) | is_sibling), by)
 
 
-def _follow(entries: EntryQuerySet, by: Actor) -> list[EntryState]:
+def _relocate_entries(entries: EntryQuerySet, by: Actor) -> None:
+    states = _lock_states(entries, by)
+    _relocate(states, Whereabouts([state.entry.person_id for state in states], by.on), by)
+
+
+def _lock_states(entries: EntryQuerySet, by: Actor) -> list[EntryState]:
+    """Lock entries and load their states, which hold the locked rows and never copies of a past day."""
     locked = entries.standing().select_for_update(no_key=True).order_by("pk").prefetch_related("register")
     rows = [entry for entry in locked if entry.register.readable]
     if not rows:
         return []
-    states = [replace(state, entry=row) for state, row in zip(load_states(rows, by.on), rows, strict=True)]
+    return [replace(state, entry=row) for state, row in zip(load_states(rows, by.on), rows, strict=True)]
+
+
+def _relocate(states: Sequence[EntryState], where: Whereabouts, by: Actor) -> list[Entry]:
+    """Give locked entries the moves and endings that the roster and the tree demand; return those that changed."""
+    if not states:
+        return []
     moves = defaultdict[UUID, list[EntryMove]](list)
-    for move in EntryMove.objects.filter(entry__in=[row.pk for row in rows if row.has_moved]):
+    for move in EntryMove.objects.filter(entry__in=[state.entry.pk for state in states if state.entry.has_moved]):
         moves[move.entry_id].append(move)
-    where = Whereabouts([row.person_id for row in rows], by.on)
     endings = plan_endings(states, where)
     relocation = Relocation(by)
     for state in states:
@@ -97,18 +105,7 @@ def _follow(entries: EntryQuerySet, by: Actor) -> list[EntryState]:
         relocation.move(entry, moves[entry.pk], plan_itinerary(state, moves[entry.pk], where).legs)
         if entry.pk in endings:
             relocation.end(entry, *endings[entry.pk])
-    relocation.save()
-    return states
-
-
-def _find_known_people(added: Collection[str]) -> set[UUID]:
-    """Find the people of new memberships, except newcomers, whom no entry can concern."""
-    if not added:
-        return set()
-    former = Membership.objects.filter(person=OuterRef("person")).exclude(ending="")
-    rows = Membership.objects.filter(pk__in=bind_keys([UUID(key) for key in added]))
-    is_known = Exists(former) | Exists(Entry.objects.filter(person=OuterRef("person")))
-    return set(rows.filter(is_known).values_list("person", flat=True))
+    return relocation.save()
 
 
 def _list_noted_people(notes: Sequence[Note]) -> set[UUID]:
@@ -128,8 +125,11 @@ def _list_noted_people(notes: Sequence[Note]) -> set[UUID]:
     return {key for key in people if key}
 
 
-def _follow_named(people: Collection[UUID], by: Actor) -> None:
-    """Update the turns of the entries that are about some people, or name them."""
+def _update_naming_turns(people: Collection[UUID], relocated: Collection[Entry], by: Actor) -> None:
+    """Update the turns and duties of the entries that are about some people, or name them.
+
+    The `relocated` entries have their duties already, and get their turns with all other entries that were written.
+    """
     versions = defaultdict[str, list[UUID]](list)
     for version in list_all_versions():
         for field in list_naming_fields(version.definition) if version.readable else ():
@@ -143,20 +143,21 @@ def _follow_named(people: Collection[UUID], by: Actor) -> None:
             Value([str(key) for key in people], ArrayField(TextField())),
         )
         names |= Q(is_true(is_named) | Q(successors__has_key=code), register__in=keys)
-    if naming := list(Entry.objects.standing().filter(names).values_list("pk", flat=True)):
-        follow_turns(Entry.objects.filter(pk__in=naming), by)
+    naming = set(Entry.objects.standing().filter(names).values_list("pk", flat=True))
+    if keys := naming.difference(entry.pk for entry in relocated):
+        update_turns(Entry.objects.filter(pk__in=keys), by)
 
 
-def _refuse_lost_changes(states: Sequence[EntryState], earlier: Sequence[Membership], on: date) -> None:
+def _refuse_lost_changes(states: Sequence[EntryState], earlier: Sequence[Membership], where: Whereabouts) -> None:
     """Refuse an action that takes from the roster what a step has decided."""
-    before = defaultdict[str, list[Membership]](list)
+    before = defaultdict[UUID | None, list[Membership]](list)
     for row in earlier:
-        before[str(row.person_id)].append(row)
-    changed = [state for state in states if str(state.entry.person_id) in before]
-    where = Whereabouts([state.entry.person_id for state in changed], on)
-    for state in changed:
+        before[row.person_id].append(row)
+    for state in states:
+        if state.entry.person_id not in before:
+            continue
         for change, step in list_lost_changes(state, where):
-            if has_change(before[str(state.entry.person_id)], change):
+            if has_change(before[state.entry.person_id], change):
                 raise Refused(
                     N_("The roster would contradict “{step}” in {entry}."),
                     N_("Undo that step first."),

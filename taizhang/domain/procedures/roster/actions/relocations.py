@@ -72,11 +72,11 @@ class Relocation:
             self._changed[entry.pk] = entry
             note(Note("registers.close" if ground else "registers.resume", entry, self._by))
 
-    def save(self) -> None:
-        """Write everything."""
+    def save(self) -> list[Entry]:
+        """Write the collected changes, and return the entries that had any."""
         entries = list(self._changed.values())
         if not entries:
-            return
+            return []
         dropped = EntryMove.objects.filter(pk__in=[move.pk for move in self._dropped])
         watch(dropped)
         dropped.delete()
@@ -90,6 +90,7 @@ class Relocation:
             _pass_on_reviews(states, self._by)
             closed = {state.entry.pk for state in states if state.closed}
             _notify([entry for entry in self._arrived if entry.pk not in closed], self._by)
+        return entries
 
 
 def read_leg(move: EntryMove) -> Leg:

@@ -14,8 +14,7 @@ from django.db.models.lookups import In
 
 from taizhang.core.actions import Note
 from taizhang.core.actor import Actor
-from taizhang.core.tracking import Changes, track_changes
-from taizhang.domain.orgs.models import Membership, PersonMerge
+from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.procedures.transfers.actions.roster_entries import record_roster_transfers
 from taizhang.domain.procedures.transfers.agreement import Comparison, Places, Plan, Transfer, read_transfer
 from taizhang.domain.procedures.transfers.registers import find_transfer_register, find_transfer_versions
@@ -37,26 +36,30 @@ OF_ENTRIES = (
 Shapes = Mapping[Register, TransferShape]
 
 
-def follow_transfers(changes: Changes, notes: list[Note]) -> None:
+def reconcile_transfers(changed: ActionChanges) -> None:
     """Compare the entries of the members whose memberships or letters an action has changed with the roster."""
-    by = notes[-1].by
-    written = _list_written_entries(notes)
-    shapes = find_transfer_versions(by.on) if written or Membership._meta.db_table in changes else {}
-    people = find_changed_members(changes) | _find_members(written, shapes) if shapes else set()
+    by = changed.by
+    written = _list_written_entries(changed.notes)
+    people = find_changed_members(changed)
+    shapes = find_transfer_versions(by.on) if written or people else {}
+    if not shapes:
+        return
+    if written:
+        people |= _find_members(written, shapes)
     if not people:
         return
     places = Places(by.on)
-    plan = _plan(_lock_transfers(people, shapes, places, by), changes, notes, places)
-    count = len(notes)
-    with track_changes(changes):
-        record_roster_transfers(plan=plan, register=find_transfer_register(shapes, by.on), places=places, by=by)
-    notes[:] = [*notes[count:], *notes[:count]]  # What is undone later must be the last entry of its action.
+    transfers = _lock_transfers(people, shapes, places, by)
+    entered = _list_entered_moves([] if written else changed.notes)  # A step records its own move.
+    plan = _plan(transfers, entered, changed, places)
+    record_roster_transfers(plan=plan, register=find_transfer_register(shapes, by.on), places=places, by=by)
 
 
-def _plan(transfers: Mapping[UUID, list[Transfer]], changes: Changes, notes: Sequence[Note], places: Places) -> Plan:
-    histories = load_histories(transfers.keys(), changes)
-    entered = _list_entered_moves([] if _list_written_entries(notes) else notes)  # A step records its own move.
-    is_merge = PersonMerge._meta.db_table in changes
+def _plan(
+    transfers: Mapping[UUID, list[Transfer]], entered: Mapping[UUID, list[Move]], changed: ActionChanges, places: Places
+) -> Plan:
+    histories = load_histories(transfers.keys(), changed)
+    is_merge = bool(changed.merges)
     plan = Plan()
     for key, history in histories.items():
         if is_merge:

@@ -31,7 +31,7 @@ PARTS = (StepTaken, LogRow, Correction)  # the rows below an entry on which its 
 CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if field.name not in ("id", "roles")))
 
 
-def follow_changes(changes: Changes, notes: Sequence[Note]) -> None:
+def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> None:
     """Update the turns of all entries that an action has touched."""
     on = notes[-1].by.on
     keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
@@ -41,8 +41,8 @@ def follow_changes(changes: Changes, notes: Sequence[Note]) -> None:
         _store(batch, _load(batch, on), on)
 
 
-def follow_turns(entries: EntryQuerySet, by: Actor) -> int:
-    """Let the turns and duties of entries follow the tree and the day; return how many entries had other turns."""
+def update_turns(entries: EntryQuerySet, by: Actor) -> int:
+    """Update the turns of entries, and the duties of those whose turns were outdated; return how many these were."""
     versions = [register.pk for register in Register.objects.all() if _can_ask(register)]
     count = 0
     for batch in _split(entries.standing().filter(register__in=versions).values_list("pk", flat=True)):

@@ -1,0 +1,97 @@
+"""Read once what a finishing action has changed about people, memberships and entries."""
+
+import json
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, Model, OuterRef, Q
+
+from taizhang.core.actions import Note
+from taizhang.core.actor import Actor
+from taizhang.core.statements import bind_keys
+from taizhang.core.tracking import Changes, TableChanges
+from taizhang.domain.orgs.models import Membership, Person, PersonMerge
+from taizhang.domain.registers.models import Entry
+
+EarlierRows = Mapping[UUID, Mapping[str, Any]]  # by primary key; the `remembered` columns of `tracking.py` as in JSON
+Memberships = Mapping[UUID, Sequence[Membership]]  # by person, the earliest first
+
+
+@dataclass(frozen=True, slots=True)
+class ActionChanges:
+    """What an action has done that may concern a procedure. Procedures write no memberships while they react to it."""
+
+    by: Actor
+    notes: Sequence[Note]  # Only those of the action itself.
+    added_people: Collection[UUID]
+    earlier_people: EarlierRows
+    merges: Collection[UUID]  # The merges of people that were made or undone.
+    written_memberships: Collection[UUID]
+    earlier_memberships: Sequence[Membership]  # Unsaved copies of the rows that were changed or deleted.
+    # The people whose memberships were written, with all that they have now. Newcomers are left out, because an import
+    # registers thousands, whom no entry can concern.
+    members: Memberships
+    tables: Changes
+
+    def read_earlier_entries(self) -> EarlierRows:
+        """Read the earlier rows of the changed entries, including those that procedures have changed so far."""
+        return _read_earlier(self.tables, Entry)
+
+
+def read_changes(changes: Changes, notes: Sequence[Note]) -> ActionChanges:
+    """Read the changes of an action that has left a note. It costs one query if a membership was written, else none."""
+    earlier_people = _read_earlier(changes, Person)
+    added_people = _list_written(changes, Person) - earlier_people.keys()
+    written = _list_written(changes, Membership)
+    earlier = [_build_membership(key, row) for key, row in _read_earlier(changes, Membership).items()]
+    return ActionChanges(
+        by=notes[-1].by,
+        notes=tuple(notes),
+        added_people=added_people,
+        earlier_people=earlier_people,
+        merges=_list_written(changes, PersonMerge),
+        written_memberships=written,
+        earlier_memberships=earlier,
+        members=_load_members(written, {row.person_id for row in earlier}, added_people) if written else {},
+        tables=changes,
+    )
+
+
+def load_memberships(people: Collection[UUID], loaded: Memberships) -> Memberships:
+    """Return the memberships of some people; it costs one query unless all of them are `loaded` already."""
+    memberships = {key: list(loaded.get(key, ())) for key in people}
+    if missing := [key for key in people if key not in loaded]:
+        for row in Membership.objects.filter(person__in=bind_keys(missing)).order_by("starts_on"):
+            memberships[row.person_id].append(row)
+    return memberships
+
+
+def _list_written(changes: Changes, model: type[Model]) -> set[UUID]:
+    return {UUID(key) for key in changes.get(model._meta.db_table, TableChanges()).before}
+
+
+def _read_earlier(changes: Changes, model: type[Model]) -> EarlierRows:
+    table = changes.get(model._meta.db_table, TableChanges())
+    return {UUID(key): json.loads(row) for key, row in table.earlier.items()}
+
+
+def _build_membership(key: UUID, row: Mapping[str, Any]) -> Membership:
+    """Build a membership from its remembered columns, in which JSON has turned days and identifiers into text."""
+    fields = (field for field in Membership._meta.concrete_fields if field.attname in row)
+    return Membership(id=key, **{field.attname: field.to_python(row[field.attname]) for field in fields})
+
+
+def _load_members(written: Collection[UUID], earlier_members: set[UUID], added_people: set[UUID]) -> Memberships:
+    """Load all memberships of the people to whom the `written` ones belong, or belonged before the action."""
+    rows = Membership.objects.filter(pk__in=bind_keys(written)).order_by()
+    if added_people:
+        has_entry = Exists(Entry.objects.filter(person=OuterRef("person")))
+        rows = rows.filter(~Q(person__in=bind_keys(added_people)) | has_entry)
+    earlier = Person.objects.filter(pk__in=bind_keys(earlier_members)).order_by().values("pk")
+    members = defaultdict[UUID, list[Membership]](list, {key: [] for key in earlier_members})
+    for row in Membership.objects.filter(person__in=rows.values("person").union(earlier)).order_by("starts_on"):
+        members[row.person_id].append(row)
+    return dict(members)
