@@ -32,12 +32,6 @@ FOUND = "found"
 MISSPELT = "misspelt"
 VARIES = "varies"  # the answer that no month holds for all rows
 NAMED_EXAMPLES = 10  # people or organisations that a question names
-# Answers that hold for the next file of the same layout. Others are only proposed there: 第一支部 is another branch in
-# the roster of another community.
-LASTING_QUESTIONS = (
-    *("word:", "order:", "column:", "unit", "keeper", "months:", "share:", "total:", "blank"),
-    *("source", "roll:expected"),
-)
 OF_COLUMN = "column:"
 SHOWN_CHARACTERS = 20  # characters
 MASKED_PHONE = re.compile(r"[0-9][*＊]{3,}[0-9]")  # 138****1234, as lists show it

@@ -14,7 +14,7 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.doubts import Doubt, collect_doubts
 from taizhang.core.import_questions import Fault
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports.answers import AnswerMemory, hash_unrecognised
+from taizhang.domain.imports.answer_memory import AnswerMemory, hash_unrecognised
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.checks.doubts import ask_about_doubts, mark_doubtful_rows
 from taizhang.domain.imports.checks.rules import Findings, check_views, is_skipped_by_user

@@ -53,7 +53,7 @@ def test_a_file_without_a_known_table_waits_for_corrections_which_the_next_file_
 def test_a_remembered_correction_that_the_next_file_refuses_is_dropped(monkeypatch):
     run = offer(workbook(member(1))).run
     apply_in_transaction(run=answer(run, {"meaning:E": "-"}).run, **GIVEN)
-    monkeypatch.setattr("taizhang.domain.imports.answers.recall_corrections", lambda *_given: {"row:99": "total"})
+    monkeypatch.setattr("taizhang.domain.imports.answer_memory.recall_corrections", lambda *_given: {"row:99": "total"})
     again = offer(workbook(member(2)))
     assert (again.run.added, again.run.answers, again.taken) == (1, {"row:99": ""}, {})
 

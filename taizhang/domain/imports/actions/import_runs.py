@@ -18,13 +18,8 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers
 from taizhang.core.undo.row_log import log_rows
-from taizhang.domain.imports.answers import (
-    AnswerMemory,
-    clean_answers,
-    has_corrections,
-    list_lasting_corrections,
-    refuse_unfit,
-)
+from taizhang.domain.imports.answer_memory import AnswerMemory, list_lasting_corrections
+from taizhang.domain.imports.answers import clean_answers, has_corrections, refuse_unfit
 from taizhang.domain.imports.cells import ImportScope
 from taizhang.domain.imports.checks.omissions import shorten_omissions
 from taizhang.domain.imports.checks.rules import Findings

@@ -7,7 +7,8 @@ from typing import Any
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault
 from taizhang.core.time_limits import limit_analysis
-from taizhang.domain.imports.answers import AnswerMemory, note_unused, refuse_unfit
+from taizhang.domain.imports.answer_memory import AnswerMemory
+from taizhang.domain.imports.answers import note_unused, refuse_unfit
 from taizhang.domain.imports.cells import describe_reading
 from taizhang.domain.imports.checks.omissions import offer_leaving_cells
 from taizhang.domain.imports.checks.rules import group_by_file
