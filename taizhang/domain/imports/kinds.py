@@ -62,12 +62,17 @@ def get_import_kind(kind: str) -> ImportKind:
 
 
 def unknown_kind_error(kind: str) -> Refused:
-    """Return the refusal of a kind of file that cannot be imported here."""
+    """Return the refusal of a kind of file that cannot be imported here.
+
+    It names the private kinds apart from the others, because the general page and the API do not take them.
+    """
     return Refused(
         N_("You cannot import files of the kind “{kind}”."),
-        N_("Choose divisions or people."),
+        N_("Choose one of these: {kinds}. These are imported on their own pages: {private_kinds}."),
         code="imports.kind",
         kind=kind,
+        kinds=sorted(key for key in IMPORT_KINDS if not IMPORT_KINDS[key].private),
+        private_kinds=sorted(key for key in IMPORT_KINDS if IMPORT_KINDS[key].private),
     )
 
 

@@ -7,7 +7,9 @@ import zipfile
 
 import pytest
 
+from taizhang.domain.imports.kinds import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.file_formats.archives import MOST_PARTS, SMALL
 from tests.domain.imports.offering import TITLES, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
@@ -135,8 +137,10 @@ def test_a_full_disk_is_a_sentence_and_leaves_no_part_of_the_file(files):
 
 
 def test_a_kind_of_file_that_does_not_exist_is_refused():
-    with refused("imports.kind"):
+    with pytest.raises(Refused) as caught:
         offer(workbook(member(1)), "duties")
+    assert caught.value.code == "imports.kind"
+    assert [key for key in IMPORT_KINDS if key not in caught.value.sentence()] == []
 
 
 def test_a_list_of_divisions_is_a_table_with_its_headings():
