@@ -32,6 +32,18 @@ PROMISED = {
     "taizhang.domain.reviews.actions.submit": "submit",
     "taizhang.modules.experts.apps": "",
     "taizhang.web.access.verbs": "VERBS",
+    # add-a-module.md on imports, and what the module that it holds up as an example imports
+    "taizhang.domain.orgs.actions.import_runs": "IMPORT_KINDS preview",
+    "taizhang.domain.orgs.imports.answers": "QUESTION_NAMES",
+    "taizhang.domain.orgs.imports.cells": "ImportScope name_some",
+    "taizhang.domain.orgs.imports.changes": "ImportSummary Step",
+    "taizhang.domain.orgs.imports.loading": "load_sheets",
+    "taizhang.domain.orgs.imports.table_views": (
+        "ADDED UNCHANGED CellNote Choice ColumnView Options Protection TableView"
+    ),
+    "taizhang.domain.orgs.imports.telling_words": "ask_about_telling_rows find_telling_rows",
+    "taizhang.domain.orgs.imports.writing": "ImportKind",
+    "taizhang.web.orgs.imports.pages": "ImportPages",
     # add-a-connector.md
     "taizhang.domain.notices.actions.contacts": "check_address",
     "taizhang.domain.notices.connectors.door": "Connects Message Receipt",
@@ -109,6 +121,12 @@ PARAMETERS = {
     "domain.notices.connectors.door.Receipt": "sent reason= away=",
     "domain.notices.connectors.posting.post": "url body headers",
     "domain.notices.connectors.targets.target": "url *private",
+    "domain.orgs.actions.import_runs.preview": "*kind *file *name *where *by *answers= *fictional=",
+    "domain.orgs.imports.loading.load_sheets": "path answers file=",
+    "domain.orgs.imports.writing.ImportKind": (
+        "key read plan write show built_on_by= meanings= unread= takes_any_export= private= undo= recall= "
+        "is_checked_by_plan="
+    ),
     "domain.orgs.names.reviewer_of": "organization_id on",
     "domain.orgs.secrets.reveal": "sealed",
     "domain.orgs.secrets.seal": "text",
