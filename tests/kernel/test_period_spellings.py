@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.imports import periods as lists
-from taizhang.domain.registers.imports.months import FileMonth
 from taizhang.domain.registers.imports.pasted_rows import read_log_day
+from taizhang.domain.registers.imports.tables import periods as lists
+from taizhang.domain.registers.imports.tables.months import FileMonth
 from taizhang.kernel.asking.reader import read_question
 from taizhang.kernel.asking.vocabulary import Vocabulary
 from taizhang.kernel.dues.sheet_periods import read_titles, split_months, strip_numbers

@@ -22,7 +22,7 @@ from taizhang.domain.procedures.transfers.actions.roster_transfers import reconc
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
 from taizhang.domain.registers.actions.steps.meetings import follow_records
 from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
-from taizhang.domain.registers.imports.writing import get_register_import
+from taizhang.domain.registers.imports.kind import get_register_import
 from taizhang.domain.registers.models import Correction, Entry
 from taizhang.domain.registers.signals import entries_changed, entries_corrected
 from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts

@@ -24,7 +24,7 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.year_end import find_ending_registers, select_unsettled_registers
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
-from taizhang.domain.registers.imports.earlier_lists import LIST_YEAR, PAST
+from taizhang.domain.registers.imports.changes.earlier_lists import LIST_YEAR, PAST
 from taizhang.domain.registers.imports.examples import find_example
 from taizhang.domain.registers.indicators.measures import measure_register
 from taizhang.domain.registers.models import Entry

@@ -20,7 +20,7 @@ from taizhang.domain.imports.organizations.import_kinds import DISTRICT
 from taizhang.domain.imports.rosters.exchange import compare_export
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.records.paper.workbook import read_workbook
-from taizhang.domain.registers.imports.recognition import rank_registers
+from taizhang.domain.registers.imports.tables.recognition import rank_registers
 from taizhang.domain.reports.statistics.returns import read_return_workbook
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.file_formats.archives import pack_archive
@@ -43,7 +43,7 @@ READERS = {
     "domain/imports/holidays.py": read_holiday_sheet,
     "domain/imports/rosters/roster.py": lambda path: compare_export(path, WholeTree(), DAY),
     "domain/records/paper/workbook.py": lambda path: read_workbook(path, path.name),
-    "domain/registers/imports/recognition.py": lambda path: rank_registers(path, path.name, DAY),
+    "domain/registers/imports/tables/recognition.py": lambda path: rank_registers(path, path.name, DAY),
     "domain/reports/statistics/returns.py": read_return_workbook,
     "modules/exams/files.py": read_questions,
 }

@@ -10,7 +10,7 @@ from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.written_texts import give_out
 from taizhang.web.procedures.admission.probationers import get_membership, offer_probationers
-from tests.domain.registers.imports.helpers import CODE, JOINED, list_days
+from tests.domain.procedures.applicant_lists import CODE, JOINED, list_days
 from tests.domain.registers.imports.offering import take_in, workbook
 from tests.support.factories.orgs import DAY, SEED, branch, id_number, person
 from tests.support.factories.registers import entry, register

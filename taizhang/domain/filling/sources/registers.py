@@ -37,8 +37,8 @@ from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns
 from taizhang.domain.registers.imports.rows import STEP
+from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.indicators.subjects import NOUN
 from taizhang.domain.registers.values.queries import ZH, find_names
 from taizhang.domain.registers.values.units import (

@@ -9,7 +9,7 @@ from taizhang.domain.registers.columns.columns import DraftColumn
 from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.drafting.drafts import Draft
 from taizhang.domain.registers.drafting.keys import can_be_key
-from taizhang.domain.registers.drafting.measuring import PERCENT, PLAIN, list_kinds, list_unit_options
+from taizhang.domain.registers.drafting.units import PERCENT, PLAIN, list_kinds, list_unit_options
 from taizhang.kernel.tables.table import Table
 
 KIND_LABELS = {

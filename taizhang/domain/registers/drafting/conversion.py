@@ -25,16 +25,16 @@ from taizhang.domain.registers.drafting.basis import CODE, DOCUMENT, Basis, read
 from taizhang.domain.registers.drafting.column_views import offer_choices
 from taizhang.domain.registers.drafting.definition import LOG, name_columns, write_definition
 from taizhang.domain.registers.drafting.drafts import Draft, draft_register
-from taizhang.domain.registers.drafting.measuring import PERCENT, ask_units
-from taizhang.domain.registers.imports.amounts import UNIT
+from taizhang.domain.registers.drafting.units import PERCENT, ask_units
+from taizhang.domain.registers.imports.cells.amounts import UNIT
 from taizhang.domain.registers.imports.files import read_entries
-from taizhang.domain.registers.imports.headless import add_headings
-from taizhang.domain.registers.imports.months import MONTH
+from taizhang.domain.registers.imports.kind import get_register_import, write_entries
 from taizhang.domain.registers.imports.plan import EntryPlan
-from taizhang.domain.registers.imports.reading import read_tables, rekey_table
+from taizhang.domain.registers.imports.preview import show_entries
 from taizhang.domain.registers.imports.rows import NEW, NUMBER, STEP, EntryReading
-from taizhang.domain.registers.imports.showing import show_entries
-from taizhang.domain.registers.imports.writing import get_register_import, write_entries
+from taizhang.domain.registers.imports.tables.columns import add_headings
+from taizhang.domain.registers.imports.tables.months import MONTH
+from taizhang.domain.registers.imports.tables.reader import read_tables, rekey_table
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.table import Table
 

@@ -14,10 +14,10 @@ from taizhang.domain.registers.columns.kinds import ColumnKind
 from taizhang.domain.registers.definitions.register import ListKind
 from taizhang.domain.registers.drafting.keys import add_periods, correct_key, propose_key
 from taizhang.domain.registers.drafting.lists import choose_tables, gather_columns, gather_sections
-from taizhang.domain.registers.drafting.measuring import require_among, settle_column
 from taizhang.domain.registers.drafting.steps import mark_step
 from taizhang.domain.registers.drafting.titles import find_title, name_list
-from taizhang.domain.registers.imports.periods import Period, read_period
+from taizhang.domain.registers.drafting.units import require_among, settle_column
+from taizhang.domain.registers.imports.tables.periods import Period, read_period
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.sheets import outline_tables
 from taizhang.kernel.tables.table import Table

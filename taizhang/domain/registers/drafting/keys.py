@@ -7,7 +7,7 @@ from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import is_numbering, only_counts
 from taizhang.domain.registers.columns.headings import ends_with, is_called, names_period, speaks_of
 from taizhang.domain.registers.columns.kinds import ColumnKind
-from taizhang.domain.registers.imports.headless import AddedHeading
+from taizhang.domain.registers.imports.tables.columns import AddedHeading
 from taizhang.domain.registers.values.validation import LONGEST_TEXT
 from taizhang.kernel.tables.corrections import NO, YES
 from taizhang.kernel.tables.vocabulary import plain_heading, plain_word

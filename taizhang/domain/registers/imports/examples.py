@@ -6,8 +6,8 @@ from datetime import date
 from typing import Any
 
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns
 from taizhang.domain.registers.imports.rows import STEP
+from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.versions.supplied import load_examples
 from taizhang.kernel.periods import add_months, full_years
 

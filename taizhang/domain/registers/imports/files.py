@@ -10,15 +10,13 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import number_headings
-from taizhang.domain.registers.imports.exported import drop_log_sheets
-from taizhang.domain.registers.imports.headless import add_known_headings
-from taizhang.domain.registers.imports.last_file import find_layout, recall_columns
-from taizhang.domain.registers.imports.own_rows import mark_own_rows
-from taizhang.domain.registers.imports.reading import find_entry_tables, read_tables
-from taizhang.domain.registers.imports.revising import is_revising, revise_by_answers
+from taizhang.domain.registers.imports.revisions import is_revising, revise_by_answers
 from taizhang.domain.registers.imports.rows import EntryReading
 from taizhang.domain.registers.imports.rules import find_import_rules
+from taizhang.domain.registers.imports.tables.columns import add_known_headings, number_headings
+from taizhang.domain.registers.imports.tables.exports import drop_log_sheets, mark_own_rows
+from taizhang.domain.registers.imports.tables.last_file import find_layout, recall_columns
+from taizhang.domain.registers.imports.tables.reader import find_entry_tables, read_tables
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.queries import find_register
 from taizhang.domain.registers.versions.revisions.revisions import Revision

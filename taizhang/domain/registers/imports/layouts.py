@@ -12,10 +12,10 @@ from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.column_rules import find_months
-from taizhang.domain.registers.imports.month_years import name_years
+from taizhang.domain.registers.imports.cells.column_rules import find_months
 from taizhang.domain.registers.imports.plan import EntryPlan
 from taizhang.domain.registers.imports.rows import SECTION, ColumnRule
+from taizhang.domain.registers.imports.tables.months import name_years
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.units import find_own_size, find_size
 from taizhang.domain.registers.values.written_texts import field_code

@@ -9,21 +9,19 @@ from taizhang.core.doubts import report_doubts
 from taizhang.domain.imports.cells import ImportScope, describe_reading
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports import continuation
-from taizhang.domain.registers.imports.admission import find_changes, list_checked_fields
-from taizhang.domain.registers.imports.amounts import find_unit_column
-from taizhang.domain.registers.imports.column_rules import Rules, settle_columns
-from taizhang.domain.registers.imports.dated_steps import Reach, find_new_steps
-from taizhang.domain.registers.imports.earlier_lists import place_late_rows
-from taizhang.domain.registers.imports.keepers import Keepers
-from taizhang.domain.registers.imports.last_file import ask_renamed_columns, find_layout
-from taizhang.domain.registers.imports.list_kinds import EARLIER, LIST, ask_list_kind
-from taizhang.domain.registers.imports.matching import load_entries, match_entries
-from taizhang.domain.registers.imports.month_rows import MonthChange, find_new_months
-from taizhang.domain.registers.imports.owners import Owners, find_owners
-from taizhang.domain.registers.imports.periods import PERIOD
-from taizhang.domain.registers.imports.repetitions import choose_sheet, find_doubles
-from taizhang.domain.registers.imports.revising import may_publish, publish_revision
+from taizhang.domain.registers.imports.cells.amounts import find_unit_column
+from taizhang.domain.registers.imports.cells.column_rules import Rules, settle_columns
+from taizhang.domain.registers.imports.cells.keepers import Keepers
+from taizhang.domain.registers.imports.cells.owners import Owners, find_owners
+from taizhang.domain.registers.imports.cells.typed_rows import read_typed_rows
+from taizhang.domain.registers.imports.changes import continuation
+from taizhang.domain.registers.imports.changes.earlier_lists import place_late_rows
+from taizhang.domain.registers.imports.changes.list_kinds import EARLIER, LIST, ask_list_kind
+from taizhang.domain.registers.imports.changes.matches import load_entries, match_entries
+from taizhang.domain.registers.imports.changes.progress import MonthChange, Reach, find_new_months, find_new_steps
+from taizhang.domain.registers.imports.changes.repetitions import choose_sheet, find_doubles
+from taizhang.domain.registers.imports.changes.values import find_changes, list_checked_fields
+from taizhang.domain.registers.imports.revisions import may_publish, publish_revision
 from taizhang.domain.registers.imports.rows import (
     COLUMN,
     NUMBER,
@@ -35,7 +33,8 @@ from taizhang.domain.registers.imports.rows import (
     Values,
 )
 from taizhang.domain.registers.imports.rules import RowPlan, find_import_rules
-from taizhang.domain.registers.imports.typed_rows import read_typed_rows
+from taizhang.domain.registers.imports.tables.last_file import ask_renamed_columns, find_layout
+from taizhang.domain.registers.imports.tables.periods import PERIOD
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.validation import missing
 from taizhang.domain.registers.values.written_texts import is_given, restore_cells

@@ -25,7 +25,7 @@ from taizhang.domain.registers.definitions.people import follows_person
 from taizhang.domain.registers.definitions.reader.values import MEASURED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.imports.exported import STAGE, TURN
+from taizhang.domain.registers.imports.tables.exports import STAGE, TURN
 from taizhang.domain.registers.models import EntryQuerySet, StepTaken, has_ended
 from taizhang.domain.registers.turns.filters import is_in_review, is_returned, is_turn_of
 from taizhang.domain.registers.turns.outlook import has_deadlines, has_waits

@@ -16,7 +16,7 @@ from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.exported import ALERTS, STAGE, TURN
+from taizhang.domain.registers.imports.tables.exports import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step

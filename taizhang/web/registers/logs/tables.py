@@ -13,7 +13,7 @@ from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.catalogue.sealing import is_sealed
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.imports.exported import ENTRY_NUMBER
+from taizhang.domain.registers.imports.tables.exports import ENTRY_NUMBER
 from taizhang.domain.registers.logs.summaries import list_summaries, read_row_value
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow
 from taizhang.domain.registers.steps.closures import may_wait

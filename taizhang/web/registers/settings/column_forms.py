@@ -17,7 +17,7 @@ from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, 
 from taizhang.domain.registers.definitions.reader.keys import PERIODS
 from taizhang.domain.registers.definitions.reader.values import LONGEST_LABEL, LONGEST_UNIT
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
-from taizhang.domain.registers.imports.additions import refuse_private
+from taizhang.domain.registers.imports.tables.new_columns import refuse_private
 from taizhang.domain.registers.values.units import ADDED_TYPES, find_factor, is_added, name_yuan
 from taizhang.domain.registers.values.validation import LONGEST_TEXT
 from taizhang.domain.registers.versions.revisions.revisions import Revision

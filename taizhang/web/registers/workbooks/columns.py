@@ -13,10 +13,9 @@ from taizhang.domain.registers.calculation.states import EntryState, typed_value
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns
-from taizhang.domain.registers.imports.month_years import MonthColumns
-from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
+from taizhang.domain.registers.imports.tables.columns import list_columns
+from taizhang.domain.registers.imports.tables.months import MONTH, MonthColumns, split_key
 from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_factor, find_own_size, label_with_unit

@@ -11,9 +11,9 @@ from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.additions import list_lacking
-from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.imports.rows import NEW
+from taizhang.domain.registers.imports.tables.new_columns import list_lacking
+from taizhang.domain.registers.imports.tables.recognition import rank_registers
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.values.queries import find_version
 from taizhang.web.imports.lookups import import_rights

@@ -6,7 +6,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
-from taizhang.domain.registers.imports.revising import is_revising, refuse_revision
+from taizhang.domain.registers.imports.revisions import is_revising, refuse_revision
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.web.registers.lookups import PUBLISH, hide_sealed, note_look, require_reveal

@@ -17,8 +17,8 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns
 from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
+from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.models import EntryQuerySet, Layout
 from taizhang.domain.registers.values.queries import ZH
 from taizhang.kernel.file_formats.files import file_name, sheet_name

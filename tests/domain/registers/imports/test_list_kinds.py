@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.imports.actions.undoing import undo_import
-from taizhang.domain.registers.imports.periods import Period, read_period, read_titles
+from taizhang.domain.registers.imports.tables.periods import Period, read_period, read_titles
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import PAY, keys, offer, take_in, workbook

@@ -8,10 +8,10 @@ from taizhang.domain.imports.files import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.registers.imports.last_file import find_last_period, find_layout
-from taizhang.domain.registers.imports.periods import Period
-from taizhang.domain.registers.imports.recognition import rank_registers
-from taizhang.domain.registers.imports.revising import may_publish
+from taizhang.domain.registers.imports.revisions import may_publish
+from taizhang.domain.registers.imports.tables.last_file import find_last_period, find_layout
+from taizhang.domain.registers.imports.tables.periods import Period
+from taizhang.domain.registers.imports.tables.recognition import rank_registers
 from taizhang.domain.registers.models import Entry, Layout, Register, Rollover, RolloverOutcome
 from tests.domain.registers.imports.offering import PAY, assemble_with_wells, keys, offer, take_in, workbook
 from tests.domain.registers.offices import acting

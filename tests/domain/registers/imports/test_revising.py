@@ -6,7 +6,7 @@ from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.imports.actions.undoing import undo_import
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.files import storage
-from taizhang.domain.registers.imports.recognition import rank_registers
+from taizhang.domain.registers.imports.tables.recognition import rank_registers
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import PAY, WELLS, entries, keys, misfits, offer, take_in, workbook

@@ -12,7 +12,7 @@ from taizhang.domain.imports.cells import format_row_numbers
 from taizhang.domain.procedures.admission.imports.vocabulary import has_word
 from taizhang.domain.procedures.admission.person_fields import BIRTH
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.imports.days import FIRST, Gap, settle_days
+from taizhang.domain.registers.imports.cells.days import FIRST, Gap, settle_days
 from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, Finding, Verdict
 from taizhang.kernel.tables.cells import ShownMonth, identify_cell
 

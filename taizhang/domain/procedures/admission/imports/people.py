@@ -22,7 +22,7 @@ from taizhang.domain.procedures.admission.imports.roster import agree, know_day
 from taizhang.domain.procedures.admission.milestones import list_milestones, list_reached
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, read_details
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding
 from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
 from taizhang.domain.registers.values.written_texts import give_out

@@ -27,7 +27,7 @@ from taizhang.domain.procedures.roster.actions.entries import relocate_entries_o
 from taizhang.domain.procedures.roster.actions.handovers import pass_entry
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, TypedRow
 from taizhang.domain.registers.imports.rules import RowPlan
 from taizhang.domain.registers.steps.beginnings import list_implied_steps

@@ -8,7 +8,7 @@ from taizhang.domain.orgs.merges.likeness import are_alike
 from taizhang.domain.procedures.admission.imports.cases import Case
 from taizhang.domain.procedures.admission.imports.roster import agree, know_day
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.repetitions import refuse_double
+from taizhang.domain.registers.imports.changes.repetitions import refuse_double
 from taizhang.domain.registers.values.written_texts import field_code, is_given, select_cell
 
 

@@ -15,7 +15,7 @@ from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.dated_steps import Reach
+from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, Finding, TypedRow
 from taizhang.domain.registers.imports.rules import ImportRules
 from taizhang.kernel.tables.heads import Head

@@ -14,8 +14,8 @@ from taizhang.domain.procedures.admission.imports.tables import find_titled_stag
 from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, get_words, list_step_words
 from taizhang.domain.procedures.admission.milestones import list_milestones
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.imports.cells.words import MOST_WORDS
 from taizhang.domain.registers.imports.rows import EntryReading, Finding
-from taizhang.domain.registers.imports.words import MOST_WORDS
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import shown_text
 from taizhang.kernel.tables.vocabulary import plain_word, says_nothing

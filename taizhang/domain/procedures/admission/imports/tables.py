@@ -14,8 +14,8 @@ from taizhang.domain.procedures.admission.imports.vocabulary import get_words, h
 from taizhang.domain.procedures.admission.person_fields import BIRTH, CODE_LISTS, map_person_fields
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_barred_columns
 from taizhang.domain.registers.imports.rows import EntryRow
+from taizhang.domain.registers.imports.tables.columns import list_barred_columns
 from taizhang.domain.registers.values.validation import split_names
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import ShownMonth, shown_text

@@ -1,4 +1,8 @@
-"""Recognise in a workbook of this system the rows that it wrote: an entry may be called 合计, and a value be 同上."""
+"""Recognise the parts of a workbook that this system exported.
+
+The sheets of logs and the derived columns are not imported. The rows of entries are taken literally: an entry may be
+called 合计, and a value may be 同上.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -6,25 +10,50 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from django.conf import settings
+from django.utils import translation
+from django.utils.translation import gettext
+
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns
-from taizhang.domain.registers.imports.months import (
+from taizhang.domain.registers.imports.tables.columns import list_columns
+from taizhang.domain.registers.imports.tables.months import (
     MONTH,
     list_current_columns,
     list_month_columns,
     list_monthly_logs,
 )
+from taizhang.domain.registers.logs.summaries import list_summaries
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.values.queries import ZH
 from taizhang.domain.registers.values.written_texts import list_misfits, print_cell
+from taizhang.kernel.errors import N_
 from taizhang.kernel.tables.cells import Sheet, readable_text
 from taizhang.kernel.tables.heads import find_known_head
 from taizhang.kernel.tables.rows import LONGEST_WORD
 from taizhang.kernel.tables.vocabulary import Headings
 
+ENTRY_NUMBER = N_("Number of its entry")  # the first heading of the sheet of a log
+STAGE = N_("Present stage")
+TURN = N_("Whose turn")
+ALERTS = N_("Reason for the light")
 Words = set[tuple[str, str]]  # texts, each with its field
+
+
+def drop_log_sheets(sheets: Iterable[Sheet]) -> list[Sheet]:
+    """Return the sheets without those that were exported from logs, in any language."""
+    headings = []
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            headings.append(gettext(ENTRY_NUMBER))
+    return [sheet for sheet in sheets if not (sheet.rows and sheet.rows[0] and sheet.rows[0][0] in headings)]
+
+
+def list_derived_headings(definition: RegisterDefinition) -> set[str]:
+    """List the headings of the columns that the exported list derives from steps, lights and logs."""
+    labels = (summary.write_label() for summaries in list_summaries(definition) for summary in summaries)
+    return {*labels, *map(gettext, (STAGE, TURN, ALERTS))}
 
 
 def mark_own_rows(

@@ -14,10 +14,10 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.additions import list_lacking, read_column
-from taizhang.domain.registers.imports.columns import list_columns
-from taizhang.domain.registers.imports.periods import Period, read_titles
 from taizhang.domain.registers.imports.rows import COLUMN, NAMED, SECTION, STEP
+from taizhang.domain.registers.imports.tables.columns import list_columns
+from taizhang.domain.registers.imports.tables.new_columns import list_lacking, read_column
+from taizhang.domain.registers.imports.tables.periods import Period, read_titles
 from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.values.cells import gives_back
 from taizhang.kernel.tables.cells import shown_text

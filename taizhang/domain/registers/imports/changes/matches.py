@@ -10,8 +10,8 @@ from uuid import UUID
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.fields import PROTECTED
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import is_running_number
 from taizhang.domain.registers.imports.rows import STEP, EntryRow, Matches, TypedRow, Values
+from taizhang.domain.registers.imports.tables.columns import is_running_number
 from taizhang.domain.registers.models import Entry, StepTaken, is_left_behind
 from taizhang.domain.registers.values.keys import JOINT, is_named_by_text, name_entry
 from taizhang.domain.registers.values.protected_numbers import mask_written

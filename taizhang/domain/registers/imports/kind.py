@@ -19,15 +19,14 @@ from taizhang.domain.registers.actions.steps.takeover import (
 )
 from taizhang.domain.registers.actions.versions.publication import publish_register
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.column_views import list_meanings
-from taizhang.domain.registers.imports.continuation import FINISH, GONE, REMOVE, find_last_step
+from taizhang.domain.registers.imports.changes.continuation import FINISH, GONE, REMOVE, find_last_step
+from taizhang.domain.registers.imports.changes.progress import list_log_inputs
 from taizhang.domain.registers.imports.files import read_entries
 from taizhang.domain.registers.imports.layouts import keep_layout
-from taizhang.domain.registers.imports.month_rows import list_log_inputs
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan, plan_entries
-from taizhang.domain.registers.imports.revising import refuse_revision
+from taizhang.domain.registers.imports.preview import list_meanings, show_entries
+from taizhang.domain.registers.imports.revisions import refuse_revision
 from taizhang.domain.registers.imports.rows import NEW, STEP, EntryRow
-from taizhang.domain.registers.imports.showing import show_entries
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.domain.registers.values.refusals import EntriesRefused

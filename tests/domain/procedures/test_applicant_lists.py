@@ -14,7 +14,7 @@ from taizhang.domain.procedures.admission.actions import enrolment
 from taizhang.domain.procedures.roster.disagreements import list_disagreements
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.imports.helpers import (
+from tests.domain.procedures.applicant_lists import (
     CODE,
     COUNTY,
     EARLIER,

@@ -14,8 +14,14 @@ from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import Rights
-from taizhang.domain.registers.imports.keepers import Keepers
-from taizhang.domain.registers.imports.matching import count_same, find_elsewhere, name_row, normalize_key, read_key
+from taizhang.domain.registers.imports.cells.keepers import Keepers
+from taizhang.domain.registers.imports.changes.matches import (
+    count_same,
+    find_elsewhere,
+    name_row,
+    normalize_key,
+    read_key,
+)
 from taizhang.domain.registers.imports.rows import NAMED, NEW, SECTION, EntryReading, Finding, Matches, TypedRow
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.models import Entry, Layout

@@ -1,4 +1,4 @@
-"""Constants and steps that several test files share."""
+"""Lists of applicants that several test files import."""
 
 from datetime import date
 

@@ -7,7 +7,7 @@ from typing import Any
 from taizhang.core.import_questions import Fault
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.matching import normalize_key
+from taizhang.domain.registers.imports.changes.matches import normalize_key
 from taizhang.domain.registers.imports.rows import TypedRow, Values
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.domain.registers.values.protected_numbers import is_masked, refuse_masked

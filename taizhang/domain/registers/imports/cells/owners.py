@@ -15,7 +15,7 @@ from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.imports.finder.directory import KnownOrganization
 from taizhang.domain.imports.finder.places import column_texts, unread_columns
-from taizhang.domain.registers.imports.keepers import Keepers
+from taizhang.domain.registers.imports.cells.keepers import Keepers
 from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, group_rows
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.kernel.errors import N_, Refused

@@ -15,8 +15,8 @@ from taizhang.domain.imports.cells import ask_date_order, shorten_cell
 from taizhang.domain.imports.date_orders import DAY_FIRST, find_date_orders
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.imports.periods import find_period
 from taizhang.domain.registers.imports.rows import NAMED, STEP, ColumnRule, EntryReading, EntryRow, Finding, Verdict
+from taizhang.domain.registers.imports.tables.periods import find_period
 from taizhang.domain.registers.values.validation import TEN_YEARS
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import ShownMonth, identify_cell, shown_text

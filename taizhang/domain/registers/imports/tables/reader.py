@@ -12,11 +12,11 @@ from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.imports.date_orders import complete_octobers
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import list_columns, list_needed
-from taizhang.domain.registers.imports.months import MONTH, FileMonth, list_current_columns, list_month_columns
-from taizhang.domain.registers.imports.periods import settle_periods
 from taizhang.domain.registers.imports.rows import ORGANIZATION, SECTION, STEP, EntryReading, EntryRow, Finding
 from taizhang.domain.registers.imports.rules import find_import_rules
+from taizhang.domain.registers.imports.tables.columns import list_columns, list_needed
+from taizhang.domain.registers.imports.tables.months import MONTH, FileMonth, list_current_columns, list_month_columns
+from taizhang.domain.registers.imports.tables.periods import settle_periods
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.cells import Sheet, readable_text, shown_text

@@ -13,10 +13,10 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.column_rules import Rules
-from taizhang.domain.registers.imports.months import split_key
-from taizhang.domain.registers.imports.owners import Owners
+from taizhang.domain.registers.imports.cells.column_rules import Rules
+from taizhang.domain.registers.imports.cells.owners import Owners
 from taizhang.domain.registers.imports.rows import STEP, ColumnRule, EntryReading, EntryRow, TypedRow, Values, Verdict
+from taizhang.domain.registers.imports.tables.months import split_key
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.memberships import assign_step_days
 from taizhang.domain.registers.values.names import Names

@@ -8,9 +8,9 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Fault, Question
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.matching import Identity, StoredEntries, name_row
-from taizhang.domain.registers.imports.periods import read_period
+from taizhang.domain.registers.imports.changes.matches import Identity, StoredEntries, name_row
 from taizhang.domain.registers.imports.rows import NAMED, EntryReading, EntryRow, Finding, Matches, TypedRow
+from taizhang.domain.registers.imports.tables.periods import read_period
 from taizhang.kernel.errors import N_, Refused
 
 SHEET = "sheet"  # the question which one counts

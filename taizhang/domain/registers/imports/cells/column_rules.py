@@ -8,11 +8,9 @@ from django.utils.translation import gettext
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.amounts import settle_numbers
-from taizhang.domain.registers.imports.days import settle_days
-from taizhang.domain.registers.imports.month_years import settle_months
-from taizhang.domain.registers.imports.months import MONTH, FileMonth, split_key
-from taizhang.domain.registers.imports.reading import list_titles
+from taizhang.domain.registers.imports.cells.amounts import settle_numbers
+from taizhang.domain.registers.imports.cells.days import settle_days
+from taizhang.domain.registers.imports.cells.words import settle_words
 from taizhang.domain.registers.imports.rows import (
     STEP,
     ColumnRule,
@@ -23,7 +21,8 @@ from taizhang.domain.registers.imports.rows import (
     group_rows,
 )
 from taizhang.domain.registers.imports.rules import find_import_rules
-from taizhang.domain.registers.imports.words import settle_words
+from taizhang.domain.registers.imports.tables.months import MONTH, FileMonth, settle_months, split_key
+from taizhang.domain.registers.imports.tables.reader import list_titles
 from taizhang.domain.registers.values.protected_numbers import is_masked
 from taizhang.kernel.tables.cells import identify_cell
 from taizhang.kernel.tables.sheets import Table

@@ -15,11 +15,17 @@ from taizhang.domain.registers.actions.versions.revisions import revise_register
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, REFERENCES
 from taizhang.domain.registers.definitions.register import ListKind
-from taizhang.domain.registers.imports.additions import add_column, read_column
-from taizhang.domain.registers.imports.amounts import find_stated_unit
-from taizhang.domain.registers.imports.list_kinds import LIST, convert_list
+from taizhang.domain.registers.imports.cells.amounts import find_stated_unit
+from taizhang.domain.registers.imports.cells.words import (
+    ADD,
+    MOST_WORDS,
+    find_new_words,
+    find_word_answer,
+    may_be_option,
+)
+from taizhang.domain.registers.imports.changes.list_kinds import LIST, convert_list
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, refuse_answer
-from taizhang.domain.registers.imports.words import ADD, MOST_WORDS, find_new_words, find_word_answer, may_be_option
+from taizhang.domain.registers.imports.tables.new_columns import add_column, read_column
 from taizhang.domain.registers.models import Correction, Entry, Layout, LogRow, Register
 from taizhang.domain.registers.versions.revisions.revisions import Revision
 from taizhang.kernel.errors import N_, Refused

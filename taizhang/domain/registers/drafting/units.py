@@ -11,7 +11,7 @@ from taizhang.domain.registers.columns.columns import Column, DraftColumn
 from taizhang.domain.registers.columns.evidence import guess_kind, is_counted, is_summed
 from taizhang.domain.registers.columns.headings import ends_with, list_units, pattern, speaks_of
 from taizhang.domain.registers.columns.kinds import ColumnKind
-from taizhang.domain.registers.imports.amounts import UNIT, YUAN, find_unit_column
+from taizhang.domain.registers.imports.cells.amounts import UNIT, YUAN, find_unit_column
 from taizhang.domain.registers.imports.rows import refuse_answer
 from taizhang.kernel.tables.units import FOREIGN, find_factor, find_unit
 from taizhang.kernel.tables.values import names_unit

@@ -9,10 +9,11 @@ from taizhang.core.import_questions import Question
 from taizhang.domain.registers.columns.headings import names_period
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
-from taizhang.domain.registers.imports.columns import is_running_number
-from taizhang.domain.registers.imports.last_file import find_last_period
-from taizhang.domain.registers.imports.matching import name_row
-from taizhang.domain.registers.imports.periods import (
+from taizhang.domain.registers.imports.changes.matches import name_row
+from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, Matches, TypedRow, refuse_answer
+from taizhang.domain.registers.imports.tables.columns import is_running_number
+from taizhang.domain.registers.imports.tables.last_file import find_last_period
+from taizhang.domain.registers.imports.tables.periods import (
     Period,
     ask_period,
     find_period,
@@ -21,7 +22,6 @@ from taizhang.domain.registers.imports.periods import (
     read_titles,
     write_period,
 )
-from taizhang.domain.registers.imports.rows import NAMED, NEW, EntryReading, Finding, Matches, TypedRow, refuse_answer
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.values.written_texts import field_code, is_given, is_same
 from taizhang.domain.registers.versions.revisions.revisions import Revision

@@ -11,12 +11,16 @@ from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.forms.fields import normalize_label
 from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.columns import is_running_number, list_columns, list_needed
-from taizhang.domain.registers.imports.exported import drop_log_sheets, list_derived_headings
-from taizhang.domain.registers.imports.headless import add_known_headings
-from taizhang.domain.registers.imports.months import list_month_columns
 from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION
 from taizhang.domain.registers.imports.rules import find_import_rules
+from taizhang.domain.registers.imports.tables.columns import (
+    add_known_headings,
+    is_running_number,
+    list_columns,
+    list_needed,
+)
+from taizhang.domain.registers.imports.tables.exports import drop_log_sheets, list_derived_headings
+from taizhang.domain.registers.imports.tables.months import list_month_columns
 from taizhang.domain.registers.models import Layout, Register
 from taizhang.domain.registers.versions.repetition import GENERAL
 from taizhang.kernel.tables.cells import Sheet

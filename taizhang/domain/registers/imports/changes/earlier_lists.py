@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import Question
 from taizhang.domain.registers.catalogue.year_end import DATED, list_restarted_years
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.imports.matching import name_row
+from taizhang.domain.registers.imports.changes.matches import name_row
 from taizhang.domain.registers.imports.rows import NAMED, EntryReading, TypedRow
 
 LIST_YEAR = "year-of-list"  # the question
