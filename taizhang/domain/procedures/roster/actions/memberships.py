@@ -12,7 +12,7 @@ from taizhang.domain.orgs.fields import ONE_DAY, require_of_age
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.procedures.admission.actions.applicants import link_applicants
-from taizhang.domain.procedures.admission.actions.confirmation import find_effective_day, make_full_member
+from taizhang.domain.procedures.roster.actions.confirmation import find_effective_day, make_full_member
 from taizhang.domain.procedures.roster.disagreements import compare_days, has_change
 from taizhang.domain.procedures.roster.itineraries import Whereabouts, list_own_memberships
 from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
