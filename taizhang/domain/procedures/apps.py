@@ -12,17 +12,18 @@ class ProceduresConfig(AppConfig):
     def ready(self) -> None:
         """Register the procedures, the general ones before those that build on them."""
         from taizhang.domain.procedures import receivers  # noqa: F401
+        from taizhang.domain.procedures.admission import procedure as admission
         from taizhang.domain.procedures.admission.imports.rules import AdmissionImportRules, ApplicantImportRules
-        from taizhang.domain.procedures.admission.procedure import AdmissionProcedure, ApplicantProcedure
-        from taizhang.domain.procedures.roster.procedure import RosterProcedure
+        from taizhang.domain.procedures.roster import procedure as roster
+        from taizhang.domain.procedures.transfers import procedure as transfers
         from taizhang.domain.procedures.transfers.imports import TransferImportRules
-        from taizhang.domain.procedures.transfers.procedure import TransferProcedure
         from taizhang.domain.registers.procedure import add_part, register_procedure
 
-        register_procedure(RosterProcedure())
-        register_procedure(AdmissionProcedure())
-        register_procedure(ApplicantProcedure())
-        register_procedure(TransferProcedure())
-        add_part(AdmissionProcedure, AdmissionImportRules())
-        add_part(ApplicantProcedure, ApplicantImportRules())
-        add_part(TransferProcedure, TransferImportRules())
+        register_procedure(roster.RosterProcedure(), roster.RosterEntryRules(), roster.RosterHistoryRules())
+        register_procedure(admission.AdmissionProcedure(), admission.AdmissionHistoryRules())
+        register_procedure(admission.ApplicantProcedure(), admission.ApplicantEntryRules())
+        register_procedure(transfers.TransferProcedure(), transfers.TransferEntryRules())
+        register_procedure(admission.AdmissionWithTransfer(), admission.AdmissionWithTransferEntryRules())
+        add_part(admission.AdmissionProcedure, AdmissionImportRules())
+        add_part(admission.ApplicantProcedure, ApplicantImportRules())
+        add_part(transfers.TransferProcedure, TransferImportRules())

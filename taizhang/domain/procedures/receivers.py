@@ -1,6 +1,5 @@
 """Receive signals: keep entries, turns and applicants in line with every action, the tree and the day."""
 
-from collections.abc import Sequence
 from typing import Any
 
 from django.dispatch import receiver
@@ -17,14 +16,11 @@ from taizhang.domain.procedures.roster.actions.entries import (
     relocate_all_entries,
     relocate_changed_entries,
 )
-from taizhang.domain.procedures.transfers.actions.letters import follow_letters
 from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
 from taizhang.domain.registers.actions.steps.meetings import follow_records
 from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
 from taizhang.domain.registers.imports.kind import get_register_import
-from taizhang.domain.registers.models import Correction, Entry
-from taizhang.domain.registers.signals import entries_changed, entries_corrected
 from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
 
 # After these, a record may no longer support the step that names it as its meeting.
@@ -84,15 +80,3 @@ def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> Non
     else:
         pass_entries_to_successors(by)
         follow_all_turns(by=by)
-
-
-@receiver(entries_changed, dispatch_uid="taizhang.letters-of-changed-entries")
-def follow_changed_entries(entries: Sequence[Entry], by: Actor, **_signal: Any) -> None:
-    """Follow letters that were issued, answered or withdrawn."""
-    follow_letters(entries, by)
-
-
-@receiver(entries_corrected, dispatch_uid="taizhang.letters-of-corrected-entries")
-def follow_corrected_entries(corrections: Sequence[Correction], by: Actor, **_signal: Any) -> None:
-    """Follow letters that have another member or destination."""
-    follow_letters([correction.entry for correction in corrections], by)

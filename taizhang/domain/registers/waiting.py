@@ -2,7 +2,6 @@
 
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.dispatch import receiver
@@ -13,17 +12,14 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
-from taizhang.domain.orgs.belonging import find_non_members
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
-from taizhang.domain.orgs.waiting import People, find_ended, follows_members, readdress
+from taizhang.domain.orgs.waiting import find_ended, readdress
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.actions.effects.submissions import submit_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.states import load_states
-from taizhang.domain.registers.definitions.people import follows_person
-from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken, Turn
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.turns.filters import RETURNS
@@ -39,10 +35,10 @@ OF_IMPORTS = (*OF_REMOVALS, Kind.ENTRY_RECORDED, Kind.ENTRIES_CHANGED, Kind.STEP
 
 @receiver([tree_changed, day_begun])
 def pass_on_steps(by: Actor, **_signal: Any) -> None:
-    """Pass steps to the office that is now above; a transfer to a branch that has ended goes back to its sender."""
+    """Pass steps to the office that is now above; a step whose receiver has ended goes back to its sender."""
     submissions = {submission.subject_id: submission for submission in _find_misaddressed(by.on)}
     ended = set(find_ended(by.on).values_list("organization", flat=True)) if submissions else set()
-    for taken in _find_waiting_steps().filter(pk__in=submissions):
+    for taken in select_waiting_steps().filter(pk__in=submissions):
         submission = submissions[taken.pk]
         [state] = load_states([taken.entry], by.on)
         step = state.definition.steps[taken.step]
@@ -52,31 +48,8 @@ def pass_on_steps(by: Actor, **_signal: Any) -> None:
             lapse_step(step=taken, because=in_site_language(N_("The receiving branch was merged or closed.")), by=by)
 
 
-@follows_members
-def end_overtaken_steps(people: People, by: Actor) -> None:
-    """Take back the waiting steps about the membership of people who have left their branch in another way."""
-    waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT)
-    for taken in _find_waiting_steps().filter(pk__in=waiting.values("subject_id"), reopens=None):
-        person_id = _find_member(taken)
-        if person_id is None or (people is not None and person_id not in people):
-            continue
-        if find_non_members(taken.entry.organization_id, [person_id], by.on):
-            lapse_step(step=taken, because=in_site_language(N_("The member has already left this branch.")), by=by)
-
-
-def _find_member(taken: StepTaken) -> UUID | None:
-    """Find the member whom a step confirms or removes, unless the entry follows that member anyway."""
-    entry = taken.entry
-    definition = entry.register.readable
-    step = definition.steps.get(taken.step) if definition and not follows_person(definition) else None
-    change = step.membership if step else None
-    if change is None or change.change not in (Change.CONFIRMED, Change.ENDS):
-        return None
-    key = entry.values.get(change.person) if change.person else entry.person_id
-    return UUID(str(key)) if key else None
-
-
-def _find_waiting_steps() -> QuerySet[StepTaken]:
+def select_waiting_steps() -> QuerySet[StepTaken]:
+    """Select the steps and proposals that wait for a confirmation, with their entries."""
     steps: QuerySet[StepTaken] = StepTaken.objects.waiting().filter(entry__removed_at=None)
     return steps.select_related("entry").prefetch_related("entry__register")  # each definition is parsed once
 
@@ -102,7 +75,7 @@ def follow_undone_rows(by: Actor, **_signal: Any) -> None:
     apply_moves(submission_ids=orphans.values_list("pk", flat=True), move=Move.WITHDRAW, by=by)
     withdrawn = submissions.filter(state=State.WITHDRAWN, subject_id__in=StepTaken.objects.waiting().values("pk"))
     offices = dict(withdrawn.values_list("subject_id", "reviewer_id"))
-    for taken in _find_waiting_steps().filter(pk__in=offices):
+    for taken in select_waiting_steps().filter(pk__in=offices):
         submit_step(taken, offices[taken.pk], by)
     notices = Notice.objects.filter(link__startswith="/registers/", kind__in=OF_IMPORTS)
     for model in (Entry, StepTaken, LogRow):

@@ -12,8 +12,8 @@ from taizhang.domain.procedures.admission.outcomes import find_expired, keep_adm
 from taizhang.domain.procedures.roster.members import propose_confirmation_day
 from taizhang.domain.registers.calculation.endings import DUPLICATE
 from taizhang.domain.registers.definitions.reader.files import load_definition, parse_definition
-from taizhang.domain.registers.entries.keepers import is_before_arrival
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.domain.registers.steps.rules import require_day
 from taizhang.domain.registers.versions.supplied import find_supplied
 from taizhang.packs import REGISTERS
@@ -82,7 +82,7 @@ def test_an_admission_that_a_member_brought_from_outside_is_not_the_districts(ca
         store_entry(transfers, cast.first, name, {"member": str(member.pk)}, step=last_step, step_on=on)
         case = store_entry(applications, cast.first, name, person=member)
         admission = store_step(case, "admitted", MARCH, before_start=before_start)
-        return is_before_arrival(state(case), admission)
+        return is_taken_elsewhere(state(case), admission)
 
     assert accept("arrived afterwards", "arrived", APRIL)
     assert not accept("arrived last year", "arrived", LAST_YEAR)

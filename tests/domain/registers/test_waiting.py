@@ -9,10 +9,11 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.waiting import find_notices_to_act_on
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.procedures.waiting import end_overtaken_steps
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Register, StepTaken, Turn, TurnKind
-from taizhang.domain.registers.waiting import end_overtaken_steps, follow_undone_rows, pass_on_steps
+from taizhang.domain.registers.waiting import follow_undone_rows, pass_on_steps
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State

@@ -16,6 +16,7 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Sex, Standing
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, Values, complete_from_number, read_details
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.models import Entry
@@ -81,12 +82,6 @@ def is_about_applicants(definition: RegisterDefinition | None) -> bool:
     """Check whether a step of a register makes a member of somebody whom its entry describes."""
     steps = definition.steps.values() if definition and not definition.of_person else ()
     return any(step.membership and step.membership.change is Change.BEGINS for step in steps)
-
-
-def is_open(entry: Entry) -> bool:
-    """Check that an entry has not been closed, with a step or without one."""
-    step = entry.register.definition.steps.get(entry.step)
-    return not (entry.ending or (step and step.closes))
 
 
 def allows_fictional(by: Actor) -> bool:

@@ -15,6 +15,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.parties import PartyPlace, locate_parties
 from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.procedure import find_effective_day
 
 YEAR = re.compile(r"(?<!\d)20\d\d")
 SERIAL = re.compile(r"\d{1,9}(?=\D*$)")
@@ -87,13 +88,6 @@ def is_arrival(shape: TransferShape, entry: Entry) -> bool:
     return is_own or shape.find_direction(entry.values) is Direction.IN
 
 
-def find_reception_day(state: EntryState, step: StepDefinition, otherwise: date) -> date:
-    """Return the day on which the member of a receipt was received, which may lie before the receipt's arrival."""
-    field = find_reception_field(state, step)
-    day = state.value(field.code) if field else None
-    return day if isinstance(day, date) else otherwise
-
-
 def find_reception_field(state: EntryState, step: StepDefinition) -> FieldDefinition | None:
     """Return the field with that day, if the step is a receipt and the day has been entered."""
     shape = find_shape(state.definition)
@@ -105,7 +99,7 @@ def find_reception_field(state: EntryState, step: StepDefinition) -> FieldDefini
 def find_completion_day(state: EntryState, shape: TransferShape) -> date | None:
     """Return the day on which a transfer in any direction was completed by the member's reception."""
     taken = state.taken.get(shape.receipt.code) or state.taken.get(shape.arrived)
-    return find_reception_day(state, state.definition.steps[taken.step], taken.day) if taken and taken.day else None
+    return find_effective_day(state, state.definition.steps[taken.step], taken.day) if taken and taken.day else None
 
 
 def propose_number(definition: RegisterDefinition, shape: TransferShape, keepers: Collection[str], on: date) -> str:

@@ -3,7 +3,7 @@
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.registers.definitions.people import can_end
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.models import EntryQuerySet
+from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.kernel.errors import N_
 
 ENDED = "-ended"  # in place of the last step of such an entry
@@ -40,3 +40,9 @@ def map_stages(definition: RegisterDefinition) -> dict[str, str]:
 def keep_stage(rows: EntryQuerySet, definition: RegisterDefinition, stage: str) -> EntryQuerySet:
     """Keep those rows of `annotate_past` that are at a stage."""
     return rows.filter(step_then__in=[step for step, code in map_stages(definition).items() if code == stage])
+
+
+def is_open(entry: Entry) -> bool:
+    """Check that an entry has not been closed, with a step or without one."""
+    step = entry.register.definition.steps.get(entry.step)
+    return not (entry.ending or (step and step.closes))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cache
@@ -138,6 +138,11 @@ class EntryState:
     returned: Sequence[StepTaken] = ()  # the steps that were sent back, in the order of their returns
     correction: StepTaken | None = None  # the proposal that waits for a second person
     _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
+
+    def with_step(self, taken: StepTaken) -> EntryState:
+        """Return the state after a step was stored or confirmed, without loading it again."""
+        others = [row for row in self.steps if row.pk != taken.pk]
+        return replace(self, steps=sorted([*others, taken], key=attrgetter("place")))
 
     @cached_property
     def taken(self) -> Mapping[str, StepTaken]:
@@ -469,3 +474,8 @@ def load_working_days(definitions: Iterable[RegisterDefinition]) -> Calendar:
     steps = (step for definition in definitions for step in definition.steps.values())
     times = (interval for step in steps for interval in (*step.intervals, step.listed_from) if interval)
     return load_calendar(date.min, date.max) if any(interval.working_days for interval in times) else WEEK
+
+
+def defer_states(entries: Sequence[Entry], on: date) -> Iterator[EntryState]:
+    """Load the states of entries only if somebody iterates them."""
+    yield from load_states(entries, on)

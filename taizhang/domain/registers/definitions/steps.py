@@ -160,6 +160,21 @@ class StepDefinition:
         return " · ".join(part for part in (in_words(self.by) if self.by else "", papers) if part)
 
     @property
+    def changes_roster(self) -> bool:
+        """Whether it begins, changes or ends a membership. Marking a member as floating is no such change."""
+        return self.membership is not None and not self.membership.change.is_floating
+
+    @property
+    def sets_standing(self) -> bool:
+        """Whether it makes somebody a probationary or a full member."""
+        return self.membership is not None and self.membership.change in (Change.BEGINS, Change.CONFIRMED)
+
+    @property
+    def receiver_field(self) -> str:
+        """The field that names the organisation to which it hands a member over, which then confirms it."""
+        return self.membership.to if self.membership and self.membership.change is Change.MOVES else ""
+
+    @property
     def intervals(self) -> list[Interval]:
         """The intervals that limit its day."""
         return [interval for interval in (self.within, self.earliest, self.latest) if interval]

@@ -10,10 +10,11 @@ from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Cast
 from django.db.models.lookups import In
 
-from taizhang.domain.procedures.admission.applicants import find_second_cases, is_about_applicants
 from taizhang.domain.registers.catalogue.year_end import is_past_matter
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.values.keys import identify, is_named_by_text
 from taizhang.kernel.errors import N_, Refused
 
@@ -24,8 +25,9 @@ def find_doubles(register: Register, rows: Sequence[Entry], on: date) -> dict[UU
     The key of an entry that stayed in an earlier year's list is free again.
     """
     definition = register.definition
-    if is_about_applicants(definition):
-        return find_second_cases(rows)
+    rules = find_part(definition, EntryRules)
+    if rules.identifies_entries:
+        return rules.find_duplicates(rows)
     if definition.journal:
         return {}
     closing = [step.code for step in definition.steps.values() if step.closes]

@@ -2,13 +2,8 @@
 
 from uuid import UUID
 
-from django.utils.timezone import localdate
-
-from taizhang.domain.procedures.transfers.registers import find_transfer_versions
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.definitions.people import find_changing_step
-from taizhang.domain.registers.definitions.steps import Change
-from taizhang.domain.registers.models import Entry, EntryMove, StepTaken
+from taizhang.domain.registers.models import Entry, EntryMove
 
 
 def list_moves(entry: Entry) -> list[EntryMove]:
@@ -22,19 +17,3 @@ def find_keeper(state: EntryState, step: str = "") -> UUID:
     day = taken.on if taken else state.on
     later = (move for move in list_moves(state.entry) if move.on > day or (taken and move.at > taken.at))
     return next((move.left_id for move in later), state.entry.organization_id)
-
-
-def is_before_arrival(state: EntryState, taken: StepTaken) -> bool:
-    """Check whether a step of a continued admission was taken before its member arrived from outside."""
-    entry = state.entry
-    is_earlier = any(row.before_start for row in state.steps) and taken.on < localdate(entry.added_at)
-    if not (is_earlier and entry.person_id and find_changing_step(state.definition, Change.BEGINS)):
-        return False
-    later = Entry.objects.standing().filter(step_on__gt=taken.on)
-    return any(
-        later.filter(
-            register=register, step=shape.arrived, values__contains={shape.member: str(entry.person_id)}
-        ).exists()
-        for register, shape in find_transfer_versions(state.on).items()
-        if shape.arrived
-    )

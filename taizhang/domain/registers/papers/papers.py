@@ -22,10 +22,10 @@ from taizhang.domain.registers.definitions.papers import (
 )
 from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, STEP, list_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.entries.keepers import is_before_arrival
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.tables import EntryPrinter, build_log_tables, build_tables, is_unconfirmed
 from taizhang.domain.registers.papers.values import EntryNumber, Reason, Value, ValueReader
+from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.domain.registers.values.written_texts import find_protected
 from taizhang.domain.reports.typesetting.document import Block, Document, Form, Paragraph, format_day
 from taizhang.kernel.errors import N_
@@ -190,7 +190,7 @@ def list_papers(state: EntryState) -> list[PaperDefinition]:
     recorded = {"", *(row.step for row in state.steps if row.step in steps and row.on >= steps[row.step].since)}
     # In an admission, the papers of a step from before the entry, or before an arrival, were written by others.
     personal = state.steps if is_about_applicants(state.definition) else ()
-    earlier = {row.step for row in personal if row.before_start or is_before_arrival(state, row)}
+    earlier = {row.step for row in personal if row.before_start or is_taken_elsewhere(state, row)}
     papers = (paper for paper in state.definition.papers.values() if paper.step not in earlier)
     return [paper for paper in papers if paper.step in recorded or is_coming(paper, state)]
 

@@ -15,8 +15,9 @@ from taizhang.domain.orgs.past_places import choose_nearest
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.people import find_changing_step
 from taizhang.domain.registers.definitions.steps import Change
-from taizhang.domain.registers.entries.keepers import find_keeper, is_before_arrival, list_moves
+from taizhang.domain.registers.entries.keepers import find_keeper, list_moves
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.kernel import trees
 
 
@@ -34,7 +35,7 @@ class Places:
         """Name the keeper and its offices at a recorded step, or else on the day of the state; none if unknown."""
         histories = self._histories
         taken = find_recorded(state, step)
-        is_earlier = taken and (taken.before_start or is_before_arrival(state, taken))
+        is_earlier = taken and (taken.before_start or is_taken_elsewhere(state, taken))
         keeper = self._find_earlier_keeper(state, taken) if taken and is_earlier else find_keeper(state, step)
         if keeper is None:
             return {}

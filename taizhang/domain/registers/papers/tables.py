@@ -21,10 +21,10 @@ from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinitio
 from taizhang.domain.registers.definitions.papers import EntryTable
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
-from taizhang.domain.registers.entries.keepers import is_before_arrival
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.values import PERCENT_PLACES, ValueReader, mask_if_sealed, print_field
+from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
@@ -273,7 +273,7 @@ def _print_open_step(state: EntryState, step: StepDefinition) -> list[str]:
 def _print_step(printer: EntryPrinter, step: StepDefinition, taken: StepTaken, keeper: str) -> list[str]:
     parts = printer.reader.details.read_step(taken)
     remarks = [keeper, gettext("Done before this register was started") if taken.before_start else ""]
-    if not taken.before_start and is_before_arrival(printer.state, taken):
+    if not taken.before_start and is_taken_elsewhere(printer.state, taken):
         remarks.append(gettext("Done at the former branch, before the transfer."))
     if meeting := printer.reader.details.meetings.get(taken.pk):
         remarks += [meeting.facts.title, meeting.facts.question, describe_numbers(meeting.facts)]

@@ -11,7 +11,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler
 from taizhang.domain.registers.definitions.fields import REFERENCES
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.definitions.steps import NEAREST, Change, StepDefinition
+from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.offices import is_recorded_by_owner
@@ -43,7 +43,7 @@ class Closure:
     @property
     def settled(self) -> bool:
         """Whether it moves a member: nobody corrects who and where to, the step is undone instead."""
-        return self.step.membership is not None and self.step.membership.change is Change.MOVES
+        return bool(self.step.receiver_field)
 
     def refusal(self, what: object) -> Refused:
         """Return the refusal of a change by somebody below the office."""
@@ -193,5 +193,4 @@ class Reviewers:
 
 def find_receiver(state: EntryState, step: StepDefinition) -> str:
     """Return the code of the organisation to which a step moves a member, if it does."""
-    moves = step.membership is not None and step.membership.change is Change.MOVES
-    return str(state.entry.values.get(step.membership.to) or "") if moves and step.membership else ""
+    return str(state.entry.values.get(step.receiver_field) or "")

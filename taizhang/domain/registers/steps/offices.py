@@ -1,6 +1,6 @@
 """Which steps an organisation of some kind may take, and whether an office recorded its own step."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
@@ -8,18 +8,10 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.kernel.errors import N_, Refused
-
-
-def find_last_steps(definition: RegisterDefinition) -> Mapping[str, str]:
-    """Return the last steps by kind of organisation. Whatever a definition says, a temporary branch admits nobody."""
-    for step in definition.steps.values():
-        if step.membership and step.membership.change is Change.BEGINS:
-            before = definition.order[: definition.order.index(step.membership.since)]
-            return {Kind.TEMPORARY_BRANCH.value: before[-1] if before else "", **definition.last_steps}
-    return definition.last_steps
 
 
 def is_beyond(definition: RegisterDefinition, code: str, last: str | None) -> bool:
@@ -32,7 +24,8 @@ def is_beyond(definition: RegisterDefinition, code: str, last: str | None) -> bo
 def find_steps_beyond(steps: Sequence[tuple[Entry, str]], on: date) -> dict[UUID, Refused]:
     """Return a refusal for each entry with such a step; one outside the order, such as a withdrawal, never is."""
     registers = {entry.register for entry, _code in steps}
-    last_steps = {register.pk: find_last_steps(register.definition) for register in registers}
+    definitions = {register.pk: register.definition for register in registers}
+    last_steps = {key: find_procedure(each).find_last_steps(each) for key, each in definitions.items()}
     limited = [(entry, code) for entry, code in steps if last_steps[entry.register_id]]
     places = Placement.objects.on(on).filter(organization__in={entry.organization_id for entry, _code in limited})
     kinds = dict(places.values_list("organization_id", "kind"))

@@ -22,8 +22,9 @@ from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.parties import find_party, locate_parties
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
-from taizhang.domain.registers.steps.offices import find_last_steps, is_beyond
+from taizhang.domain.registers.steps.offices import is_beyond
 from taizhang.kernel import trees
 
 AFTER_LATE_ARRIVAL = timedelta(days=7)  # for a step whose deadline had passed when the matter reached its owner
@@ -93,7 +94,7 @@ class Owners:
     def is_within_reach(self, state: EntryState, step: StepDefinition) -> bool:
         """Check whether the organisation of an entry is of a kind that may take it as far as a step."""
         definition = state.definition
-        last_steps = find_last_steps(definition)
+        last_steps = find_procedure(definition).find_last_steps(definition)
         place = self._last_places.get(state.entry.organization_id) if last_steps else None
         return not (place and is_beyond(definition, step.code, last_steps.get(place.kind)))
 
@@ -145,7 +146,7 @@ def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool
         near = [step for step in steps if (find_end(state, step.earliest) or on) - on <= PREPARATION]
         for step in near[:1]:
             owner = owners.find(state, step)
-            is_reception = owner.is_party and step.membership
+            is_reception = owner.is_party and step.receiver_field
             task = gettext("Receive the member") if is_reception else in_words(step.task or step.label)
             words = {"owner": owner.name, "step": task}
             sentences[state.entry.pk] = gettext("Waiting for %(owner)s: %(step)s") % words
@@ -171,7 +172,7 @@ def _describe_confirmations(states: Sequence[EntryState], on: date, sentence: st
 
 
 def _find_acting(state: EntryState, part: Part) -> str:
-    """Return the code of the party that acts, or of the branch whose acceptance is the receipt of a transfer."""
+    """Return the code of the party that acts, or of the receiver to which a step hands a member over."""
     if isinstance(part, StepDefinition) and part.membership:
         return find_receiver(state, part)
     return part.party and find_party(state.entry, part)

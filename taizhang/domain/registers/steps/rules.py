@@ -1,7 +1,6 @@
 """When a step cannot be taken, confirmed or undone, with the regulation that says so."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -10,9 +9,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.doubts import Doubt
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.definitions import Basis, Document, Wording
-from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.names import find_last_places
-from taizhang.domain.procedures.transfers.letters import find_reception_day, find_reception_field
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import (
@@ -23,13 +20,14 @@ from taizhang.domain.registers.calculation.step_order import (
     list_steps_between,
 )
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.steps import Change, Interval, StepDefinition
-from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.definitions.steps import Interval, StepDefinition
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.procedure import find_effective_day, find_part, find_procedure
 from taizhang.domain.registers.steps.closures import Closure, find_basis, find_closures, find_receiver, list_offices
 from taizhang.domain.registers.steps.handovers import Sides, refuse_moved_deadline
+from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.values.validation import missing, missing_from
@@ -82,7 +80,9 @@ def refuse_while_proposed(proposal: StepTaken) -> Refused:
 
 def require_day(state: EntryState, step: StepDefinition, on: date) -> None:
     """Refuse a day in the future, before the last step, or outside the days that block."""
-    before = _find_binding_step(state, step, on)
+    before = find_step_before(state, step)
+    if before and on < before.on:
+        before = find_part(state.definition, HistoryRules).find_binding_step(state, step, on, before)
     last = max(before.on if before else date.min, find_end_of_wait(state, step))
     if on > state.on:
         remedy = N_("Enter a day from {first} to {last}.") if last > date.min else N_("Enter a day up to {last}.")
@@ -103,23 +103,13 @@ def require_day(state: EntryState, step: StepDefinition, on: date) -> None:
         rule = N_("“{step}” is possible from {first} at the earliest, counted from “{after}” on {day}.")
         values = _name_time(state, step, step.earliest)
         raise Refused(rule, N_("Wait until then."), code="registers.early", first=first, **values)
-    if step.latest and final and find_reception_day(state, step, on) > final:
+    if step.latest and final and find_effective_day(state, step, on) > final:
         rule = N_("“{step}” was possible until {last}, counted from “{after}” on {day}.")
         values = _name_time(state, step, step.latest)
-        if field := find_reception_field(state, step):
+        if field := find_procedure(state.definition).find_day_field(state, step):
             rule = N_("“{field}” must not be later than {last}, counted from “{after}” on {day}.")
             values["field"] = field.label
         raise Refused(rule, N_("“{after}” must be done again first."), code="registers.late", last=final, **values)
-
-
-def _find_binding_step(state: EntryState, step: StepDefinition, on: date) -> StepTaken | None:
-    """Return the step that a day must follow. What a former branch did need not follow the placing in the new one."""
-    before = find_step_before(state, step)
-    if not (before and on < before.on and state.entry.person_id and state.definition.steps[before.step].group):
-        return before
-    earlier = find_step_before(replace(state, steps=[row for row in state.steps if row is not before]), step)
-    memberships = Membership.objects.on(max(on, earlier.on) if earlier else on).filter(person=state.entry.person_id)
-    return before if memberships.filter(organization=find_keeper(state, before.step)).exists() else earlier
 
 
 def refuse_order(definition: RegisterDefinition, step: StepDefinition, on: date, before: str, first: date) -> Refused:
@@ -167,9 +157,10 @@ def _name_time(state: EntryState, step: StepDefinition, interval: Interval) -> d
 
 
 def list_excused_steps(state: EntryState) -> set[str]:
-    """List the steps of an admission that were taken elsewhere; their values, such as the mentors, may be unknown."""
-    changes = {step.membership.change for step in state.definition.steps.values() if step.membership}
-    return {taken.step for taken in state.steps if taken.before_start and Change.BEGINS in changes}
+    """List the steps that were taken before an entry began here, if its procedure lets their values be unknown."""
+    if not find_part(state.definition, HistoryRules).excuses_values:
+        return set()
+    return {taken.step for taken in state.steps if taken.before_start}
 
 
 def require_values(state: EntryState, step: StepDefinition) -> None:

@@ -10,14 +10,15 @@ from taizhang.domain.access.policy import OPERATOR_CHANNELS, holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.calculation.step_order import changes_hands, find_filler
 from taizhang.domain.registers.catalogue.sealing import BEFORE_STEP, find_sealed_versions, is_sealed, label_openly
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.parties import list_parties, locate_parties
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.handovers import Sides
 from taizhang.domain.registers.steps.owners import Owners
@@ -122,8 +123,6 @@ def notify_recorded(subjects: Sequence[Subject], by: Actor) -> None:
 
 def notify_removed(subjects: Sequence[Subject], by: Actor) -> None:
     """Tell them what another organisation has removed."""
-    if letters := [row.pk for row in subjects if isinstance(row, Entry) and find_shape(row.register.readable)]:
-        withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=letters)
     _tell_others(subjects, Kind.ENTRY_REMOVED, by)
 
 
@@ -211,10 +210,12 @@ def _find_others(subjects: Sequence[Subject], by: Actor) -> dict[Subject, set[UU
 
 
 def _list_told_parties(subject: Subject) -> list[str]:
-    """List the parties that hear of a change. The receiver of a new letter of transfer has a notice of its own."""
+    """List the parties that hear of a change, unless the procedure has a notice of its own for a new entry."""
     entry = _get_entry(subject)
-    shape = find_shape(entry.register.definition) if subject is entry and entry.removed_at is None else None
-    return [] if shape and entry.step in ("", shape.letter) else list_parties(entry)
+    is_new = subject is entry and entry.removed_at is None
+    if is_new and not find_part(entry.register.definition, EntryRules).tells_parties(entry):
+        return []
+    return list_parties(entry)
 
 
 def _list_earlier_sides(subjects: Sequence[Subject], by: Actor) -> Iterator[tuple[Subject, UUID]]:

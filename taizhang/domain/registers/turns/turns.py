@@ -12,9 +12,6 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import HORIZON
-from taizhang.domain.procedures.roster.disagreements import find_overtaken_step
-from taizhang.domain.procedures.roster.vacancies import list_vacancies, load_whereabouts
-from taizhang.domain.procedures.transfers.turns import address_letters
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_returned, find_steps_ahead
 from taizhang.domain.registers.definitions.fillers import POSTS, Filler
@@ -23,6 +20,7 @@ from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import list_reserved_fields
 from taizhang.domain.registers.models import Entry, LogRow, Turn, TurnKind
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.procedure import group_by_procedure
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.domain.registers.steps.owners import PREPARATION, Owner, Owners
 from taizhang.domain.registers.steps.returns import find_returned_rows
@@ -88,25 +86,18 @@ def calculate_turns(states: Sequence[EntryState], on: date) -> list[Turn]:
     reviewed = [*_list_confirmations(matters), *_list_row_reviews(matters, on)]
     begun = {(turn.entry_id, turn.code) for turn in reviewed}
     owed = [turn for matter in matters.values() for turn in _list_owed(matter)]
-    reviewed += _list_follow_ups(list(matters.values()), on)
     for relation, step in _scheduled_steps.items():
         keys = [turn.entry_id for turn in owed if (turn.kind, turn.code, turn.due_on) == (TurnKind.STEP, step, None)]
         if keys:
             scheduled = Entry.objects.filter(pk__in=keys).exclude(**{relation: None})
             begun.update((key, step) for key in scheduled.values_list("pk", flat=True))
     owed = [turn for turn in owed if (turn.entry_id, turn.code) not in begun]
-    return [*reviewed, *address_letters(owed, states, on)]
-
-
-def _list_follow_ups(matters: Sequence[_Matter], on: date) -> Iterator[Turn]:
-    """Yield what changes of the roster ask for: other mentors, or the steps whose result it already has."""
-    where = load_whereabouts([matter.state for matter in matters], on)
-    for matter in matters:
-        state = matter.state
-        for field in (vacancy.field for vacancy in list_vacancies(state, where) if vacancy.is_owed):
-            yield matter.address(matter.owners.find_nearest(state, field.filled_by), TurnKind.REPLACE, field.code)
-        if step := find_overtaken_step(state, where):
-            yield matter.address(matter.owners.find_nearest(state, None), TurnKind.CATCH_UP, step.code)
+    for procedure, own_states in group_by_procedure(states).items():
+        for extra in procedure.list_extra_turns(own_states, on):
+            owner = owners.find_nearest(extra.state, extra.filler)
+            reviewed.append(matters[extra.state.entry.pk].address(owner, extra.kind, extra.code))
+        owed = procedure.address_turns(owed, own_states, on)
+    return [*reviewed, *owed]
 
 
 def _list_owed(matter: _Matter) -> list[Turn]:
@@ -207,7 +198,7 @@ def _is_not_begun(state: EntryState, log: LogDefinition) -> bool:
 
     The log of a procedure about a membership covers only some of its years, so it begins with its first row.
     """
-    if any(step.membership and not step.membership.change.is_floating for step in state.definition.steps.values()):
+    if any(step.changes_roster for step in state.definition.steps.values()):
         return True
     checks = [check for check in state.definition.checks if log.code in check.refuse_if.mentions]
     trial = replace(state, logs={**state.logs, log.code: [LogRow(on=state.on, values={})]}) if checks else state

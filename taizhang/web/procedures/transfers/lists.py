@@ -13,12 +13,13 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Person, Placement
-from taizhang.domain.procedures.transfers.letters import find_reception_day, is_arrival
+from taizhang.domain.procedures.transfers.letters import is_arrival
 from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
 from taizhang.domain.registers.calculation.endings import GROUNDS
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.parties import locate_parties
+from taizhang.domain.registers.procedure import find_effective_day
 from taizhang.kernel.identity import mask_numbers
 from taizhang.web.registers.lists.filters import EntryFilter, select_text
 from taizhang.web.registers.lookups import VIEW
@@ -153,5 +154,5 @@ def _describe_state(viewpoint: Viewpoint, shape: TransferShape, step: Column, ro
 def _find_day(shape: TransferShape, row: Any) -> date | None:
     """Return the day of the reception, or else of the last step."""
     if receipt := row.state.taken.get(shape.receipt.code):
-        return find_reception_day(row.state, shape.receipt, receipt.on)
+        return find_effective_day(row.state, shape.receipt, receipt.on)
     return max((taken.on for taken in row.state.taken.values()), default=None)

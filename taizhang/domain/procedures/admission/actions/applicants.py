@@ -29,7 +29,6 @@ from taizhang.domain.procedures.admission.applicants import (
     find_matches,
     find_second_cases,
     is_about_applicants,
-    is_open,
     load_known,
     match_traits,
 )
@@ -43,6 +42,7 @@ from taizhang.domain.procedures.admission.person_fields import (
     read_details,
     write_details,
 )
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Correction, Entry
 from taizhang.domain.registers.values.keys import name_entry
@@ -64,8 +64,9 @@ def link_applicants(entries: Sequence[Entry], by: Actor, told_apart: Collection[
 
     An entry that names a person keeps it. Those that are `told_apart` are none of their namesakes.
     """
-    if not (entries and is_about_applicants(definition := entries[0].register.definition)):
+    if not entries:
         return
+    definition = entries[0].register.definition
     entered, faults = _build_people(entries, by)
     traits = [
         (row.organization_id, Traits(*(getattr(entered[row], name) for name in Traits._fields))) for row in entered

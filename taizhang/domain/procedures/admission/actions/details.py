@@ -15,16 +15,11 @@ from taizhang.domain.orgs.actions.amendments import Amendments, store_applicants
 from taizhang.domain.orgs.applicants import build_elsewhere_refusal
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.procedures.admission.actions.applicants import lock_known
-from taizhang.domain.procedures.admission.applicants import (
-    Known,
-    build_second_case_refusal,
-    is_about_applicants,
-    is_open,
-)
+from taizhang.domain.procedures.admission.applicants import Known, build_second_case_refusal, is_about_applicants
 from taizhang.domain.procedures.admission.person_fields import EMPTY, NUMBER, TYPES, read_details, write_details
 from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.registers.actions.entries.entries import record_corrections
-from taizhang.domain.registers.calculation.endings import DUPLICATE
+from taizhang.domain.registers.calculation.endings import DUPLICATE, is_open
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.signals import entries_corrected

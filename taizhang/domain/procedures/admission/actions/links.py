@@ -20,10 +20,10 @@ from taizhang.domain.orgs.merges.likeness import Traits, are_alike, find_namesak
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.domain.orgs.spelling import search_text, sort_key
-from taizhang.domain.procedures.admission.applicants import is_open
 from taizhang.domain.procedures.admission.outcomes import list_applicant_versions
 from taizhang.domain.procedures.admission.person_fields import NUMBER, TYPES, read_details
 from taizhang.domain.procedures.roster.actions.entries import relocate_all_entries, relocate_entries_of
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.models import Entry, UncertainMatch
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.text.characters import strip_hidden_characters

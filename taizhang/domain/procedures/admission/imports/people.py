@@ -16,11 +16,12 @@ from taizhang.domain.orgs.known_entries import build_other_name_refusal
 from taizhang.domain.orgs.merges.likeness import KNOWN_SEXES, find_namesakes
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.names import find_last_places
-from taizhang.domain.procedures.admission.applicants import Known, is_open, load_known
+from taizhang.domain.procedures.admission.applicants import Known, load_known
 from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, Days
 from taizhang.domain.procedures.admission.imports.roster import agree, know_day
 from taizhang.domain.procedures.admission.milestones import list_milestones, list_reached
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, read_details
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.changes.progress import Reach
 from taizhang.domain.registers.imports.rows import NEW, EntryReading, Finding

@@ -13,7 +13,7 @@ from taizhang.domain.imports.cells import name_some
 from taizhang.domain.imports.table_views import DROPPED, UNCHANGED
 from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.procedures.admission.actions.enrolment import Enrolment, enrol_people
-from taizhang.domain.procedures.admission.applicants import find_matches, is_open
+from taizhang.domain.procedures.admission.applicants import find_matches
 from taizhang.domain.procedures.admission.imports.cases import SKIP, Case, ask_about_cases
 from taizhang.domain.procedures.admission.imports.details import drop_masked_numbers, settle_details
 from taizhang.domain.procedures.admission.imports.order import find_short_waits, order_months
@@ -25,6 +25,7 @@ from taizhang.domain.procedures.admission.imports.vocabulary import STAGE
 from taizhang.domain.procedures.admission.milestones import list_reached
 from taizhang.domain.procedures.roster.actions.entries import relocate_entries_of
 from taizhang.domain.procedures.roster.actions.handovers import pass_entry
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.calculation.states import load_working_days
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.changes.progress import Reach

@@ -1,17 +1,21 @@
 """Let the register of floating members and the list of members say the same, wherever it was entered."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable
 from datetime import date
+from typing import cast
 
 from taizhang.core.actor import Actor
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS, update_person
-from taizhang.domain.orgs.models import Person
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.actions.steps.takeover import EntryHistory, insert_histories
+from taizhang.domain.registers.actions.upkeep import select_open_entries
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.models import Register
 
 
 def find_step(definition: RegisterDefinition, change: Change) -> StepDefinition | None:
@@ -20,14 +24,12 @@ def find_step(definition: RegisterDefinition, change: Change) -> StepDefinition 
     return next((step for step in steps if step.membership and step.membership.change is change), None)
 
 
-def follow_floating(entries: Sequence[Entry], by: Actor) -> None:
+def update_floating_members(states: Iterable[EntryState], by: Actor) -> None:
     """Mark the members of open entries as floating, and no longer those who are back or were entered by mistake."""
-    about = [entry for entry in entries if find_step(entry.register.definition, Change.LEAVES)]
-    if not about:
-        return
-    people = Person.objects.in_bulk([entry.person_id for entry in about])
+    closed_first = sorted(states, key=_is_open)
+    people = Person.objects.in_bulk([state.entry.person_id for state in closed_first])
     watch(Person.objects.filter(pk__in=list(people)))
-    for state in sorted(load_states(about, by.on), key=_is_open):
+    for state in closed_first:
         person = people[state.entry.person_id]
         since, place = _find_floating(state, person, by.on)
         if (since, place) != (person.floating_since, person.floating_to):
@@ -65,3 +67,26 @@ def _find_floating(state: EntryState, person: Person, today: date) -> tuple[date
         return left or since or min(state.entry.opened_on, today), where
     last = max([left or state.entry.opened_on, *(step_taken.on for step_taken in state.taken.values())])
     return (None, "") if since and since <= last else (since, person.floating_to)
+
+
+def add_floating_members(register: Register, by: Actor) -> None:
+    """Add the floating members who have no open entry, where the definition asks for nothing else."""
+    definition = register.definition
+    left = find_step(definition, Change.LEAVES)
+    if left is None:
+        return
+    place = left.membership.to if left.membership else ""
+    if any(field.required for code, field in definition.typed_fields.items() if code != definition.key):
+        return
+    keepers = Placement.objects.on(by.on).filter(kind__in=definition.kept_by).values("organization")
+    floating = Membership.objects.on(by.on).filter(person__floating_since__isnull=False, organization__in=keepers)
+    histories = []
+    for row in floating.exclude(person__in=select_open_entries(register).values("person")).select_related(
+        "person", "organization"
+    ):
+        where = {place: row.person.floating_to} if place and row.person.floating_to else {}
+        since = cast(date, row.person.floating_since)
+        entry = EntryInput(row.organization, {definition.key: str(row.person_id), **where}, since)
+        histories.append(EntryHistory(entry, {left.code: since}))
+    if histories:
+        insert_histories(register=register, entries=histories, by=by)

@@ -46,7 +46,7 @@ def join_group(entry: Entry, step: StepDefinition, by: Actor) -> None:
         assign_to_group(group=groups[name], people=[entry.person], on=by.on, by=by)
 
 
-def follow_corrected_group(entry: Entry, changed: Collection[str], by: Actor) -> None:
+def join_corrected_group(entry: Entry, changed: Collection[str], by: Actor) -> None:
     """Move the member if the group of a recorded step is among the changed fields."""
     for step in entry.register.definition.steps.values():
         if step.group in changed and StepTaken.objects.standing().filter(entry=entry, step=step.code).exists():

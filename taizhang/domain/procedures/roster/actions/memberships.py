@@ -1,4 +1,4 @@
-"""Change memberships when a step says so: a person joins, is confirmed, moves to another branch, or is out."""
+"""Change memberships when a step says so: a person joins, becomes a full member, or leaves the Party."""
 
 from datetime import date
 
@@ -11,12 +11,10 @@ from taizhang.domain.orgs.actions.memberships import end_membership, undo_confir
 from taizhang.domain.orgs.fields import ONE_DAY, require_of_age
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.procedures.admission.actions.applicants import link_applicants
 from taizhang.domain.procedures.roster.actions.confirmation import find_effective_day, make_full_member
 from taizhang.domain.procedures.roster.disagreements import compare_days, has_change
 from taizhang.domain.procedures.roster.itineraries import Whereabouts, list_own_memberships
 from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
-from taizhang.domain.procedures.transfers.actions.moves import make_move, require_move, undo_move
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.steps import Change, MembershipChange, StepDefinition
@@ -29,15 +27,19 @@ BIRTH = "born_on"  # the field that goes into the register of members with the n
 def require_membership(state: EntryState, step: StepDefinition, on: date) -> None:
     """Refuse a step of a day that cannot agree with the roster, and ask about a day that differs from it."""
     _refuse_overtaken(state, step)
-    change = step.membership
-    if change is None or change.change.is_floating:
+    change = _find_change(step)
+    if change is None:
         return
-    if change.change is Change.MOVES:
-        require_move(state, step, change, on)
-    elif _is_in_roster(state, change):
+    if _is_in_roster(state, change):
         report_doubts(compare_days(state, change, get_member(state, change)))
     else:
         _require_change(state, change, on)
+
+
+def _find_change(step: StepDefinition) -> MembershipChange | None:
+    """Return what a step changes in a membership. Moves are left to transfers, and absences to floating members."""
+    change = step.membership
+    return change if change and change.change in (Change.BEGINS, Change.CONFIRMED, Change.ENDS) else None
 
 
 def _require_change(state: EntryState, change: MembershipChange, on: date) -> None:
@@ -73,18 +75,13 @@ def _refuse_overtaken(state: EntryState, step: StepDefinition) -> None:
 
 def change_membership(state: EntryState, step: StepDefinition, by: Actor) -> None:
     """Do what a step that counts from now on changes in the roster, unless the roster already has it."""
-    change = step.membership
-    if change is None or change.change.is_floating:
-        return
-    if change.change is Change.MOVES:
-        make_move(state, step, change, by)
+    change = _find_change(step)
+    if change is None:
         return
     taken = state.taken[step.code]
-    if state.entry.person_id is None and change.change is Change.BEGINS:  # The upgrade could not link it.
-        link_applicants([state.entry], by)
-        state.entry.save(update_fields=["person", "values", "name"])
     if _is_in_roster(state, change):
-        StepTaken.objects.filter(pk=taken.pk).update(found_in_roster=True)
+        taken.found_in_roster = True
+        taken.save(update_fields=["found_in_roster"])
         return
     require_membership(state, step, taken.on)
     if change.change is Change.CONFIRMED:
@@ -107,11 +104,8 @@ def _find_leaving_day(state: EntryState, person: Person, decided_on: date) -> da
 
 def undo_membership(state: EntryState, taken: StepTaken, by: Actor) -> None:
     """Take back what a step changed in the roster; one of an old book changed nothing."""
-    change = state.definition.steps[taken.step].membership
-    if change is None or change.change.is_floating or taken.before_start:
-        return
-    if change.change is Change.MOVES:
-        undo_move(state, taken, change, by)
+    change = _find_change(state.definition.steps[taken.step])
+    if change is None or taken.before_start:
         return
     if taken.found_in_roster or not (change.person or state.entry.person_id):
         return

@@ -8,18 +8,15 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.core.reasons import REGISTER_REASON, require_reason
-from taizhang.domain.procedures.roster.actions.memberships import change_membership
 from taizhang.domain.procedures.transfers.letters import Letter, find_letters_of_members, list_letters
 from taizhang.domain.procedures.transfers.notifications import notify_answered, notify_receivers
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.procedures.transfers.turns import RECEIVE
-from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.progress import load_state
 from taizhang.domain.registers.actions.effects.revocations import undo_last_step
 from taizhang.domain.registers.actions.entries.entries import apply_corrections, lock_entry
-from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.actions.steps.steps import complete_step, confirm_step, return_step, take_step
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.steps.rules import require_day, require_possible, require_values
@@ -40,8 +37,7 @@ def accept_member(*, entry: Entry, on: date, words: str = "", by: Actor) -> None
     require_day(state, step, on)
     require_values(state, step)
     taken = _add_answer(state, step.code, on, words, office_id, by)
-    change_membership(load_state(state.entry, by), step, by)
-    follow_steps(state.entry, by)
+    complete_step(state, taken, by)
     notify_answered(letter, taken, by)
 
 
@@ -58,7 +54,7 @@ def refuse_member(*, entry: Entry, because: str, by: Actor) -> None:
     else:
         step = require_possible(state, letter.shape.refused)
         taken = _add_answer(state, step.code, by.on, because, office_id, by)
-        follow_steps(state.entry, by)
+        complete_step(state, taken, by)
         notify_answered(letter, taken, by)
 
 
@@ -107,18 +103,14 @@ def _add_answer(state: EntryState, code: str, on: date, words: str, office_id: U
     )
     note(Note("registers.step", entry, by, details={"step": code, "on": on.isoformat()}))
     report_step(entry, taken, StepState.CONFIRMED if state.definition.steps[code].review else StepState.TAKEN, by)
-    require_checks(entry.register, [entry], by, {code})
     return taken
 
 
-def follow_letters(entries: Sequence[Entry], by: Actor) -> None:
+def update_letters(states: Sequence[EntryState], by: Actor) -> None:
     """Tell the receivers of changed entries, and end the expired letters that these replace; part of an action."""
-    transfers = [entry for entry in entries if find_shape(entry.register.readable)]
-    if not transfers:
-        return
-    letters = list_letters(load_states(transfers, by.on))
+    letters = list_letters(states)
     _link_members(letters)
-    notify_receivers(transfers, letters, by)
+    notify_receivers([state.entry for state in states], letters, by)
     for letter in letters:
         if letter.issue and letter.issue.at == by.at and not letter.issue.before_start:
             _end_replaced_letters(letter, letter.issue.on, by)

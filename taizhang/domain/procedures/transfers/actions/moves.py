@@ -13,12 +13,12 @@ from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
 from taizhang.domain.procedures.transfers.destinations import Destinations
-from taizhang.domain.procedures.transfers.letters import find_reception_day
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.steps import MembershipChange, StepDefinition
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.procedure import find_effective_day
 from taizhang.domain.registers.steps.closures import find_receiver
 from taizhang.kernel.errors import N_, Refused
 
@@ -43,7 +43,7 @@ def require_move(state: EntryState, step: StepDefinition, change: MembershipChan
 
 def _require_reception(state: EntryState, step: StepDefinition, on: date) -> None:
     """Refuse a reception before the letter, or after the arrival of its receipt."""
-    received_on = find_reception_day(state, step, on)
+    received_on = find_effective_day(state, step, on)
     first = find_end(state, step.earliest) or date.min
     if received_on != on and not first <= received_on <= on:
         raise Refused(
@@ -55,7 +55,7 @@ def _require_reception(state: EntryState, step: StepDefinition, on: date) -> Non
 
 
 def _find_day(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> date:
-    return find_reception_day(state, step, find_change_day(state, change, on))
+    return find_effective_day(state, step, find_change_day(state, change, on))
 
 
 def make_move(state: EntryState, step: StepDefinition, change: MembershipChange, by: Actor) -> None:

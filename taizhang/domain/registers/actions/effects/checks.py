@@ -1,17 +1,18 @@
 """Refuse a change after which an entry no longer keeps the rules of its register."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from taizhang.core.actor import Actor
-from taizhang.domain.procedures.transfers.checks import find_transfer_faults
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.calculation.checks import find_too_large
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
-from taizhang.domain.registers.calculation.states import EntryState, load_states
-from taizhang.domain.registers.definitions.register import Check
+from taizhang.domain.registers.calculation.states import EntryState, defer_states
+from taizhang.domain.registers.definitions.register import Check, RegisterDefinition
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.values.refusals import EntriesRefused
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.rules.formulas import Formula
 
 
 def require_checks(
@@ -20,28 +21,31 @@ def require_checks(
     """Refuse a change that breaks a rule or makes a result too large; called after it, so that all of it is undone.
 
     With `touched` fields, logs and steps, only the rules that read one of them count: what else is wrong with an entry
-    does not keep anybody from mending this.
+    does not keep anybody from repairing this.
     """
-    definition = register.definition
-    checks = [
-        check
-        for check in definition.checks
-        if touched is None or not definition.sources_of(check.refuse_if).isdisjoint(touched)
-    ]
-    results = [
-        code
-        for code, field in definition.fields.items()
-        if field.formula and (touched is None or not definition.sources_of(field.formula).isdisjoint(touched))
-    ]
-    shape = find_shape(definition)
-    states = load_states(entries, by.on) if checks or results or shape else ()
-    faults = {
-        state.entry.pk: fault
-        for state in states
-        if (fault := find_too_large(state, results) or _find_fault(state, checks))
-    }
-    if shape:
-        faults |= find_transfer_faults(states, shape, touched)
+    _require_checks(register.definition, defer_states(entries, by.on), touched)
+
+
+def require_state_checks(state: EntryState, touched: Collection[str]) -> None:
+    """Do what `require_checks` does, for an entry whose state after the change is at hand."""
+    _require_checks(state.definition, [state], touched)
+
+
+def _require_checks(
+    definition: RegisterDefinition, states: Iterable[EntryState], touched: Collection[str] | None
+) -> None:
+    def is_concerned(formula: Formula) -> bool:
+        return touched is None or not definition.sources_of(formula).isdisjoint(touched)
+
+    checks = [check for check in definition.checks if is_concerned(check.refuse_if)]
+    results = [code for code, field in definition.fields.items() if field.formula and is_concerned(field.formula)]
+    faults = {}
+    if checks or results:
+        states = list(states)
+        for state in states:
+            if fault := find_too_large(state, results) or _find_fault(state, checks):
+                faults[state.entry.pk] = fault
+    faults |= find_part(definition, EntryRules).find_faults(states, touched)
     if faults:
         raise EntriesRefused(faults)
 

@@ -17,12 +17,12 @@ from taizhang.domain.duties.actions.decisions import (
 )
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
-from taizhang.domain.procedures.admission.applicants import is_open
-from taizhang.domain.procedures.transfers.letters import find_reception_day
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, label_openly
 from taizhang.domain.registers.models import Deadline, Entry, StepTaken
+from taizhang.domain.registers.procedure import find_effective_day
 from taizhang.domain.registers.steps.duty_facts import follow_register_facts
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import name_step
@@ -137,9 +137,9 @@ def _fulfil(states: Sequence[EntryState], by: Actor) -> None:
 
 
 def _find_done_day(state: EntryState, taken: StepTaken) -> date:
-    """Return the day that counts for a deadline: of a receipt, that on which the member was received."""
+    """Return the day on which a step has met its deadline."""
     step = state.definition.steps.get(taken.step)
-    return find_reception_day(state, step, taken.on) if step else taken.on
+    return find_effective_day(state, step, taken.on) if step else taken.on
 
 
 def _build_decisions(deadlines: Sequence[tuple[EntryState, str, date]], owners: Owners) -> list[Decided]:

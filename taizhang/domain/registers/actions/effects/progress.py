@@ -1,14 +1,17 @@
 """Let an entry and its duties follow its steps."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
+from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
-from taizhang.domain.procedures.roster.actions.floating_members import follow_floating
 from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
 from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed
 from taizhang.domain.registers.steps.progress import find_last_step
 
@@ -24,12 +27,25 @@ def follow_steps(entry: Entry, by: Actor) -> None:
 
 
 def follow_entries(entries: Sequence[Entry], by: Actor) -> None:
-    """Do so for many entries; the number of queries does not grow with them."""
+    """Store the last step of each entry, and update its deadlines; the number of queries does not grow with them."""
     states = load_states(entries, by.on)
-    for entry, state in zip(entries, states, strict=True):
+    store_progress([replace(state, entry=entry) for entry, state in zip(entries, states, strict=True)], by)
+
+
+def store_progress(states: Sequence[EntryState], by: Actor) -> None:
+    """Do what `follow_entries` does, for locked entries whose states after the change are at hand."""
+    by_version = defaultdict[UUID, list[EntryState]](list)
+    for state in states:
         last = find_last_step(state.definition, state.taken.values())
-        entry.step, entry.step_on = (last.step, last.day) if last else ("", None)
+        state.entry.step = last.step if last else ""
+        state.entry.step_on = last.day if last else None
+        by_version[state.entry.register_id].append(state)
+    entries = [state.entry for state in states]
     update_many(Entry, entries, ("step", "step_on"))
     follow_deadlines(states, by)
-    follow_floating(entries, by)
+    for group in by_version.values():
+        definition = group[0].definition
+        rules = find_part(definition, EntryRules)
+        rules.apply(definition, group, by)
+        rules.announce(group, by)
     entries_changed.send(sender=Entry, entries=entries, by=by)

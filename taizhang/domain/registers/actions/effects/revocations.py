@@ -11,8 +11,6 @@ from taizhang.core.language import in_site_language
 from taizhang.core.undo.row_log import watch
 from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.models import Fulfilment
-from taizhang.domain.procedures.roster.actions.groups import leave_group
-from taizhang.domain.procedures.roster.actions.memberships import undo_membership
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
@@ -22,6 +20,7 @@ from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.domain.registers.steps.progress import find_undoable
 from taizhang.domain.registers.turns.notifications import notify_undone
@@ -52,8 +51,7 @@ def take_back(state: EntryState, taken: StepTaken, because: str, by: Actor, *, i
     """Let a step count or wait no longer."""
     taken.entry = state.entry
     if taken.confirmed:
-        leave_group(state.entry, state.definition.steps[taken.step], by)
-        undo_membership(state, taken, by)
+        find_procedure(state.definition).undo_step(state, taken, by)
     remove_step(taken, because, by, is_returned=is_returned)
     note(Note("registers.unstep", state.entry, by, details={"step": taken.step, "because": because}))
     report_step(state.entry, taken, StepState.UNDONE, by)

@@ -22,16 +22,6 @@ from taizhang.core.undo.row_log import log_rows, watch
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Person, Placement
-from taizhang.domain.procedures.admission.actions.applicants import (
-    correct_applicants,
-    delete_unused_applicants,
-    link_applicants,
-)
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.person_fields import complete_from_number, map_person_fields
-from taizhang.domain.procedures.roster.actions.floating_members import follow_floating
-from taizhang.domain.procedures.roster.actions.groups import follow_corrected_group
-from taizhang.domain.procedures.transfers.checks import find_letter_doubts
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import protect_entries, protect_values, require_unpaid
 from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, follow_deadlines, issue_first_deadlines
@@ -39,7 +29,7 @@ from taizhang.domain.registers.actions.effects.presence import recount_people
 from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose, propose_values, read_changes
 from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
 from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
-from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.calculation.states import defer_states, load_states
 from taizhang.domain.registers.catalogue.year_end import refuse_ended
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.dependants import ask_before_removal, withdraw_dependants
@@ -47,8 +37,10 @@ from taizhang.domain.registers.entries.doubts import find_finished_doubts
 from taizhang.domain.registers.entries.duplicates import find_doubles
 from taizhang.domain.registers.entries.magnitudes import find_entry_doubts
 from taizhang.domain.registers.entries.rights import Rights, not_yours, require_keeper
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Correction, Entry, Participation, Register, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed, entries_corrected, entry_restored
 from taizhang.domain.registers.turns.notifications import notify_proposed, notify_recorded, notify_removed
 from taizhang.domain.registers.values.keys import name_entries
@@ -79,8 +71,8 @@ class EntryInput:
     values: Mapping[str, Any]
     opened_on: date | None = None
     id: UUID = field(default_factory=uuid7)
-    person: Person | None = None  # the record of an applicant who is known; the caller checks that it is in reach
-    is_another: bool = False  # The applicant is none of the namesakes whom no identity number tells apart.
+    person: Person | None = None  # The stored person whom the values describe. The caller checks the rights.
+    is_another: bool = False  # That person is none of the namesakes whom no identity number tells apart.
 
 
 @action
@@ -89,17 +81,25 @@ def add_entry(*, register: Register, entry: EntryInput, by: Actor) -> Entry:
     existing = Entry.objects.filter(pk=entry.id).first()
     if existing is None:
         added = add_entries(register=register, entries=[entry], by=by)[0]
-        report_doubts(chain(find_entry_doubts(added, {}), find_letter_doubts(added, {}, by.on)))
+        _question_values(added, {}, by)
         return added
     values = read_values(
         register.definition.typed_fields, entry.values, Place(entry.organization, by.on, day=entry.opened_on)
     )
     values = complete_pairs(register.definition.typed_fields, values, {}, entry.organization.pk, Names(by.on))
-    if is_about_applicants(register.definition):
-        shared = {field.code for field in map_person_fields(register.definition).values()}
-        values = {key: value for key, value in existing.values.items() if field_code(key) in shared} | values
+    completed = _find_rules(register).list_completed_fields(register.definition)
+    values = {key: value for key, value in existing.values.items() if field_code(key) in completed} | values
     sent = {"organization": entry.organization, "values": values, "opened_on": entry.opened_on or existing.opened_on}
     return require_same(existing, sent)
+
+
+def _find_rules(register: Register) -> EntryRules:
+    return find_part(register.definition, EntryRules)
+
+
+def _question_values(entry: Entry, before: Mapping[str, Any], by: Actor) -> None:
+    of_procedure = _find_rules(entry.register).find_doubts(entry, before, by.on)
+    report_doubts(chain(find_entry_doubts(entry, before), of_procedure))
 
 
 @action
@@ -138,7 +138,7 @@ def build_entries(register: Register, entries: Sequence[EntryInput], by: Actor) 
         _build_entry(register, entry_input, by, (year, number), name)
         for number, (entry_input, name) in enumerate(zip(entries, names, strict=True), start=first)
     ]
-    link_applicants(rows, by, {entry.id for entry in entries if entry.is_another})
+    _find_rules(register).prepare(rows, by, {entry.id for entry in entries if entry.is_another})
     return rows
 
 
@@ -146,13 +146,15 @@ def complete_entries(register: Register, rows: Sequence[Entry], by: Actor) -> No
     """Check entries that were inserted, record it, and let deadlines and members follow."""
     require_checks(register, rows, by)
     issue_first_deadlines(rows, by)
-    follow_floating(rows, by)
+    rules = _find_rules(register)
+    rules.apply(register.definition, defer_states(rows, by.on), by)
     if rows:
         first = rows[0]
         others = [entry.pk for entry in rows[1:]]
         details = {"count": len(rows)}
         note(Note("registers.add", first, by, details=details, subjects=others))
     notify_recorded(rows, by)
+    rules.announce(defer_states(rows, by.on), by)
     entries_changed.send(sender=Entry, entries=rows, by=by)
 
 
@@ -232,7 +234,7 @@ def refuse_entries(faults: Mapping[UUID, Refused]) -> None:
 
 
 def refuse_doubles(register: Register, rows: Sequence[Entry], on: date) -> None:
-    """Refuse a second open entry with the same key, or about the same applicant."""
+    """Refuse a second open entry about the same thing."""
     refuse_entries(find_doubles(register, rows, on))
 
 
@@ -247,7 +249,7 @@ def change_entry(*, entry: Entry, values: Mapping[str, Any], by: Actor) -> Entry
     change_entries(changes={found.pk: changes}, by=by)
     before = found.values
     found.values = apply_changes(before, changes)  # A correction that waits is questioned too.
-    report_doubts(chain(find_entry_doubts(found, before), find_letter_doubts(found, before, by.on)))
+    _question_values(found, before, by)
     found.refresh_from_db()
     report_doubts(find_finished_doubts(found, before))
     return found
@@ -276,7 +278,7 @@ def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: Names) ->
     """Add the values that follow from the changed ones."""
     definition = entry.register.definition
     changes = complete_pairs(definition.typed_fields, changes, entry.values, entry.organization_id, names)
-    return complete_from_number(definition, changes, entry.values) if is_about_applicants(definition) else changes
+    return _find_rules(entry.register).complete_changes(entry, changes)
 
 
 def _propose_corrections(rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], by: Actor) -> list[StepTaken]:
@@ -300,8 +302,6 @@ def apply_corrections(
     author = replace(by, person_id=proposal.by_person_id, name=proposal.by_name) if proposal else by
     with reopen_unfounded(touched, by, asks=proposal is None):
         _write_values(list(touched), changes, author, by)
-    for row, codes in touched.items():
-        follow_corrected_group(row, codes, by)
 
 
 def _find_changed(entry: Entry, values: Mapping[str, Any]) -> list[str]:
@@ -337,7 +337,7 @@ def record_corrections(
     insert_many(Correction, corrections)
     for register, entries in group_by_register(rows):
         _rename(register.definition, entries, by.on)
-        if not is_about_applicants(register.definition):
+        if not _find_rules(register).identifies_entries:
             refuse_doubles(register, entries, by.on)
         update_many(Entry, entries, ("values", "name", "person"))
     return corrections
@@ -346,13 +346,15 @@ def record_corrections(
 def _write_values(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor) -> None:
     """Store corrections, check their results, and let people and deadlines follow."""
     corrections = record_corrections(rows, changes, author, by)
-    correct_applicants(corrections, by)
     touched = {code for correction in corrections for code in correction.fields}
     for register, entries in group_by_register(rows):
+        rules = _find_rules(register)
+        rules.correct([row for row in corrections if row.entry.register_id == register.pk], by)
         require_checks(register, entries, by, touched)
         if any(step.within or step.due for step in register.definition.steps.values()):
             follow_deadlines(load_states(entries, by.on), by)
-    follow_floating(rows, by)
+        rules.apply(register.definition, defer_states(entries, by.on), by)
+        rules.announce(defer_states(entries, by.on), by)
     entries_corrected.send(sender=Entry, corrections=corrections, by=by)
 
 
@@ -412,8 +414,10 @@ def take_out_entries(entries: Sequence[Entry], because: str, by: Actor) -> None:
     update_many(Entry, entries, ("removed_at", "removed_because"))
     end_deadlines(entries, because, by)
     notify_removed(entries, by)
-    follow_floating(entries, by)
-    delete_unused_applicants({row.person_id for row in entries if is_about_applicants(row.register.readable)})
+    for register, removed in group_by_register(entries):
+        rules = _find_rules(register)
+        rules.apply(register.definition, defer_states(removed, by.on), by)
+        rules.remove(removed)
 
 
 @action
@@ -422,8 +426,9 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     found = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
     _require_writable([found])
     protect_entries([found], by)
+    rules = _find_rules(found.register)
     if found.person_id is None:
-        link_applicants([found], by)
+        rules.prepare([found], by)
     refuse_doubles(found.register, [found], by.on)
     removed_at = found.removed_at
     found.removed_at = None
@@ -431,8 +436,9 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     found.save(update_fields=["removed_at", "removed_because", "person", "values", "name"])
     recount_people(found)
     withdraw_notices(kind=Kind.ENTRY_REMOVED, about_ids=[found.pk])
-    follow_deadlines(load_states([found], by.on), by)
-    follow_floating([found], by)
+    states = load_states([found], by.on)
+    follow_deadlines(states, by)
+    rules.apply(found.register.definition, states, by)
     note(Note("registers.restore", found, by))
     entry_restored.send(sender=Entry, entry=found, removed_at=removed_at, by=by)
 

@@ -75,7 +75,7 @@ def find_day_lock(state: EntryState, taken: StepTaken, closures: Sequence[Closur
 def _is_day_settled(state: EntryState, taken: StepTaken) -> bool:
     steps = state.definition.steps
     recorded = [steps[row.step] for row in state.steps if row.step in steps and not row.before_start]
-    changes = (step.membership for step in recorded if step.membership and not step.membership.change.is_floating)
+    changes = (step.membership for step in recorded if step.membership and step.changes_roster)
     step = steps[taken.step]
     is_decided = not taken.confirmed or taken.meeting_id is not None
     return is_decided or any(change.since == step.code for change in changes)

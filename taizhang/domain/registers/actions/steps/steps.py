@@ -12,14 +12,13 @@ from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import Prose
 from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.procedures.roster.actions.groups import join_group
-from taizhang.domain.procedures.roster.actions.memberships import change_membership, require_membership
 from taizhang.domain.records.evidence import Upload, keep
-from taizhang.domain.registers.actions.effects.checks import require_checks
+from taizhang.domain.registers.actions.effects.checks import require_checks, require_state_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import (
     follow_steps,
     load_state,
+    store_progress,
 )
 from taizhang.domain.registers.actions.effects.proposals import has_second_person
 from taizhang.domain.registers.actions.effects.revocations import take_back, undo_last_step
@@ -41,6 +40,7 @@ from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.meetings.choices import Occasion
@@ -84,7 +84,7 @@ def take_step(
     returned = find_returned(state, step)
     earlier_papers = list(returned.files.all()) if returned else []
     require_papers(definition, bool(files or earlier_papers or words.strip() or (meeting and meeting.record_id)))
-    require_membership(state, definition, day)
+    find_procedure(state.definition).check_step(state, definition, day)
     report_doubts(find_day_doubts(state, definition, day))
     if definition.owner and definition.review:
         refuse_false_meetings(state, *state.steps)
@@ -95,7 +95,7 @@ def take_step(
     if not taken.confirmed:
         hand_in(state, taken, Reviewers([state], by.on).find(state, definition), by)
     else:
-        _complete(found, definition, by)
+        complete_step(state, taken, by)
         if is_news(state, definition):
             notify_recorded([taken], by)
     return taken
@@ -138,7 +138,7 @@ def _find_own_office(state: EntryState, step: StepDefinition, by: Actor) -> UUID
 
 @action
 def confirm_step(*, step: StepTaken, on: date | None = None, by: Actor) -> None:
-    """Confirm a step or a proposal as its office, or a transfer as the branch that receives the member on a day."""
+    """Confirm a step or a proposal as its office, or as the receiver that the step names, who may give its day."""
     state, taken = _lock_step(step, by)
     entry = state.entry
     definition = state.definition.steps[taken.step]
@@ -161,7 +161,7 @@ def confirm_step(*, step: StepTaken, on: date | None = None, by: Actor) -> None:
     taken.save(update_fields=["on", "confirmed", "confirmed_for", "confirmed_by_name", "since"])
     note(Note("registers.confirm", entry, by, details={"step": taken.step}))
     report_step(entry, taken, StepState.CONFIRMED, by)
-    _complete(entry, definition, by)
+    complete_step(state, taken, by)
     notify_confirmed(taken, by)
 
 
@@ -262,9 +262,12 @@ def _lock_step(step: StepTaken, by: Actor) -> tuple[EntryState, StepTaken]:
     return state, taken
 
 
-def _complete(entry: Entry, step: StepDefinition, by: Actor) -> None:
-    """Let a step count from now on."""
-    require_checks(entry.register, [entry], by, {step.code})
-    change_membership(load_state(entry, by), step, by)
-    join_group(entry, step, by)
-    follow_steps(entry, by)
+def complete_step(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Let a step that was just stored or confirmed count from now on; `state` is that of its entry before."""
+    state = state.with_step(taken)
+    require_state_checks(state, {taken.step})
+    step = state.definition.steps[taken.step]
+    find_procedure(state.definition).apply_step(state, step, by)
+    if step.membership and state.known:  # The known facts of the organisation may count its members.
+        state = load_state(state.entry, by)
+    store_progress([state], by)

@@ -10,7 +10,6 @@ from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import report_doubts
 from taizhang.core.repetition import build_saved_refusal
-from taizhang.domain.procedures.roster.actions.memberships import require_admitted
 from taizhang.domain.records.evidence import Upload
 from taizhang.domain.registers.actions.effects.progress import load_state
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entry, change_entries, lock_entry
@@ -23,7 +22,9 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.doubts import find_keeper_doubts
 from taizhang.domain.registers.entries.rights import find_own_party
 from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.beginnings import find_needed_days, list_steps_before
+from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.meetings.choices import MeetingChoice, Occasion
 from taizhang.domain.registers.steps.rules import require_possible, require_values
 from taizhang.domain.registers.values.memberships import assign_step_days
@@ -152,5 +153,5 @@ def _take_over(register: Register, entry: EntryInput, start: Start, by: Actor) -
     state = load_states([added], by.on)[0]
     for step in earlier.values():
         require_values(state, step)
-        require_admitted(state, step)
+        find_part(register.definition, HistoryRules).check_earlier_step(state, step)
     return added

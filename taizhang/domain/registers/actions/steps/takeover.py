@@ -1,6 +1,6 @@
 """Take over a list with its past: entries, the steps that were taken, and the rows of their logs."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -11,12 +11,6 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.procedures.admission.milestones import (
-    list_milestones,
-    list_reached,
-    list_steps_through,
-    load_last_memberships,
-)
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_steps
 from taizhang.domain.registers.actions.effects.progress import follow_entries
@@ -33,13 +27,15 @@ from taizhang.domain.registers.actions.entries.entries import (
 from taizhang.domain.registers.actions.logs.storage import store_log_rows, write_log_rows
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.steps import Change, StepDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.rights import Rights, not_yours
 from taizhang.domain.registers.logs.changes import LogInput, RowChange
 from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.domain.registers.steps.closures import Reviewers
 from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.offices import find_steps_beyond
 from taizhang.domain.registers.steps.progress import find_last_step
 from taizhang.domain.registers.steps.rules import refuse_order
@@ -148,8 +144,7 @@ def _build_further_steps(entries: Sequence[Entry], changes: Mapping[UUID, EntryP
     _refuse_overtaking(steps)
     for step in steps:
         step.before_start = step.day_unknown or step.step in taken[step.entry_id]
-        change = step.entry.register.definition.steps[step.step].membership
-        step.found_in_roster = change is not None and change.change in (Change.BEGINS, Change.CONFIRMED)
+        step.found_in_roster = step.entry.register.definition.steps[step.step].sets_standing
     return steps
 
 
@@ -203,7 +198,9 @@ def _require_takers(steps: Sequence[StepTaken], by: Actor) -> None:
     """Refuse steps that others take, and those that an office confirms for which the importer does not act."""
     asked = [(step_taken, step_taken.entry.register.definition.steps[step_taken.step]) for step_taken in steps]
     asked = [(step_taken, step) for step_taken, step in asked if step.review or step.filled_by]
-    vouched = _find_vouched_steps({step_taken.entry for step_taken, _step in asked})
+    vouched: dict[UUID, list[str]] = {}
+    for register, entries in group_by_register({step_taken.entry for step_taken, _step in asked}):
+        vouched |= find_part(register.definition, HistoryRules).find_vouched_steps(entries)
     asked = [(step_taken, step) for step_taken, step in asked if step.code not in vouched.get(step_taken.entry_id, ())]
     if not asked:
         return
@@ -223,19 +220,6 @@ def _require_takers(steps: Sequence[StepTaken], by: Actor) -> None:
         elif step.filled_by and not step.review and not rights.may_fill(step.filled_by, each.entry.organization_id):
             faults[each.entry_id] = not_yours(step.label, step.filled_by)
     refuse_entries(faults)
-
-
-def _find_vouched_steps(entries: Collection[Entry]) -> dict[UUID, list[str]]:
-    """Return by entry the steps whose result the roster has; entering them approves nothing."""
-    people = {
-        entry: entry.person_id for entry in entries if entry.person_id and list_milestones(entry.register.definition)
-    }
-    memberships = load_last_memberships(people.values())
-    return {
-        entry.pk: list_steps_through(entry.register.definition, reached[-1])
-        for entry, person in people.items()
-        if (reached := list_reached(entry.register.definition, memberships.get(person)))
-    }
 
 
 def _not_passable(step: StepDefinition) -> Refused:

@@ -7,13 +7,13 @@ from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.domain.orgs.fields import LONGEST_PLAN
-from taizhang.domain.procedures.admission.actions.links import link_stored_applicants
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.actions.versions.publication import publish_register, publish_version
 from taizhang.domain.registers.actions.versions.succession import REREAD
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.versions.adoption import AdoptionPlan, Matches, find_adoption, plan_adoption
 from taizhang.domain.registers.versions.supplied import (
     date_supplied,
@@ -96,8 +96,7 @@ def _publish_plan(plan: AdoptionPlan, by: Actor) -> Register:
     for matches in plan.matches:
         _fill_organizations(matches, by)
     register = publish_version(plan.upgrade.definition, plan.succession, by)
-    if is_about_applicants(register.definition) and register.entries.filter(person=None).exists():
-        link_stored_applicants(by=by)
+    find_part(register.definition, EntryRules).adopt(register, by)
     return register
 
 

@@ -6,7 +6,6 @@ from dataclasses import replace
 from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import KINDS
 from taizhang.domain.orgs.kind_rules import KIND_RULES
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE, FieldDefinition
 from taizhang.domain.registers.definitions.references import REACHES, Among, Party
@@ -15,6 +14,7 @@ from taizhang.domain.registers.definitions.steps import Change
 from taizhang.kernel.errors import N_
 
 NOT_APPLYING = N_("“{name}” does not apply to this field.")
+DESTINATION = "to"  # the text that names a receiver, unless its field is `filled_from` another
 MENTORS = ("contacts", "sponsors")
 AMONG_KEYS = {FieldType.ORGANIZATION: ("within", "kinds"), **dict.fromkeys(PEOPLE, ("within", "standing"))}
 
@@ -52,12 +52,14 @@ def read_parties(root: Cursor, definition: RegisterDefinition) -> RegisterDefini
 
 def _add_receiver(definition: RegisterDefinition) -> RegisterDefinition:
     """Let the branch that is to receive a member read the entry, and follow the text that names the destination."""
-    shape = find_shape(definition)
-    if shape is None or shape.branch not in definition.fields:
+    code = next((step.receiver_field for step in definition.steps.values() if step.receiver_field), "")
+    if code not in definition.fields:
         return definition
-    field = definition.fields[shape.branch]
+    field = definition.fields[code]
+    text = definition.typed_fields.get(field.filled_from or DESTINATION)
+    filled_from = text.code if text and text.type is FieldType.TEXT else ""
     among = field.among or Among(kinds=tuple(kind.value for kind, rules in KIND_RULES.items() if rules.members))
-    receiver = replace(field, among=among, party=field.party or Party(), filled_from=shape.destination)
+    receiver = replace(field, among=among, party=field.party or Party(), filled_from=filled_from)
     return replace(definition, fields={**definition.fields, field.code: receiver})
 
 

@@ -1,0 +1,40 @@
+"""End the waiting steps about the membership of somebody who has left."""
+
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.orgs.belonging import find_non_members
+from taizhang.domain.orgs.waiting import People, follows_members
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
+from taizhang.domain.registers.actions.steps.steps import lapse_step
+from taizhang.domain.registers.definitions.people import follows_person
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.waiting import select_waiting_steps
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.errors import N_
+
+
+@follows_members
+def end_overtaken_steps(people: People, by: Actor) -> None:
+    """Take back the waiting steps about the membership of people who have left their branch in another way."""
+    waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT)
+    for taken in select_waiting_steps().filter(pk__in=waiting.values("subject_id"), reopens=None):
+        person_id = _find_member(taken)
+        if person_id is None or (people is not None and person_id not in people):
+            continue
+        if find_non_members(taken.entry.organization_id, [person_id], by.on):
+            lapse_step(step=taken, because=in_site_language(N_("The member has already left this branch.")), by=by)
+
+
+def _find_member(taken: StepTaken) -> UUID | None:
+    """Find the member whom a step confirms or removes, unless the entry follows that member anyway."""
+    entry = taken.entry
+    definition = entry.register.readable
+    step = definition.steps.get(taken.step) if definition and not follows_person(definition) else None
+    change = step.membership if step else None
+    if change is None or change.change not in (Change.CONFIRMED, Change.ENDS):
+        return None
+    key = entry.values.get(change.person) if change.person else entry.person_id
+    return UUID(str(key)) if key else None
