@@ -2,17 +2,17 @@
 
 from django.urls import path
 
-from taizhang.web.second_looks import objections, second_looks, views
+from taizhang.web.second_looks import objections, verdicts, views
 
 urlpatterns = [
     path("samples/draws/", views.drawing, name="samples_drawing"),
     path("samples/mine/", views.my_sample, name="samples_mine"),
     path("samples/mine/<uuid:key>/", views.reading, name="samples_reading"),
     path("samples/mine/<uuid:key>/declining/", views.declining, name="samples_declining"),
-    path("samples/waiting/", second_looks.waiting_list, name="second_looks_waiting"),
-    path("samples/waiting/<uuid:key>/verdict/", second_looks.verdict, name="second_look_verdict"),
-    path("samples/verdicts/", second_looks.verdict_list, name="second_looks"),
-    path("samples/verdicts/<uuid:key>/withdrawal/", second_looks.withdrawal, name="second_look_withdrawal"),
+    path("samples/waiting/", verdicts.waiting_list, name="second_looks_waiting"),
+    path("samples/waiting/<uuid:key>/verdict/", verdicts.verdict, name="second_look_verdict"),
+    path("samples/verdicts/", verdicts.verdict_list, name="second_looks"),
+    path("samples/verdicts/<uuid:key>/withdrawal/", verdicts.withdrawal, name="second_look_withdrawal"),
     path("samples/verdicts/<uuid:key>/objection/", objections.objection_create, name="verdict_objection"),
     path("samples/objections/<uuid:key>/", objections.objection_detail, name="verdict_objection_detail"),
     path("samples/objections/<uuid:key>/answer/", objections.objection_answer, name="verdict_objection_answer"),
@@ -21,7 +21,7 @@ urlpatterns = [
         objections.objection_withdrawal,
         name="verdict_objection_withdrawal",
     ),
-    path("samples/quarters/<str:code>/verdict/", second_looks.quarter_verdict, name="quarter_verdict"),
+    path("samples/quarters/<str:code>/verdict/", verdicts.quarter_verdict, name="quarter_verdict"),
     path("samples/<str:month>/", views.one_draw, name="sample_draw"),
     path("samples/<str:month>/file/", views.draw_file, name="sample_file"),
 ]

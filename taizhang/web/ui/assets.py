@@ -86,7 +86,7 @@ STYLE_SHEETS = (
     "report-editor",
     "statistics",
     "case",
-    "burden",
+    "form-copy",
     "paper",
     "scores",
     "review",

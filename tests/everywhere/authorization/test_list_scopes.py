@@ -21,7 +21,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.models import Entry, LogRow
 from tests.everywhere.authorization import nouns
-from tests.everywhere.authorization.apps import burden, cases, registers, reports, scores
+from tests.everywhere.authorization.apps import cases, forms, registers, reports, scores
 from tests.everywhere.authorization.matrix import ROWS
 from tests.everywhere.authorization.routes import enter
 from tests.everywhere.authorization.world import World, clone, world
@@ -100,7 +100,7 @@ def build_site() -> Site:
         if create not in (None, cases.offer):  # an offer of help belongs to the cast's street
             create(there, branch)
             create(there, street)
-    clone(Answer.objects.get(pk=burden.answer(there, cast.street)["key"]), branch)  # one form for both
+    clone(Answer.objects.get(pk=forms.answer(there, cast.street)["key"]), branch)  # one form for both
     LogRow.objects.update(confirmed=False)
     street_only = access.account(orgs.person(cast.unit_branch))
     for role in (Role.OFFICE, Role.SECRETARY):
@@ -155,7 +155,7 @@ def test_a_grant_for_a_street_alone_lists_nothing_of_its_branches(site):
         ("scores:assessment", Result, scores.result, {}),
         ("scores:assessment", Objection, scores.objection, {}),
         ("registers:registers", Entry, registers.entry, {"serial": 99}),
-        ("filling:list", Answer, burden.answer, {}),
+        ("filling:list", Answer, forms.answer, {}),
     ],
 )
 def test_a_count_ignores_rows_outside_the_users_scope(site, entry, model, create, changes):

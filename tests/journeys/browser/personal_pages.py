@@ -22,10 +22,10 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.voting.ballots import Item, Marks
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
 from taizhang.web.assessments.schemes.content import order_bands
-from tests.everywhere.authorization.apps.burden import draft as checked_in
 from tests.everywhere.authorization.apps.calendar import visit
 from tests.everywhere.authorization.apps.findings import own as own_finding
 from tests.everywhere.authorization.apps.findings import own_letter
+from tests.everywhere.authorization.apps.forms import draft as checked_in
 from tests.everywhere.authorization.apps.registers import TEXT as REGISTER_TEXT
 from tests.everywhere.authorization.apps.scores import scheme
 from tests.everywhere.authorization.world import MOMENT, World
