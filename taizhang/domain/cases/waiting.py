@@ -1,4 +1,4 @@
-"""Let cases, offers of help and peer readings follow their organisations and people."""
+"""Pass on cases and offers of help when their organisations or people change."""
 
 from typing import Any
 
@@ -7,14 +7,12 @@ from django.dispatch import receiver
 
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
-from taizhang.domain.access.models import has_left
 from taizhang.domain.cases.actions.cases import close_case, forward_case, forward_correction
 from taizhang.domain.cases.kinds import CaseKind, CaseMove
-from taizhang.domain.cases.models import Case, CaseStep, Reading
+from taizhang.domain.cases.models import Case, CaseStep
 from taizhang.domain.cases.queries import find_next_office, find_responsible_office
-from taizhang.domain.orgs.signals import day_begun, ending_changed, tree_changed
+from taizhang.domain.orgs.signals import day_begun, tree_changed
 from taizhang.domain.orgs.waiting import People, find_current_offices, find_ended, follows_members, is_of
-from taizhang.domain.second_looks.actions.peer_review import pass_on_reading
 from taizhang.kernel.errors import N_
 
 
@@ -43,11 +41,3 @@ def pass_on_corrections(people: People, by: Actor) -> None:
     for case in Case.objects.standing().unanswered().filter(is_of(people), kind=CaseKind.CORRECTION):
         if office_id := find_next_office(case, by.on):
             forward_correction(case, office_id, by)
-
-
-@receiver([ending_changed, day_begun])
-def pass_on_readings(by: Actor, **_signal: Any) -> None:
-    """Draw the next peer for each record whose reader has left or can no longer sign in."""
-    readings = Reading.objects.waiting().filter(has_left(by.on) | Q(person__account__is_active=False))
-    for reading in readings.select_for_update(of=("self",)):
-        pass_on_reading(reading, in_site_language(N_("The reader is no longer available.")), by)

@@ -1,11 +1,12 @@
-"""Tell a branch, and the office that approved its records, of verdicts and of the answers to their objections."""
+"""Notify peers of their draws, and branches and offices of verdicts and of the answers to their objections."""
 
+from collections.abc import Iterable
 from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission, Reach
-from taizhang.domain.cases.models import QuarterLook, SecondLook, Verdict, VerdictObjection
+from taizhang.domain.cases.models import QuarterLook, Reading, SampleDraw, SecondLook, Verdict, VerdictObjection
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.names import name_organization
@@ -14,8 +15,15 @@ from taizhang.kernel.errors import N_, Word
 from taizhang.kernel.trees import ROOT
 
 
+def notify_peers(draw: SampleDraw, readings: Iterable[Reading], by: Actor) -> None:
+    """Notify peers that a record was drawn for them."""
+    about = About("sample", draw.pk, draw.month.replace("-M", "-"))
+    people = [reading.person_id for reading in readings]
+    notify(people=[key for key in people if key], kind=Kind.SAMPLE_DRAWN, about=about, link="/samples/mine/", by=by)
+
+
 def notify_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
-    """Tell both of a verdict, or of its withdrawal."""
+    """Tell the branch, and the office that approved its record, of a verdict or of its withdrawal."""
     if look.withdrawn_at:
         withdraw_notices(kind=Kind.VERDICT_GIVEN, about_ids=[look.pk])
     office = _find_staff(Permission.RECORDS_REVIEW, look.reviewer_id, by)

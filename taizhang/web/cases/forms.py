@@ -10,7 +10,6 @@ from django.utils.translation import pgettext_lazy
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import TERMS
 from taizhang.domain.cases.texts import LONGEST_NAME, LONGEST_SUBJECT, LONGEST_TEXT
-from taizhang.kernel.errors import Refused
 
 OFFERED_KINDS = (CaseKind.COMPLAINT, CaseKind.SUGGESTION, CaseKind.SUPPORT)
 NAMED = "named"
@@ -85,11 +84,3 @@ class ForwardForm(WordsForm):
     """Another office, and why."""
 
     office = forms.UUIDField()
-
-
-def clean_form(form: forms.Form) -> Any:
-    """Return the data of a small form; refuse with its first error, for it has no page of its own."""
-    if not form.is_valid():
-        complaint = next(iter(form.errors.values()))[0]
-        raise Refused("{complaint}", code="cases.form", complaint=complaint)
-    return form.cleaned_data

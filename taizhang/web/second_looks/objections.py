@@ -13,7 +13,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import VerdictObjection
 from taizhang.domain.second_looks.actions import objections
 from taizhang.domain.second_looks.queries import MAY_OBJECT
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.decision_kinds import find_full_names
 from taizhang.web.decisions import Act, Decision
 from taizhang.web.objections import (
@@ -28,6 +27,7 @@ from taizhang.web.objections import (
 from taizhang.web.records.second_looks import JUDGE
 from taizhang.web.second_looks.forms import ObjectionAnswerForm
 from taizhang.web.second_looks.lists import find_look, find_objection
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.pages import PageRequest, page, within_or_past
 
 

@@ -14,7 +14,6 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.second_looks.actions import objections
 from taizhang.domain.second_looks.actions.quarters import judge_quarter
 from taizhang.domain.second_looks.actions.verdicts import VerdictEntry, give_verdict
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.records.lookups import find_record
 from taizhang.web.records.second_looks import JUDGE, describe_looks
 from taizhang.web.second_looks.forms import QuarterVerdictForm, VerdictForm
@@ -30,6 +29,7 @@ from taizhang.web.second_looks.lists import (
     find_waiting_approvals,
     list_period_options,
 )
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import find_origin, redirect_back, see_other, show_message
 from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
 from taizhang.web.ui.pages import PageRequest, page, within

@@ -201,5 +201,14 @@ def add_refusal(form: forms.BaseForm, refusal: Refused, field: str | None = None
     form.add_error(field, refusal.sentence(gettext))
 
 
+def clean_form(form: forms.Form) -> Any:
+    """Return the cleaned data of a form that has no page on which to show errors, or refuse with its first error."""
+    if not form.is_valid():
+        complaint = next(iter(form.errors.values()))[0]
+        # The code is older than the use of this function outside cases, and programs may rely on it.
+        raise Refused("{complaint}", code="cases.form", complaint=complaint)
+    return form.cleaned_data
+
+
 def _split_lines(text: str) -> tuple[str, ...]:
     return tuple(line.strip() for line in text.splitlines() if line.strip())

@@ -21,7 +21,7 @@ from taizhang.domain.second_looks.peer_review import count_peer_answers, find_av
 from taizhang.kernel.drawing import ticket
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.domain.cases.helpers import store_reading_of, store_sample
+from tests.domain.second_looks.helpers import store_reading_of, store_sample
 from tests.support.factories import orgs
 from tests.support.factories.imported_records import source
 from tests.support.factories.orgs import FOUNDED, SEED

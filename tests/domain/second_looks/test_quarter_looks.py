@@ -11,8 +11,8 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.second_looks.actions.quarters import judge_quarter, withdraw_quarter_verdict
 from taizhang.domain.second_looks.last_days import find_unchecked, find_waiting_quarters
 from taizhang.kernel.periods import Period
-from tests.domain.cases.helpers import store_seal
 from tests.domain.refusals import refused
+from tests.domain.second_looks.helpers import store_seal
 from tests.support.factories import cases
 from tests.support.factories.orgs import DAY
 from tests.support.scenarios.district import actor, gathering

@@ -33,8 +33,8 @@ from taizhang.domain.second_looks.queries import (
     with_second_looks,
 )
 from taizhang.kernel.periods import Period
-from tests.domain.cases.helpers import store_seal
 from tests.domain.refusals import refused
+from tests.domain.second_looks.helpers import store_seal
 from tests.support.factories import access, cases, duties, orgs, records
 
 pytestmark = pytest.mark.slow

@@ -10,7 +10,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.second_looks import lists
 from taizhang.web.second_looks.summary import find_waiting_readings, summarize_peer_reading
-from tests.domain.cases.helpers import store_reading_of, store_sample
+from tests.domain.second_looks.helpers import store_reading_of, store_sample
 from tests.support.factories import access, cases
 from tests.support.snapshots import built_once
 from tests.web.second_looks.helpers import approve, request_of

@@ -1,1 +1,1 @@
-"""Actions on cases, peer reviews and offers of help."""
+"""Actions on cases and offers of help."""

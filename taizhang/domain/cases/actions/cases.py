@@ -1,6 +1,6 @@
 """File, answer, forward and reopen cases, and notify those concerned."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from uuid import UUID, uuid4
@@ -13,7 +13,7 @@ from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.kinds import CaseKind, CaseMove, CaseState
-from taizhang.domain.cases.models import Case, CaseStep, Reading, SampleDraw, find_due_date
+from taizhang.domain.cases.models import Case, CaseStep, find_due_date
 from taizhang.domain.cases.queries import (
     find_contact,
     find_named_organization,
@@ -96,13 +96,6 @@ def notify_branches(cases: Sequence[Case], by: Actor) -> None:
 
 def _about_case(case: Case) -> About:
     return About("case", case.pk, case.number)
-
-
-def notify_peers(draw: SampleDraw, readings: Iterable[Reading], by: Actor) -> None:
-    """Notify peers that a record was drawn for them."""
-    about = About("sample", draw.pk, draw.month.replace("-M", "-"))
-    people = [reading.person_id for reading in readings]
-    notify(people=[key for key in people if key], kind=Kind.SAMPLE_DRAWN, about=about, link="/samples/mine/", by=by)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,11 +11,11 @@ from django.db.models import F
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.cases.actions.cases import notify_peers
 from taizhang.domain.cases.models import Reading, Sample, SampleDraw
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.models import Activity
+from taizhang.domain.second_looks.notifications import notify_peers
 from taizhang.domain.second_looks.peer_review import (
     Peer,
     build_frame,

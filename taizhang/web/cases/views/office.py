@@ -22,7 +22,7 @@ from taizhang.domain.cases.queries import find_offices
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.cases.decisions import describe_cases
-from taizhang.web.cases.forms import ForwardForm, WordsForm, clean_form
+from taizhang.web.cases.forms import ForwardForm, WordsForm
 from taizhang.web.cases.labels import (
     build_case_detail,
     describe_filer,
@@ -31,6 +31,7 @@ from taizhang.web.cases.labels import (
     find_names,
 )
 from taizhang.web.ui import clock
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition, match_number
 from taizhang.web.ui.lists.front_lists import count_key_numbers, narrow_table

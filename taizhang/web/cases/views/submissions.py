@@ -22,10 +22,11 @@ from taizhang.domain.cases.queries import (
 )
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
-from taizhang.web.cases.forms import NAMED, OFFERED_KINDS, CaseForm, WordsForm, clean_form
+from taizhang.web.cases.forms import NAMED, OFFERED_KINDS, CaseForm, WordsForm
 from taizhang.web.cases.labels import build_filer_detail, describe_page, describe_subject, find_badge
 from taizhang.web.cases.views.office import build_state_label
 from taizhang.web.ui import clock
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.tables import Column, Table

@@ -21,7 +21,6 @@ from taizhang.domain.reports.points.edits import PointEdits, PointMove
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports.editor import build_texts, find_report_tables
 from taizhang.web.reports.field_names import read_field_names
@@ -30,6 +29,7 @@ from taizhang.web.reports.lookups import WRITE, find_office, find_own_report
 from taizhang.web.reports.views.moves import lock_as_read, pass_to_person
 from taizhang.web.reports.views.reports import build_editing, build_sheet
 from taizhang.web.ui.editing import edits, merge_form
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal

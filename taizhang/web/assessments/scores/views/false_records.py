@@ -17,8 +17,8 @@ from taizhang.domain.assessments.scores import load_scheme
 from taizhang.kernel.period_words import read_period
 from taizhang.web.assessments.scores.choice import Choice
 from taizhang.web.assessments.scores.lookups import VIEW
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.duties.lookups import find_chosen_or_past
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import redirect_back, show_message
 from taizhang.web.ui.pages import PageRequest, page
 

@@ -38,7 +38,6 @@ from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reports.finding_notices import compose_notice
 from taizhang.domain.reviews.models import find_return
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.inspections.findings import labels
 from taizhang.web.inspections.findings.detail import build_forms, build_history
 from taizhang.web.inspections.findings.forms import (
@@ -65,6 +64,7 @@ from taizhang.web.inspections.lookups import find_visible_tours, find_visible_vi
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.editing import edits, merge_form, render_conflicts
 from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page

@@ -24,7 +24,6 @@ from taizhang.domain.reports.actions.numbers import issue_numbered_letter
 from taizhang.domain.reports.documents import letter_document, letter_heading
 from taizhang.domain.reports.numbering import LETTER_KIND, DocumentNumbers
 from taizhang.kernel.ids import uuid7
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.inspections.findings import labels
 from taizhang.web.inspections.findings.forms import LetterForm, ReasonForm, WordsForm
 from taizhang.web.inspections.findings.lookups import (
@@ -41,6 +40,7 @@ from taizhang.web.inspections.findings.lookups import (
 from taizhang.web.inspections.findings.views.findings import UNDO_REASON
 from taizhang.web.ui.document_numbers import propose_number
 from taizhang.web.ui.documents import document_response
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, render_page

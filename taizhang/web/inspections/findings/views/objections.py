@@ -13,7 +13,6 @@ from taizhang.domain.inspections.findings.actions import objections
 from taizhang.domain.inspections.findings.false_records import find_named
 from taizhang.domain.inspections.models import Finding, FindingObjection
 from taizhang.domain.records.false_records import FalseRecord
-from taizhang.web.cases.forms import clean_form
 from taizhang.web.decision_kinds import find_full_names
 from taizhang.web.decisions import Act, Decision
 from taizhang.web.inspections.findings.forms import ObjectionAnswerForm
@@ -34,6 +33,7 @@ from taizhang.web.objections import (
     describe_objection,
     take_objection,
 )
+from taizhang.web.ui.forms import clean_form
 from taizhang.web.ui.pages import PageRequest, page, within_or_past
 
 ANSWER = Permission.SCORES_ANSWER  # The office that answers objections to results answers these too.

@@ -1,0 +1,22 @@
+"""Pass on the records that wait for a peer who can no longer read them."""
+
+from typing import Any
+
+from django.db.models import Q
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.access.models import has_left
+from taizhang.domain.cases.models import Reading
+from taizhang.domain.orgs.signals import day_begun, ending_changed
+from taizhang.domain.second_looks.actions.peer_review import pass_on_reading
+from taizhang.kernel.errors import N_
+
+
+@receiver([ending_changed, day_begun])
+def pass_on_readings(by: Actor, **_signal: Any) -> None:
+    """Draw the next peer for each record whose reader has left or can no longer sign in."""
+    readings = Reading.objects.waiting().filter(has_left(by.on) | Q(person__account__is_active=False))
+    for reading in readings.select_for_update(of=("self",)):
+        pass_on_reading(reading, in_site_language(N_("The reader is no longer available.")), by)
