@@ -45,7 +45,7 @@ PORT = 5432  # only a name of the socket file: the server does not listen on TCP
 PATIENCE = 30.0  # seconds for a first answer
 AFTERMATH = 5.0  # seconds in which what a killed server left behind may still refuse a new one
 WATCH = 1.0  # seconds between two checks of a watched server
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.config.postgres_server")  # the name that operators' log filters know
 Command = list[str | Path]
 OPTIONS = (
     *("listen_addresses=", "unix_socket_permissions=0700", "jit=off"),

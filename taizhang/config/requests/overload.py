@@ -25,7 +25,7 @@ OVERLOADED_READ_WAIT = 1
 RECOVERY = 5  # seconds without a refusal, after which an overload is over
 EXAM_PATH = "/exam/"  # A whole hall begins at once, and the clock of a refused candidate would run on.
 
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.config.overload")  # the name that operators' log filters know
 
 
 class OverloadMiddleware:

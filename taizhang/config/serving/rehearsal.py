@@ -38,7 +38,7 @@ PAGES = {
 FEWEST_USERS = 10  # of one role and depth in the tree; for fewer, the work does not pay
 LONGEST = 10  # seconds for which the first visitors share the worker with it
 
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.config.rehearsal")  # the name that operators' log filters know
 
 
 def rehearse(is_wanted: Callable[[], bool]) -> None:

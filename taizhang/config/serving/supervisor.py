@@ -15,7 +15,7 @@ from taizhang.config.processes import start_taizhang
 
 RESTART_PAUSE = 5  # seconds between two starts, at least
 
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.config.supervisor")  # the name that operators' log filters know
 
 
 class Supervisor(Arbiter):  # type: ignore[misc]  # gunicorn ships no types

@@ -25,7 +25,7 @@ CHUNK_SIZE = 5000  # lines that are compared at a time
 # The search passes over the start of a line that a full disk has cut off.
 _LINE = re.compile(rf"@(\d+) (\d+) (\w{{{HASH_LENGTH}}}) (\d+) (\w{{{HASH_LENGTH}}}|-)$", re.ASCII)
 
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.core.witness")  # the name that operators' log filters know
 
 
 @dataclass(frozen=True, slots=True)

@@ -45,7 +45,7 @@ PREVIEW_LIFETIME = timedelta(days=7)  # a file that is neither applied nor cance
 PRIVATE_LIFETIME = timedelta(days=1)
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
 LONGEST_SUMMARY = 400  # characters of `ImportRun.because`
-log = logging.getLogger(__name__)
+log = logging.getLogger("taizhang.domain.orgs.actions.import_runs")  # the name that operators' log filters know
 
 
 class PreviewOptions(TypedDict, total=False):
