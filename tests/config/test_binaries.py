@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from taizhang.config.postgres import binaries as postgres_binaries
+from taizhang.config.postgres import binaries
 from taizhang.config.postgres.binaries import NoBinaries, find_binaries, find_client_tools
 from taizhang.config.postgres.takeover import take_over
 from tests.config.helpers import SERVER, install
@@ -19,7 +19,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.delenv("TAIZHANG_PG_BIN", raising=False)
     monkeypatch.setenv("PATH", str(tmp_path / "bin"))
     monkeypatch.setattr(sys, "prefix", str(tmp_path))
-    monkeypatch.setattr(postgres_binaries, "SYSTEM", tmp_path / "usr")
+    monkeypatch.setattr(binaries, "SYSTEM", tmp_path / "usr")
     install(tmp_path / "usr/lib/postgresql" / "15" / "bin", SERVER, "(PostgreSQL) 15.1")
     return tmp_path
 

@@ -37,8 +37,12 @@ OTHERS = {
     ("bench/",): ("tests/operation/test_bench.py",),
     ("taizhang/core/migrations/", "tests/releases/"): ("tests/operation/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
-    ("taizhang/web/templates/imports/",): ("tests/web/imports",),
-    ("taizhang/packs/",): ("tests/domain/duties", "tests/domain/assessments", "tests/domain/registers"),
+    ("taizhang/packs/",): (
+        "tests/domain/duties",
+        "tests/domain/assessments",
+        "tests/domain/procedures",
+        "tests/domain/registers",
+    ),
 }
 
 

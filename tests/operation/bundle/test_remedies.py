@@ -13,7 +13,7 @@ from taizhang.config.demo_folder import set_demo_aside
 from taizhang.config.doctor import machine
 from taizhang.config.locks import open_lock
 from taizhang.config.messages import InstallationError
-from taizhang.config.postgres import binaries as postgres_binaries
+from taizhang.config.postgres import binaries
 from taizhang.config.postgres.binaries import NoBinaries, find_binaries, find_client_tools
 from taizhang.domain.assessments.engine.spark import start_local_session
 from taizhang.kernel.bundle import MARK, RUNTIME
@@ -34,7 +34,7 @@ def top(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     top = tmp_path / "opt" / "taizhang-2.0"
     unpack(top, 97)
     monkeypatch.setattr(sys, "prefix", str(top / RUNTIME))
-    monkeypatch.setattr(postgres_binaries, "SYSTEM", tmp_path / "usr")
+    monkeypatch.setattr(binaries, "SYSTEM", tmp_path / "usr")
     monkeypatch.setenv("PATH", str(install(tmp_path / "bin", ("micromamba", "apt-get"), "")))
     for name in ("TAIZHANG_PG_BIN", "TAIZHANG_HOME", "STATE_DIRECTORY"):
         monkeypatch.delenv(name, raising=False)

@@ -10,7 +10,7 @@ import pytest
 from bundle import runtime
 from development import chromium, interpreters, postgres, processes, start
 from development.needs import list_needs
-from taizhang.config.postgres import binaries as postgres_binaries
+from taizhang.config.postgres import binaries
 
 DNF = "sudo dnf install -y python3.12 postgresql-server postgresql-contrib chromium-headless"
 
@@ -24,8 +24,8 @@ def test_the_versions_and_folders_are_those_of_the_product_and_its_bundle():
     project = tomllib.loads((processes.ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     assert project["requires-python"] == f">=3.{interpreters.OLDEST[1]},<3.{interpreters.NEWEST[1] + 1}"
     assert {f"python={interpreters.PREFERRED}", f"postgresql={postgres.NEWEST}"} <= set(runtime.PACKAGES)
-    assert postgres.OLDEST == postgres_binaries.OLDEST_POSTGRES
-    assert postgres.SYSTEM_FOLDERS == postgres_binaries.SYSTEM_FOLDERS
+    assert postgres.OLDEST == binaries.OLDEST_POSTGRES
+    assert postgres.SYSTEM_FOLDERS == binaries.SYSTEM_FOLDERS
 
 
 @pytest.mark.parametrize(("minor", "fits"), [(10, False), (11, True), (14, True), (15, False)])

@@ -15,7 +15,7 @@ from taizhang.domain.records.actions import records, reviews
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, Claim
-from taizhang.domain.second_looks.actions import verdicts as second_looks
+from taizhang.domain.second_looks.actions import verdicts
 from taizhang.kernel.periods import Period
 from taizhang.web.records.stored_forms import form_from_record
 from tests.journeys.simulation.district import TOP, District, load_organization
@@ -42,8 +42,8 @@ def complete_record(district):
 @event(1.5, then="withdraw_verdict")
 def uphold_doubted_record(district):
     activity = district.choose(_find_doubted_records())
-    entry = second_looks.VerdictEntry(Verdict.UPHELD, activity.submission.round, BECAUSE)
-    second_looks.give_verdict(activity=activity, entry=entry, by=district.office().by)
+    entry = verdicts.VerdictEntry(Verdict.UPHELD, activity.submission.round, BECAUSE)
+    verdicts.give_verdict(activity=activity, entry=entry, by=district.office().by)
 
 
 @event(2, then="replace_false_record withdraw_false_record")

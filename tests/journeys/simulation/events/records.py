@@ -11,7 +11,7 @@ from taizhang.domain.leaves.actions import ask_for_leave
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions import decisions, records, reviews
 from taizhang.domain.records.models import Activity
-from taizhang.domain.second_looks.actions import verdicts as second_looks
+from taizhang.domain.second_looks.actions import verdicts
 from tests.journeys.simulation.district import STREETS, District, NoSubject
 from tests.journeys.simulation.events import Affected, event
 from tests.journeys.simulation.model import list_hours
@@ -78,8 +78,8 @@ def reverse_approval(district):
 def give_verdict(district):
     activity = district.choose(Activity.objects.approved().filter(election=None))
     verdict = district.random.choice(list(Verdict))
-    entry = second_looks.VerdictEntry(verdict, activity.submission.round, BECAUSE)
-    second_looks.give_verdict(activity=activity, entry=entry, by=district.office().by)
+    entry = verdicts.VerdictEntry(verdict, activity.submission.round, BECAUSE)
+    verdicts.give_verdict(activity=activity, entry=entry, by=district.office().by)
     if verdict == Verdict.OVERTURNED:
         district.withdrawn.add(activity.pk)
     return Affected(
@@ -90,7 +90,7 @@ def give_verdict(district):
 @event(0.5)
 def withdraw_verdict(district):
     look = district.choose(SecondLook.objects.standing())
-    second_looks.withdraw_verdict(look=look, by=district.office().by)
+    verdicts.withdraw_verdict(look=look, by=district.office().by)
     if Activity.objects.standing().filter(pk=look.activity_id).exists():
         district.withdrawn.discard(look.activity_id)
     return Affected(f"/records/{look.activity_id}/", look.activity.organization.code)
