@@ -140,20 +140,20 @@ def _found() -> Iterator[tuple[str, str, str, str]]:
             mine.add(name)
             yield name, post, username, address
             text = answer.content.decode(errors="replace")
-            for number, part in enumerate(_follow_parts(username, text, set()), 1):
+            for number, part in enumerate(_list_later_parts(username, text, set()), 1):
                 yield f"{name}, part {number}", post, username, PART + part
             links = dict.fromkeys(LINK.findall(text))
             waiting += [link.replace("&amp;", "&") for link in links if _name(link) not in {None, *mine}]
         known |= mine
 
 
-def _follow_parts(username: str, page: str, known: set[str]) -> Iterator[str]:
+def _list_later_parts(username: str, page: str, known: set[str]) -> Iterator[str]:
     """Yield the addresses of the parts that a page fetches, and of those that these fetch in turn."""
     for part in map(unescape, LATER_PART.findall(page)):
         if part not in known:
             known.add(part)
             yield part
-            yield from _follow_parts(username, _browser(username).get(part, headers=HTMX).content.decode(), known)
+            yield from _list_later_parts(username, _browser(username).get(part, headers=HTMX).content.decode(), known)
 
 
 def _name(address: str) -> str | None:

@@ -198,7 +198,7 @@ class TrustedDay(models.Model):
             return False
         return self.day - LONGEST_STEP <= today <= self.day + self.waited + LONGEST_STEP
 
-    def follow(self, today: date) -> None:
+    def observe(self, today: date) -> None:
         """Move to a plausible day, without saving; of another, remember only how much time has passed."""
         if self.accepts(today):
             self.day = today

@@ -112,7 +112,7 @@ def track_changes(earlier: Changes | None = None) -> Iterator[Changes]:
     changes: Changes = defaultdict(TableChanges) if earlier is None else earlier
     token = _current.set(changes)
     try:
-        with connection.execute_wrapper(_follow_statement):
+        with connection.execute_wrapper(_track_statement):
             yield changes
     finally:
         _current.reset(token)
@@ -134,7 +134,7 @@ def track_copied(
         yield row
 
 
-def _follow_statement(execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: dict[str, Any]) -> Any:
+def _track_statement(execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: dict[str, Any]) -> Any:
     """Execute a statement, and collect the rows that it writes to a tracked table."""
     changes = _current.get()
     cursor = context["cursor"].cursor

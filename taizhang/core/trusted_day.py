@@ -68,12 +68,12 @@ def load_trusted_day() -> TrustedDay | None:
         return None
     trusted = TrustedDay(day=days[0])
     for day in days:
-        trusted.follow(day)
+        trusted.observe(day)
     return trusted
 
 
 @transaction.atomic
-def follow_clock(today: date) -> ClockJump | None:
+def update_trusted_day(today: date) -> ClockJump | None:
     """Store what the clock shows, and return the jump if that is not plausible."""
     trusted = TrustedDay.objects.select_for_update().first()
     if trusted is not None and today == (trusted.doubted_day or trusted.day):
@@ -81,7 +81,7 @@ def follow_clock(today: date) -> ClockJump | None:
     trusted = trusted or load_trusted_day()
     if trusted is None:
         return None
-    trusted.follow(today)
+    trusted.observe(today)
     return compare_day(_store(trusted), today)
 
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from taizhang.core.actor import Actor, system_actor
 from taizhang.core.models import AuditEntry, TrustedDay
-from taizhang.core.trusted_day import ClockJump, confirm_day, find_clock_jump, follow_clock
+from taizhang.core.trusted_day import ClockJump, confirm_day, find_clock_jump, update_trusted_day
 from taizhang.kernel.errors import Refused
 from tests.support.factories import audit
 
@@ -41,22 +41,22 @@ def acting(days: int) -> Actor:
 def test_the_trusted_day_follows_plausible_steps_only(readings, trusted):
     state = TrustedDay(day=DAY)
     for days in readings:
-        state.follow(after(days))
+        state.observe(after(days))
     assert state.day == after(trusted)
     assert state.accepts(after(readings[-1])) is (trusted == readings[-1])
 
 
 def test_an_empty_installation_accepts_any_day_and_remembers_none(db):
-    assert follow_clock(after(1095)) is None
+    assert update_trusted_day(after(1095)) is None
     assert not TrustedDay.objects.exists()
 
 
 def test_actions_under_a_wrong_clock_do_not_make_it_trusted_even_before_the_first_job(db):
     for days in (0, 20, 40, 1095, 1096):
         audit.act("access.sign-in", by=acting(days))
-    assert follow_clock(after(1096)) == ClockJump(after(40), after(1096))
-    assert follow_clock(after(1096)) == ClockJump(after(40), after(1096))
-    assert follow_clock(after(41)) is None
+    assert update_trusted_day(after(1096)) == ClockJump(after(40), after(1096))
+    assert update_trusted_day(after(1096)) == ClockJump(after(40), after(1096))
+    assert update_trusted_day(after(41)) is None
 
 
 def test_an_upgrade_trusts_the_day_of_the_last_entry_whatever_the_clock_shows(db):
@@ -70,7 +70,7 @@ def test_a_day_is_confirmed_only_if_it_is_the_clocks_and_the_audit_trail_says_so
     audit.trusted_day(DAY)
     with pytest.raises(Refused, match=r"February 2, 2027.*March 3, 2027"):
         confirm_day(day=after(1), by=acting(30))
-    assert follow_clock(after(30))
+    assert update_trusted_day(after(30))
     confirm_day(day=after(30), by=acting(30))
-    assert follow_clock(after(30)) is None
+    assert update_trusted_day(after(30)) is None
     assert AuditEntry.objects.get(verb="clock.confirm").details == {"day": "2027-03-03", "trusted": "2027-02-01"}

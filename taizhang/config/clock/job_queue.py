@@ -10,7 +10,7 @@ from procrastinate import JobContext
 from procrastinate.exceptions import JobAborted
 from procrastinate.worker import Worker
 
-from taizhang.core.trusted_day import ClockJump, follow_clock
+from taizhang.core.trusted_day import ClockJump, update_trusted_day
 from taizhang.web.ui.clock import today
 
 TOLERANCE = "5 minutes"  # by which the clocks of two machines may differ
@@ -49,7 +49,7 @@ async def prepare_queue(now: datetime) -> ClockJump | None:
 def _check_date() -> ClockJump | None:
     """Follow the clock. After a jump every job counts as missed, so that it runs once as soon as the wait ends."""
     try:
-        jump = follow_clock(today())
+        jump = update_trusted_day(today())
         if jump:
             with connection.cursor() as cursor:
                 cursor.execute(FORGET_QUEUED_TIMES)

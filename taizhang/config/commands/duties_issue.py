@@ -22,12 +22,12 @@ def run(options: Namespace) -> None:
     from django.utils.translation import gettext
 
     from taizhang.core.actor import system_actor
-    from taizhang.core.trusted_day import follow_clock
+    from taizhang.core.trusted_day import update_trusted_day
     from taizhang.domain.records.actions.issuing import issue_period
     from taizhang.kernel.periods import Period
     from taizhang.web.ui.clock import now, today
 
-    follow_clock(today())
+    update_trusted_day(today())
     issued = asdict(issue_period(period=Period.parse(options.period), on=options.on or today(), by=system_actor(now())))
     sentence = gettext(
         "{created} duties issued; {existing} already existed, {not_applicable} do not apply, {closed} are closed."

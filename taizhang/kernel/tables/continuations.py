@@ -38,7 +38,7 @@ def join_tables(first: Table, parts: Sequence[Table]) -> Table:
     rows = [row[: first.span.stop] for row in first.sheet.rows[: first.rows.stop]]
     table = replace(first, sheet=replace(first.sheet, rows=rows), parts=tuple(parts))
     for part in parts:
-        _follow_roles(table, part)
+        _leave_out_same_rows(table, part)
         _add_columns(table, part)
     width = len(table.head.titles)
     table.sheet.rows = [[*row, *[""] * (width - len(row))] for row in rows]
@@ -90,7 +90,7 @@ def _name_rows(table: Table, numbers: Iterable[int]) -> Iterator[tuple[Name, int
         yield (name, counts[name]), number
 
 
-def _follow_roles(table: Table, part: Table) -> None:
+def _leave_out_same_rows(table: Table, part: Table) -> None:
     """Take the rows out of a part that the user took out of the table."""
     said = {number: role for number, role in list_roles(table.sheet).items() if number - 1 in table.rows}
     rows = sorted({*said, *(entry.number for entry in table.entries)})

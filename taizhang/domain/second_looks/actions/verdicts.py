@@ -61,7 +61,7 @@ def give_verdict(*, activity: Activity, entry: VerdictEntry, by: Actor) -> Secon
     if entry.verdict == Verdict.UPHELD:
         report_late_entries((activity.organization_id, activity.held_on))
         activity.claims.filter(confirmed_at=None).update(confirmed_at=by.at)
-        _follow_claims(activity, by)
+        _update_duties(activity, by)
         note(Note("samples.uphold", activity, by, details=details))
     else:
         _overturn(activity, look.reason, by)
@@ -83,7 +83,7 @@ def withdraw_verdict(*, look: SecondLook, by: Actor) -> SecondLook:
         require_unsealed((claim.duty for claim in claims.filter(doubted=True).select_related("duty")), look.at)
         claims.update(confirmed_at=None)
         confirm_by_results(duties=Duty.objects.filter(claims__activity=activity), by=by)
-        _follow_claims(activity, by)
+        _update_duties(activity, by)
     elif _is_untouched(activity, look):
         recall_record(submission_id=activity.submission_id, by=by)
     report_late_entries((activity.organization_id, activity.held_on))
@@ -117,7 +117,7 @@ def announce_verdict(look: SecondLook | QuarterLook, by: Actor) -> None:
     notify_verdict(look, by)
 
 
-def _follow_claims(activity: Activity, by: Actor) -> None:
+def _update_duties(activity: Activity, by: Actor) -> None:
     settle_duties(list(activity.claims.values_list("duty", flat=True)), by)
     follow_outcomes(activity_ids=[activity.pk], by=by)
 

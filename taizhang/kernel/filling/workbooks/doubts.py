@@ -21,7 +21,7 @@ def check_formulas(book: Book, shifts: Mapping[str, Shift]) -> None:
             rows = range(shift.move(insertion.pattern or after), shift.move(after) + 1)
             end = shift.extend(after)
             for origin, formula in list_formulas_outside(book, sheet, rows):
-                _follow_running_total(formula, origin, sheet, rows, end)
+                _move_references_to_total(formula, origin, sheet, rows, end)
                 areas = list_areas(formula.text, origin, key)
                 is_grown = any(area.bottom >= end and area.top <= rows[-1] for area in areas)
                 reads_total = any(area.top == end + 1 for area in areas)
@@ -51,18 +51,18 @@ def _stops_short(areas: list[Area], rows: range, end: int) -> bool:
     return any(not any(other.left <= area.left <= other.right for other in whole) for area in short)
 
 
-def _follow_running_total(formula: Formula, origin: str, sheet: Worksheet, rows: range, end: int) -> None:
+def _move_references_to_total(formula: Formula, origin: str, sheet: Worksheet, rows: range, end: int) -> None:
     key = sheet.name.lower()
     inner = {area for area in list_areas(formula.text, origin, key) if area.bottom in rows}
     if not all(area.size == 1 and area.top == rows[-1] and _is_running(sheet, (area.top, area.left)) for area in inner):
         return
 
-    def follow(reference: re.Match[str]) -> str:
+    def move(reference: re.Match[str]) -> str:
         if reference["area"] and get_sheet_key(reference, origin) == key and Area.parse(reference["area"]) in inner:
             return (reference["prefix"] or "") + ROW.sub(str(end), reference["area"])
         return reference[0]
 
-    formula.text = REFERENCE.sub(follow, formula.text)
+    formula.text = REFERENCE.sub(move, formula.text)
 
 
 def _is_running(sheet: Worksheet, place: Place) -> bool:
