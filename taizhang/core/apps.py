@@ -7,9 +7,10 @@ from taizhang.core.planner import configure_planner
 
 
 class CoreConfig(AppConfig):
-    """Keep the label under which its tables were made."""
+    """The configuration of the app `core`."""
 
     name = "taizhang.core"
+    # Every database stores this label in the names of tables and in its list of applied migrations.
     label = "audit"
     default_auto_field = "django.db.models.BigAutoField"
 

@@ -1,11 +1,12 @@
-"""The oddities app."""
+"""The Django app for anomalies."""
 
 from django.apps import AppConfig
 
 
-class OdditiesConfig(AppConfig):
-    """Registers the oddities app under its own label."""
+class AnomaliesConfig(AppConfig):
+    """The configuration of the app `anomalies`."""
 
     name = "taizhang.domain.anomalies"
+    # Every database stores this label in the names of tables and in its list of applied migrations.
     label = "oddities"
     default_auto_field = "django.db.models.BigAutoField"

@@ -1,15 +1,16 @@
-"""The Django app for burden."""
+"""The Django app for collection forms."""
 
 from django.apps import AppConfig
 
 
-class BurdenConfig(AppConfig):
-    """The configuration of the burden app."""
+class FormsConfig(AppConfig):
+    """The configuration of the app `forms`."""
 
     name = "taizhang.domain.forms"
+    # Every database stores this label in the names of tables and in its list of applied migrations.
     label = "burden"
     default_auto_field = "django.db.models.BigAutoField"
 
     def ready(self) -> None:
-        """Apply the cap to assignments."""
+        """Connect the receiver that applies the monthly cap to assignments."""
         from taizhang.domain.forms import receivers  # noqa: F401  # the receiver connects itself

@@ -1,4 +1,4 @@
-"""Addresses of oddities."""
+"""Addresses of anomalies."""
 
 from django.urls import path
 

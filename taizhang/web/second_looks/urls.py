@@ -1,4 +1,4 @@
-"""Addresses of samples and second looks."""
+"""Addresses of peer review and second looks."""
 
 from django.urls import path
 
