@@ -1,4 +1,5 @@
 """The implementation of `./dev`. It needs nothing but the standard library.
 
-`start` and the modules that it imports at its top also run on Python 3.6, so that they can look for a newer one.
+Begin with `commands.py`, which has a function for each command. `start.py` and the modules that it imports at its top
+also run on Python 3.6, so that they can look for a newer one.
 """

@@ -1,4 +1,5 @@
-"""Anomalies in records: listed for people to review, read by no score.
+"""Anomalies in records, such as a reused picture, which are listed for people to explain and judge.
 
-The app is layered above the assessments, so that the import rules keep a score from ever reading it.
+Begin with `detection.py`, which finds them, and `actions.py`, which stores them. Higher layers may import these two and
+`models.py`. The app stands above the assessments in the order of imports, so that no score can read it.
 """

@@ -1,1 +1,1 @@
-"""Earlier import path of taizhang.domain.switches."""
+"""Earlier import path of taizhang.domain.switches. Do not use it in new code."""

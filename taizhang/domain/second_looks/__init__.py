@@ -1,4 +1,6 @@
-"""Second looks: the district's verdicts on approved records, and the reading of records by peers.
+"""Second looks: the district office's verdicts on approved records, and the reading of records by peers.
 
-Its models belong to the app `cases`. Begin with `queries.py` and `actions/verdicts.py`.
+Begin with `queries.py`, which finds the approvals that wait for a verdict, and `actions/verdicts.py`. Peer review
+begins in `actions/peer_review.py`. Higher apps may import every file but `notifications.py` and `waiting.py`. The
+models are in `taizhang.domain.cases`, which must not import this package.
 """

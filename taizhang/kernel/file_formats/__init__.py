@@ -1,1 +1,5 @@
-"""Open files from outside safely, and name those that are handed out. Their tables are read in `kernel/tables/`."""
+"""Open files from outside safely, and name the files that users download.
+
+Every zip archive, including each workbook and Word file, must be opened through `archives.py`. `files.py` decodes text
+and builds file names. The tables in these files are read by `taizhang.kernel.tables`.
+"""

@@ -1,1 +1,4 @@
-"""Anomalies: what looks odd in records, for people to review."""
+"""The pages on which anomalies are listed, explained and judged.
+
+Begin with `views.py`. Other packages import only `additions.py`, which lists the open anomalies of an assessed period.
+"""

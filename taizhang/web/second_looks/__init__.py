@@ -1,1 +1,5 @@
-"""Records drawn for peers to read: the draw for everyone to do again, the reading, and what was found."""
+"""The pages of second looks, of objections to their verdicts, and of peer review.
+
+`verdicts.py` and `objections.py` have the views of second looks, and `views.py` those of peer review. The API and other
+pages import the lookups of `lists.py`, the figures of `summary.py`, and the descriptions of `objections.py`.
+"""
