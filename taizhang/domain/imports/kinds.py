@@ -15,6 +15,8 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import BLANK_FORM
 from taizhang.kernel.errors import N_, Refused
 
+IMPORT_KINDS: dict[str, "ImportKind"] = {}  # by their keys; an app adds its own in `ready()`
+
 Step = Callable[[], None]  # `write` calls it for each row, which reports progress and notices a cancellation
 
 
@@ -28,10 +30,18 @@ class ImportSummary:
 
 @dataclass(frozen=True, slots=True)
 class ImportKind:
-    """A kind of file, and the steps that import it.
+    """A kind of file, and the four steps that import it.
 
-    `read` gives a reading (rows, faults, questions, notes, layout), `plan` what it would do (added, changed,
-    unchanged), `write` does that and returns what the audit trail keeps, and `show` says how each table was read.
+    `read(path, today, fictional, answers)` returns a *reading* with `rows`, `faults` and `notes`. It may also have
+    `questions`, and a `layout` by which the answers are recalled for the next file. `fictional` lets invented identity
+    numbers pass.
+
+    `plan(reading, where, by, lock)` compares the reading with the database, and returns a *plan* with the lists
+    `added`, `changed` and `unchanged`. A plan that has a `reading` of its own replaces the first.
+
+    `write(plan, by, step)` stores the plan, and returns what the audit trail keeps. A preview rolls it back.
+
+    `show(plan)` describes how each table was read.
     """
 
     key: str
@@ -39,19 +49,24 @@ class ImportKind:
     plan: Callable[[Any, ImportScope, Actor, bool], Any]
     write: Callable[[Any, Actor, Step], ImportSummary]
     show: Callable[[Any], Sequence[TableView]]
-    built_on_by: tuple[str, ...] = ()  # verbs of acts that rest on what it wrote, and so end its undoing
-    meanings: Callable[[Any], Options] | None = None  # by the reading: for columns of sheets without a table
-    unread: Protection = Protection.USUAL  # of left-out columns and rows, and of sheets without a table
-    takes_any_export: bool = False  # lists that this system exported are read like other files
-    private: bool = False  # it has its own pages, only its uploader sees a run, and its file waits for one day
-    undo: Callable[[Mapping[str, Any], Actor], object] | None = None  # by its summary's details; no rows are logged
-    recall: Callable[[Actor], Answers] | None = None  # the answers that hold for an importer's files of any layout
-    is_checked_by_plan: bool = False  # `write` can refuse nothing that `plan` has passed, so a preview leaves it out
-    combines: tuple[str, ...] = ()  # the kinds whose files it takes together, as one archive made by `pack_files`
-
-
-# The kinds by their keys. An app adds its own in `ready()`.
-IMPORT_KINDS: dict[str, ImportKind] = {}
+    # The audit verbs of later actions that rest on the imported rows, after which the import cannot be undone.
+    built_on_by: tuple[str, ...] = ()
+    # Given the reading, return what a column can mean in a sheet where no table was recognised.
+    meanings: Callable[[Any], Options] | None = None
+    # How the columns, rows and sheets that are not imported are masked.
+    unread: Protection = Protection.USUAL
+    # Read the lists that this system exported like any other file, instead of refusing them.
+    takes_any_export: bool = False
+    # The kind has its own pages. Only the uploader sees a run, and its file waits for one day.
+    private: bool = False
+    # Undo an import, given the details of its summary. Without this, the engine logs and restores the changed rows.
+    undo: Callable[[Mapping[str, Any], Actor], object] | None = None
+    # Return the answers that hold for a user's files of any layout.
+    recall: Callable[[Actor], Answers] | None = None
+    # `write` refuses nothing that `plan` has passed, so a preview skips it.
+    is_checked_by_plan: bool = False
+    # The keys of the kinds whose files this one takes together. Its file is then an archive made by `pack_files`.
+    combines: tuple[str, ...] = ()
 
 
 def get_import_kind(kind: str) -> ImportKind:

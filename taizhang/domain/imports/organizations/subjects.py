@@ -70,7 +70,7 @@ def recognise_tables(sheets: Sequence[Sheet], answers: Answers) -> list[Recognis
     found = [pair for pairs in by_sheet.values() for pair in pairs]
     for key, subject in answers.items():
         if key.startswith("subject:") and subject:
-            found = _follow_answer(sheets, found, key, subject)
+            found = _apply_subject_answer(sheets, found, key, subject)
     if meetings and not found:
         raise Refused(
             N_("This is a list of meetings."),
@@ -94,7 +94,7 @@ def ask_about_secretaries(table: Table, file: str, answers: Answers) -> Question
     return Question(f"subject:{table.table_key.partition(':')[2]}", text, unnamed, options)
 
 
-def _follow_answer(sheets: Sequence[Sheet], found: list[Recognised], key: str, subject: str) -> list[Recognised]:
+def _apply_subject_answer(sheets: Sequence[Sheet], found: list[Recognised], key: str, subject: str) -> list[Recognised]:
     """Read the table that an answer names as another subject."""
     reference = SUBJECT_KEY.fullmatch(key)
     names = [sheet.name for sheet in sheets]

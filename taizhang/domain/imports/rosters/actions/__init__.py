@@ -1,1 +1,1 @@
-"""Export the items of the national record."""
+"""The audited export of the items of the national record. Pages import `exchange.py`."""
