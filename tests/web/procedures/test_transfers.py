@@ -23,6 +23,7 @@ from taizhang.domain.registers.turns.filters import is_turn_of
 from taizhang.modules.dues.members import load_member
 from taizhang.web.procedures.transfers.lookups import get_received_step
 from tests.domain.refusals import refused
+from tests.domain.registers.imports.offering import keys, offer, workbook
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import dues, orgs
 from tests.support.factories.orgs import DAY, SEED
@@ -174,6 +175,8 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
         for name in names:
             assert "branch" not in change_entry(entry=letter, values={"to": name}, by=SEED).values
     assert tuple(doubt.values["name"] for doubt in doubts) == names[1:]
+    listed = workbook(["介绍信编号", "接收党组织"], [letter.name, names[2]])
+    assert keys(offer(listed, town.first, "transfers")) == ["doubt:registers.destination-alike"]
     with refused("registers.destination"):
         step_taken(letter, "received")
 
