@@ -104,7 +104,7 @@ def _describe_match(request: PageRequest, match: UncertainMatch, applicant: Pers
         gettext("Merging makes one record of the two, and can be undone."),
         None,
         AnswerForm(reverse("registers:match", args=[match.pk]), answers, reason_name="", answer_name="answer"),
-        content=Part("registers/answers/match.html", records),
+        content=Part("procedures/match.html", records),
     )
 
 

@@ -56,7 +56,7 @@ def offer_reception(state: EntryState, form: ReceivingForm) -> Decision:
         Answer(gettext("Receive the member"), "receive", needs_reason=False),
         Answer(gettext("Do not receive"), "refuse", reverse("registers:refusal", args=[key])),
     ]
-    inputs = Part("registers/answers/reception.html", {"form": form})
+    inputs = Part("procedures/reception.html", {"form": form})
     effect = gettext("From this day on the member belongs to the receiving branch.")
     return _build_decision(
         state, effect, None, _build_form(reverse("registers:receiving", args=[key]), answers, inputs)

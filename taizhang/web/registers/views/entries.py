@@ -139,7 +139,7 @@ def new_entry(request: PageRequest, code: str) -> HttpResponse:
     if request.GET.get(DIRECTION) == Direction.IN:
         return handle_arrival(request, register)
     form = LetterForm(request, register.definition, keepers, shape)
-    return _handle_new_entry(request, register, form, "registers/new_letter.html")
+    return _handle_new_entry(request, register, form, "procedures/new_letter.html")
 
 
 def _handle_new_entry(request: PageRequest, register: Register, form: NewEntryForm, template: str) -> HttpResponse:

@@ -47,7 +47,7 @@ from taizhang.web.orgs.people.forms import (
 )
 from taizhang.web.orgs.people.locked_days import CONSENT, ask_about_locked_days
 from taizhang.web.orgs.people.lookups import find_person
-from taizhang.web.orgs.people.procedures import find_arrival_form, find_letter_form, list_procedures
+from taizhang.web.procedures.member_pages import find_arrival_form, find_letter_form, list_procedures
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import UNPROCESSABLE

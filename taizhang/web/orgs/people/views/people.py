@@ -29,10 +29,10 @@ from taizhang.web.orgs.people.endings import describe_ending, format_registratio
 from taizhang.web.orgs.people.exemptions import describe_unconfirmed
 from taizhang.web.orgs.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS, list_with_details
 from taizhang.web.orgs.people.lookups import find_person, permissions_over
-from taizhang.web.orgs.people.procedures import find_letter_form, list_procedures
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.points.member_scores import find_score
 from taizhang.web.procedures.admission.probationers import offer_probationer
+from taizhang.web.procedures.member_pages import find_letter_form, list_procedures
 from taizhang.web.registers.about_people import list_personal_entries
 from taizhang.web.ui.documents import list_printouts
 from taizhang.web.ui.formats import format_day
