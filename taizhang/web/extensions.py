@@ -1,9 +1,11 @@
-"""Register the lines, the questions and the concerns that belong to no module."""
+"""Register the lines, the questions, the concerns and the pages of procedures that belong to no module."""
 
 from taizhang.web.home.sources import register_sources
 from taizhang.web.menu import concerns  # noqa: F401
+from taizhang.web.procedures.additions import register_procedure_pages
 from taizhang.web.search.additions import register_questions
 from taizhang.web.settings import concerns as due_settings  # noqa: F401
 
 register_sources()
 register_questions()
+register_procedure_pages()

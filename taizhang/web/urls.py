@@ -11,7 +11,7 @@ OTHERS = (
     "access", "api", "archives", "ballots", "forms", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",
     "preferences", "inspections.findings", "help", "history", "imports", "inspections", "access.keys", "me",
     "menu", "orgs.merges", "anomalies", "orgs", "access.outside", "duties.packs", "records.paper", "switches",
-    "inspections.recounts", "registers", "reports", "assessments.review_meetings", "inspections.rounds",
+    "inspections.recounts", "registers", "procedures", "reports", "assessments.review_meetings", "inspections.rounds",
     "second_looks", "assessments.schemes", "assessments.scores", "search", "setup", "access.staffing",
     "reports.statistics", "inspections.supervision", "tours", "ui", "years", "indicators", "assignments", "settings",
 )  # fmt: skip

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import reduce
 from operator import or_
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Q
@@ -28,7 +29,7 @@ from taizhang.web.ui.pages import PageRequest
 
 
 @dataclass(frozen=True, slots=True)
-class Procedure:
+class MemberEntry:
     """An entry by its number, with its last step. It has none of the values, which may be sealed."""
 
     reference: str
@@ -39,7 +40,28 @@ class Procedure:
     is_letter: bool
 
 
-def list_procedures(request: PageRequest, person: Person) -> list[Procedure]:
+def describe_person(
+    request: PageRequest, person: Person, membership: Membership | None, may_edit: bool
+) -> dict[str, Any]:
+    """Return a person's entries, and the address of a new letter unless one is open already."""
+    entries = _list_entries(request, person)
+    may_issue = may_edit and not any(entry.is_letter for entry in entries)
+    return {"procedures": entries, "letter_form": _find_letter_form(request, membership) if may_issue else ""}
+
+
+def describe_transfer_ways(request: PageRequest, person: Person) -> dict[str, Any]:
+    """Return a member's open letters, and the address of a new one."""
+    letters = [entry for entry in _list_entries(request, person) if entry.is_letter]
+    membership = Membership.objects.on(request.today).filter(person=person).first()
+    return {"procedures": letters, "letter_form": _find_letter_form(request, membership)}
+
+
+def describe_registration(request: PageRequest) -> dict[str, Any]:
+    """Return the address to which the form of a new member sends somebody who has a letter."""
+    return {"arrival_form": _find_arrival_form(request)}
+
+
+def _list_entries(request: PageRequest, person: Person) -> list[MemberEntry]:
     """List a person's admission cases and open letters, as far as the user may open them."""
     conditions = [
         Q(Q(values__contains={field: str(person.pk)}) if field else Q(person=person), register=version)
@@ -65,9 +87,9 @@ def _find_person_fields(on: date) -> Mapping[UUID, str]:
     return fields
 
 
-def _describe(request: PageRequest, state: EntryState) -> Procedure:
+def _describe(request: PageRequest, state: EntryState) -> MemberEntry:
     last = find_last_step(state.definition, state.taken.values())
-    return Procedure(
+    return MemberEntry(
         reference=in_words(state.entry.reference),
         url=url_on_day(reverse("registers:entry", args=[state.entry.pk]), request),
         step=in_words(state.definition.steps[last.step].label) if last else "",
@@ -77,7 +99,7 @@ def _describe(request: PageRequest, state: EntryState) -> Procedure:
     )
 
 
-def find_letter_form(request: PageRequest, membership: Membership | None) -> str:
+def _find_letter_form(request: PageRequest, membership: Membership | None) -> str:
     """Return the address of a new letter with its member filled in, if the user may issue one."""
     register = _find_writable_register(request, membership.organization_id) if membership else None
     if register is None or membership is None:
@@ -85,7 +107,7 @@ def find_letter_form(request: PageRequest, membership: Membership | None) -> str
     return reverse("registers:new", args=[register.code], query={"member": str(membership.person_id)})
 
 
-def find_arrival_form(request: PageRequest) -> str:
+def _find_arrival_form(request: PageRequest) -> str:
     """Return the address of the form for a member who arrives with a letter, if the user may use it."""
     register = _find_writable_register(request, None)
     shape = find_shape(register.definition) if register else None

@@ -14,7 +14,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.entries.responsibilities import (
     Act,
@@ -71,7 +70,6 @@ def describe_register(definition: RegisterDefinition) -> dict[str, Any]:
         "tables": [(gettext("; ").join(keepers), rows) for rows, keepers in tables.items()],
         "keepers": gettext("; ").join(_name_kind(kind) for kind in definition.kept_by),
         "is_reviewed": any(step.review for step in steps) or any(log.review for log in definition.logs.values()),
-        "moves": [step.label for step in steps if step.membership and step.membership.change is Change.MOVES],
         "has_example": find_example(definition) is not None,
     }
 

@@ -13,7 +13,6 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.core.reasons import GENERAL_REASON
-from taizhang.domain.orgs.code_lists import CodeList
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, REFERENCES, FieldDefinition
@@ -62,8 +61,6 @@ class ValuesForm(forms.Form):
     `locked` has the fields that are only shown, each with the sentence that says why. `misfits` has the texts of
     cells that did not fit; each stays until its field gets a value, or its checkbox is ticked.
     """
-
-    occupations: CodeList | None = None  # which the page suggests for an applicant
 
     def __init__(
         self,

@@ -14,14 +14,14 @@ from taizhang.domain.registers.steps.returns import find_last_row_return, find_l
 from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, Part
-from taizhang.web.procedures.transfers.cards import TransferCard, build_card
-from taizhang.web.registers.entries.answers import offer_reception, offer_review, offer_row_review, offer_step
+from taizhang.web.registers.entries.answers import offer_review, offer_row_review, offer_step
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.meetings import list_meeting_lines
 from taizhang.web.registers.entries.step_card import StepCard
 from taizhang.web.registers.entries.step_lines import list_stages
 from taizhang.web.registers.logs.cards import list_logs
 from taizhang.web.registers.lookups import get_entry
+from taizhang.web.registers.procedure_pages import build_card
 from taizhang.web.registers.showing import (
     Show,
     find_entry_names,
@@ -61,14 +61,14 @@ def decide_turn(
     except Refused:
         return None  # The entry's page says why.
     [state] = conceal_decisions(request, load_states([entry], request.today))
-    card = build_card(request, state, None)
+    card = build_card(request, state)
     show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
     if kind is TurnKind.CONFIRM_ROW:
         decision = _describe_row(card, show, subject_id)
     elif kind in REVIEWS:
         decision = _describe_review(card, show, subject_id)
     elif kind is TurnKind.RECEIVE:
-        decision = _describe_reception(card, show)
+        decision = _describe_answer(card, show)
     else:
         decision = _describe_step(card, show, code)
     if decision is None:
@@ -93,14 +93,14 @@ def _describe_review(card: StepCard, show: Show, step_id: UUID | None) -> Decisi
     state = card.state
     taken = next((row for row in (*state.steps, state.correction) if row and row.pk == step_id), None)
     if taken is None or taken.step not in state.definition.steps or not card.may_decide(taken):
-        return _describe_reception(card, show)
+        return _describe_answer(card, show)
     content = _show_step(card, show, taken)
     return replace(offer_review(card, taken), facts=_list_facts(card, show, taken), content=content)
 
 
-def _describe_reception(card: StepCard, show: Show) -> Decision | None:
-    if isinstance(card, TransferCard) and card.answer:
-        return replace(offer_reception(card.state, card.answer), facts=_list_facts(card, show))
+def _describe_answer(card: StepCard, show: Show) -> Decision | None:
+    if decision := card.offer_answer():
+        return replace(decision, facts=_list_facts(card, show))
     return None
 
 
@@ -138,7 +138,7 @@ def _show_step(card: StepCard, show: Show, taken: StepTaken) -> Part:
 def _list_facts(card: StepCard, show: Show, taken: StepTaken | None = None) -> list[tuple[str, str]]:
     """List the first details of an entry that are filled in, and all that a step has brought."""
     facts = [fact for fact in list_reached_facts(card.state, show) if fact["value"]]
-    facts = card.select_facts(facts) if isinstance(card, TransferCard) else facts
+    facts = card.select_facts(facts)
     own = card.state.definition.steps[taken.step].fields if taken else ()
     return [
         (fact["name"], fact["value"]) for place, fact in enumerate(facts) if place < MOST_FACTS or fact["code"] in own

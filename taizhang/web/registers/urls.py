@@ -2,10 +2,6 @@
 
 from django.urls import path
 
-from taizhang.web.procedures.admission import match_views as matches
-from taizhang.web.procedures.admission import plan_views as plans
-from taizhang.web.procedures.roster import views as following
-from taizhang.web.procedures.transfers import letter_views as letters
 from taizhang.web.registers.views import (
     adoption,
     certificates,
@@ -43,14 +39,10 @@ urlpatterns = [
     path("registers/hours/<uuid:key>/<slug:code>/", certificates.new_certificate, name="new_certificate"),
     path("certificates/", certificates.certificate_search, name="certificate_search"),
     path("certificates/<str:code>/", certificates.certificate, name="certificate"),
-    path("registers/steps/arrivals/", letters.arrivals, name="arrivals"),
-    path("registers/steps/<uuid:key>/receiving/", letters.receiving, name="receiving"),
-    path("registers/steps/<uuid:key>/refusal/", letters.refusal, name="refusal"),
     path("registers/entries/<uuid:key>/", entries.entry_page, name="entry"),
     path("registers/entries/<uuid:key>/change/", entries.entry_change, name="changing"),
     path("registers/entries/<uuid:key>/removal/", entries.entry_removal, name="removal"),
     path("registers/entries/<uuid:key>/restoration/", entries.entry_restoring, name="restoring"),
-    path("registers/entries/<uuid:key>/people/", following.entry_people, name="people"),
     path("registers/entries/<uuid:key>/reveal/", revealing.revelation, name="reveal"),
     path("registers/entries/<uuid:key>/document/", word_forms.entry_document, name="document"),
     path("registers/entries/<uuid:key>/steps/", steps.new_step, name="steps"),
@@ -66,10 +58,8 @@ urlpatterns = [
     path("registers/log-rows/<uuid:key>/confirmation/", logs.log_row_confirmation, name="row_confirmation"),
     path("registers/log-rows/<uuid:key>/return/", logs.log_row_return, name="row_return"),
     path("registers/log-rows/<uuid:key>/withdrawal/", logs.log_row_withdrawal, name="row_withdrawal"),
-    path("registers/matches/<uuid:key>/", matches.match_answer, name="match"),
     path("registers/<slug:code>/", registers.entries, name="entries"),
     path("registers/<slug:code>/new/", entries.new_entry, name="new"),
-    path("registers/<slug:code>/plans/<str:office>/", plans.admission_plan, name="plan"),
     path("registers/<slug:code>/grid/", grid.grid, name="grid"),
     path("registers/<slug:code>/logs/<slug:log>/", periods.period_table, name="periods"),
     path("registers/<slug:code>/logs/<slug:log>/filling/", periods.period_filling, name="period_filling"),

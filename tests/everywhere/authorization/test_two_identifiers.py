@@ -107,7 +107,7 @@ NOT_ASKED = {
     "One value is a register or a draft of rules, which applies to every organisation.": (
         "registers:ended_destination",
         "registers:new_certificate",
-        "registers:plan",
+        "procedures:plan",
         "packs:two_trees",
         "schemes:two_trees",
     ),

@@ -77,10 +77,10 @@ REASONS = {
         organization_post_release organization_group_dissolution organization_office_closure paper:removal
         person_transfer person_confirmation person_departure person_exemption_lifting policies:ending
         people_ending person_departure_undoing person_return person_absence_correction
-        records:check_in records:draft_removal records:withdrawal recounts:removal registers:receiving
+        records:check_in records:draft_removal records:withdrawal recounts:removal procedures:receiving
         registers:step_day registers:meeting
-        registers:refusal registers:removal registers:confirmation registers:return registers:row_removal
-        registers:match
+        procedures:refusal registers:removal registers:confirmation registers:return registers:row_removal
+        procedures:match
         registers:row_confirmation registers:row_return registers:withdrawal reports:item_removal reports:renewal
         reports:handover reports:handover_withdrawal reports:release reports:renumbering
         reports:removal reports:approval reports:return reports:signature reports:issue reviewing:opening
@@ -100,11 +100,11 @@ REASONS = {
         assignments:extension assignments:withdrawal assignments:answer assignments:answer_withdrawal
         assignments:answer_return assignments:release assignments:addition
         committees:holding committees:withdrawal committees:closing committees:reopening
-        experts:removal registers:people
+        experts:removal procedures:people
     """,
     "saves one answer of the user's own, and only from one device at a time": "exams:answering",
     "is refused if its report has changed since the page was opened": "reports:addressing",
-    "saves a single number, so there is nothing else that it could change": "registers:plan",
+    "saves a single number, so there is nothing else that it could change": "procedures:plan",
     "takes back one such act": """
         archives:cancellation
         dues:assessment_withdrawal dues:collection_withdrawal dues:payment_withdrawal dues:relief_withdrawal

@@ -79,7 +79,7 @@ def show(account, case, query=""):
 
 
 def post(account, case, data):
-    return browser_of(account).post(reverse("registers:people", args=[case.pk]), data)
+    return browser_of(account).post(reverse("procedures:people", args=[case.pk]), data)
 
 
 def count(measure, organization, on=DAY):

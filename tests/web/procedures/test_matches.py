@@ -1,13 +1,13 @@
 """An office is asked about the uncertain matches that are unsettled and of which it reaches every side."""
 
 import pytest
+from django.urls import reverse
 
 from taizhang.domain.orgs.actions.people import tell_people_apart
 from taizhang.web.procedures.admission.matches import find_open_matches, list_matches
 from tests.support.factories.orgs import NOW, SEED
 from tests.support.factories.registers import uncertain_match
 from tests.support.scenarios.district import browser_of
-from tests.web.registers.helpers import at
 from tests.web.registers.lookup_helpers import name_all, publish_wells, request_of, store_entry
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -41,5 +41,8 @@ def test_an_office_settles_a_match_of_a_register_only_if_it_reaches_the_entry_an
     assert list_open(town.street_officer) == {"reached", "of another register"}
     assert list(list_matches(request_of(town.street_officer), "wells")) == [reached.pk]
     street = browser_of(town.street_officer)
-    answers = [street.post(at("match", match.pk), {"answer": "different"}) for match in (foreign, reached)]
+    answers = [
+        street.post(reverse("procedures:match", args=[match.pk]), {"answer": "different"})
+        for match in (foreign, reached)
+    ]
     assert [answer.status_code for answer in answers] == [404, 303]

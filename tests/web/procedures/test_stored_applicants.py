@@ -8,6 +8,7 @@ from uuid import uuid5
 import pytest
 from django.apps import apps
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 
 from taizhang.core.actions import last_entry_number
 from taizhang.core.models import AppendOnly
@@ -131,7 +132,7 @@ def test_an_office_that_reaches_both_records_settles_a_match_with_one_click(town
     far = store(joining, town.first, "丙桥", id_number=number(3))
     store(joining, town.unit_branch, "丁桥", id_number=number(3))
     link_stored_applicants(by=SEED)
-    addresses = {match.entry: at("match", match.pk) for match in UncertainMatch.objects.all()}
+    addresses = {match.entry: reverse("procedures:match", args=[match.pk]) for match in UncertainMatch.objects.all()}
     street = browser_of(town.street_officer)
     assert "2名入党申请人疑似重复登记" in street.get("/").text
     page = said(street.get(LIST))
@@ -214,7 +215,7 @@ def test_each_number_of_an_office_opens_its_rows_and_no_plan_is_not_zero(town, j
     assert "起可办理培养教育考察" in page and "/ 计划" not in page
     assert "含已转走1人" in said(browser_of(town.district_officer).get(LIST, {"organization": town.unit.code}))
     for typed, shown in (("0", ["0"]), ("-1", ["0"]), ("", [])):
-        street.post(at("plan", CODE, town.street.code), {"number": typed})
+        street.post(reverse("procedures:plan", args=[CODE, town.street.code]), {"number": typed})
         assert re.findall(r"/ 计划(\d+)", said(street.get(LIST))) == shown
 
 

@@ -11,6 +11,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.models import Entry, LogRow, Register, StepTaken
 from taizhang.web.registers.lists.selection import EntrySelection
 from taizhang.web.registers.lookups import find_visible_entries
+from taizhang.web.registers.procedure_pages import select_entries
 from taizhang.web.ui import clock
 from taizhang.web.ui.pages import Gate, PageRequest, prepare_request
 from tests.support.factories.orgs import DAY, NOW
@@ -68,7 +69,7 @@ def request_of(account: Account, permission: Permission = Permission.REGISTERS_V
 def select(account: Account, of: Register, **query) -> EntrySelection:
     """The entries of a register that an address asks for."""
     request = request_of(account, **query)
-    return EntrySelection(request, of.definition, find_visible_entries(request, of.code))
+    return select_entries(request, of.definition, find_visible_entries(request, of.code))
 
 
 def store_entry(of: Register, keeper: Organization, name: str, values: dict | None = None, **columns) -> Entry:

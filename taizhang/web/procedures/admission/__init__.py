@@ -1,1 +1,4 @@
-"""The pages of a register of applicants."""
+"""The forms, the list and the numbers of a register of applicants.
+
+Begin with `pages.py`. The home page imports `matches.py`, and the API `probationers.py`.
+"""

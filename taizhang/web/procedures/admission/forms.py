@@ -1,4 +1,4 @@
-"""The form that records an applicant, and asks about namesakes whom no identity number tells apart."""
+"""The forms that record and correct an applicant. The first asks about namesakes whom no number tells apart."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -11,13 +11,14 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.procedures.admission.applicants import find_matches
 from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER, map_person_fields
 from taizhang.domain.registers.actions.entries.entries import EntryInput
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.validation import Place, read_values
 from taizhang.kernel.errors import Refused
 from taizhang.web.orgs.merges.questions import ANOTHER
 from taizhang.web.procedures.admission.inputs import offer_code_lists
-from taizhang.web.registers.entries.forms import NewEntryForm
+from taizhang.web.registers.entries.forms import ChangeForm, NewEntryForm
 from taizhang.web.registers.entries.step_forms import Section
 from taizhang.web.ui.pages import PageRequest
 
@@ -48,7 +49,7 @@ class ApplicantForm(NewEntryForm):
         self.sections = list(map(self._leave_out_details, self.sections))
         self.earlier = list(map(self._leave_out_details, self.earlier))
         self.wanted = [code for code, field in self._details.items() if field.required_from]
-        offer_code_lists(self, definition)
+        self.occupations = offer_code_lists(self, definition)
         if NUMBER in shown and BIRTH in shown:
             self[BIRTH].help_text = gettext("Needed only without an identity number.")
             if self[NUMBER].data:
@@ -98,3 +99,11 @@ class ApplicantForm(NewEntryForm):
             *(name for code, name in CAUSES.items() if refused.code.startswith(code)),
             *super()._list_causes(refused),
         ]
+
+
+class ApplicantChangeForm(ChangeForm):
+    """The values of an application, with the same lists as in a new one."""
+
+    def __init__(self, request: PageRequest, state: EntryState) -> None:
+        super().__init__(request, state)
+        self.occupations = offer_code_lists(self, state.definition)

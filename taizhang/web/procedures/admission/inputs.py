@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from taizhang.core.language import join_sentences
-from taizhang.domain.orgs.code_lists import load_code_list
+from taizhang.domain.orgs.code_lists import CodeList, load_code_list
 from taizhang.domain.procedures.admission.person_fields import CODE_LISTS, NUMBER, map_person_fields
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -13,8 +13,12 @@ from taizhang.web.orgs.people.forms import ItemsForm, list_schooling_choices
 from taizhang.web.registers.forms import ValuesForm
 
 
-def offer_code_lists(form: ValuesForm, definition: RegisterDefinition) -> None:
-    """Offer the national lists in the text fields of a form. A stored or sent word in another spelling stays."""
+def offer_code_lists(form: ValuesForm, definition: RegisterDefinition) -> CodeList | None:
+    """Offer the national lists in the text fields of a form. A stored or sent word in another spelling stays.
+
+    Return the list of occupations if the page has to suggest them for an input.
+    """
+    occupations = None
     lists = {name: [("", "—"), *((word, word) for word in item.options.values())] for name, item in CODE_LISTS.items()}
     lists["education"] = list_schooling_choices()
     for name, field in map_person_fields(definition).items():
@@ -27,7 +31,8 @@ def offer_code_lists(form: ValuesForm, definition: RegisterDefinition) -> None:
             _offer(built, lists[name], form[field.code].value() or "")
         elif field.type is FieldType.TEXT and name == "job":
             built.widget.attrs |= {"list": "occupations", "autocomplete": "off"}
-            form.occupations = load_code_list("occupation")
+            occupations = load_code_list("occupation")
+    return occupations
 
 
 def _offer(field: Any, choices: list[tuple[str, Any]], value: str) -> None:

@@ -103,7 +103,7 @@ def _describe_match(request: PageRequest, match: UncertainMatch, applicant: Pers
         reverse("registers:entry", args=[match.entry_id]),
         gettext("Merging makes one record of the two, and can be undone."),
         None,
-        AnswerForm(reverse("registers:match", args=[match.pk]), answers, reason_name="", answer_name="answer"),
+        AnswerForm(reverse("procedures:match", args=[match.pk]), answers, reason_name="", answer_name="answer"),
         content=Part("procedures/match.html", records),
     )
 

@@ -8,7 +8,6 @@ from django.db.models import Count
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.procedures.admission.outcomes import keep_admitted
 from taizhang.domain.registers.calculation.endings import FINISHED, map_stages
 from taizhang.domain.registers.models import AdmissionPlan, Entry
@@ -43,7 +42,7 @@ def summarize_admissions(selection: EntrySelection) -> AdmissionSummary | None:
     """Count the applicants of the chosen office, or else of the user's own. A branch has no summary."""
     request = selection.request
     definition = selection.definition
-    office = _find_office(selection) if is_about_applicants(definition) else None
+    office = _find_office(selection)
     if office is None or office.kind in definition.kept_by:
         return None
     key = ("admissions", definition.sha256, office.organization_id)

@@ -51,17 +51,16 @@ def offer_probationers(request: PageRequest, register: Register, person: UUID | 
     return ProbationerOffer(register, first[:MOST_OFFERED], len(first) > MOST_OFFERED) if first else None
 
 
-def offer_probationer(request: PageRequest, membership: Membership | None) -> list[ProbationerOffer]:
-    """Return the offers on a member's page; only a probationer's costs a query."""
+def describe_membership(request: PageRequest, membership: Membership | None) -> dict[str, list[ProbationerOffer]]:
+    """Return the offers for one member, as the context of a page. Only a probationer's cost a query."""
     if membership is None or membership.standing != Standing.PROBATIONARY:
-        return []
+        return {"offers": []}
     versions = sorted(list_all_versions(), key=lambda version: version.version)
     latest = {
         version.code: version for version in versions if version.starts_on <= request.today and not version.withdrawn_at
     }
-    return list(
-        filter(None, (offer_probationers(request, register, membership.person_id) for register in latest.values()))
-    )
+    offers = (offer_probationers(request, register, membership.person_id) for register in latest.values())
+    return {"offers": [offer for offer in offers if offer]}
 
 
 def get_membership(request: PageRequest, register: Register, person: str) -> Membership:

@@ -1,6 +1,6 @@
-"""What the page of an entry says about its people: moves, an ending, a roster that differs, and those who have left."""
+"""What the page of an entry says about its people: an ending, a roster that differs, and those who have left."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -11,19 +11,20 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.procedures.roster.actions.groups import find_groups, find_own_group
 from taizhang.domain.procedures.roster.actions.handovers import APPLICANT_ENDINGS, build_destination_field, can_pass
 from taizhang.domain.procedures.roster.disagreements import find_overtaken_step, list_differing_days, list_lost_changes
+from taizhang.domain.procedures.roster.members import find_probation_end
 from taizhang.domain.procedures.roster.vacancies import list_serving, list_successors, list_vacancies, load_whereabouts
 from taizhang.domain.registers.calculation.endings import GROUNDS
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.people import find_changing_step, list_naming_fields
-from taizhang.domain.registers.definitions.steps import Change
-from taizhang.domain.registers.entries.keepers import list_moves
+from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.registers.values.queries import find_names
+from taizhang.web.registers.entries.step_card import Facts, StepCard
+from taizhang.web.registers.entries.step_forms import StepForm
 from taizhang.web.registers.forms import ValuesForm
 from taizhang.web.registers.pickers import build_picker
-from taizhang.web.ui.formats import format_day
 
 INSIDE = "inside"
 DEPARTURES = [
@@ -75,14 +76,7 @@ class PeopleCard:
                 "step": in_words(step.label)
             }
 
-    def list_moves(self) -> Iterator[str]:
-        """Say from where the entry came."""
-        for move in list_moves(self._state.entry):
-            if move.on <= self._state.on:
-                words = {"day": format_day(move.on), "name": find_nearest_place(move.left_id, move.on).name}
-                yield gettext("Taken over from %(name)s on %(day)s") % words
-
-    def mark_facts(self, facts: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    def mark_facts(self, facts: Facts) -> Facts:
         """Note below a field who has taken over, and who has left."""
         for fact in facts:
             notes = []
@@ -133,6 +127,44 @@ class PeopleCard:
         return find_names(
             fields, [{field.code: list_serving(self._state, field.code) for field in fields}], self._state.on
         )
+
+
+class RosterCard(StepCard):
+    """The steps of an entry that concerns members, whose forms propose what the roster already says."""
+
+    @cached_property
+    def people(self) -> PeopleCard:
+        """What has become of the people of the entry."""
+        return PeopleCard(self.state, self.refused)
+
+    @property
+    def has_warning(self) -> bool:
+        """Whether the entry was closed without a step, or too few of its people remain."""
+        return bool(self.people.ending) or any(replacement.is_owed for replacement in self.people.replacements)
+
+    def mark_facts(self, facts: Facts) -> Facts:
+        """Note below a field who has taken over, and who has left."""
+        return self.people.mark_facts(facts)
+
+    def list_omitted_fields(self, step: StepDefinition) -> Collection[str]:
+        """Ask for no Party group in a branch that has none."""
+        if step.group and not find_groups(self.state.entry, self.state.on):
+            return [step.group]
+        return []
+
+    def propose_values(self, step: StepDefinition) -> dict[str, Any]:
+        """Propose the member's present Party group, and the first day after probation."""
+        values = {}
+        if step.group and (group := find_own_group(self.state.entry, self.state.on)):
+            values[step.group] = group.name
+        if step.membership and step.membership.effective and (day := find_probation_end(self.state)):
+            values[step.membership.effective] = day.isoformat()
+        return values
+
+    def adapt_form(self, form: StepForm) -> None:
+        """Offer the Party groups of the branch as a list."""
+        for code in form.fields.keys() & {section.step.group for section in form.sections}:
+            form.offer_groups(code, find_groups(self.state.entry, self.request.today))
 
 
 def _is_admitted(state: EntryState) -> bool:

@@ -45,7 +45,7 @@ def entry_people(request: PageRequest, key: UUID) -> HttpResponse:
             return _save(request, state, form, saving)
         except Refused as refused:
             add_refusal(form, refused)
-    return render_entry(request, entry, people_form=form)
+    return render_entry(request, entry, step_form=form)
 
 
 def _bind_form(request: PageRequest, state: EntryState) -> forms.Form:

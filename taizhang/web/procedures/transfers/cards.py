@@ -2,20 +2,24 @@
 
 from typing import Any
 
+from django.forms import Form
+from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.procedures.transfers.letters import find_completion_day, is_arrival, list_letters
-from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
+from taizhang.domain.procedures.transfers.letters import Letter, find_completion_day, is_arrival, list_letters
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
-from taizhang.web.procedures.admission.probationers import ProbationerOffer, offer_probationer
-from taizhang.web.procedures.transfers.lookups import is_only_receiver, is_receiver
-from taizhang.web.registers.entries.step_card import StepCard
+from taizhang.web.decisions import Answer, Decision, Part
+from taizhang.web.orgs.people.additions import membership_context
+from taizhang.web.procedures.roster.cards import RosterCard
+from taizhang.web.procedures.transfers.lookups import get_shape, is_only_receiver, is_receiver
+from taizhang.web.registers.entries.answers import build_answer_form, build_decision
+from taizhang.web.registers.entries.step_card import Facts
 from taizhang.web.registers.entries.step_forms import DayForm, StepForm
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import DayField
@@ -32,17 +36,19 @@ class ReceivingForm(DayForm):
         self.auto_id = "id_receiving_%s"
 
 
-class TransferCard(StepCard):
+class TransferCard(RosterCard):
     """The steps of a transfer. Inside the district, the receiver's answer takes the place of the sender's forms."""
 
-    def __init__(
-        self, request: PageRequest, state: EntryState, shape: TransferShape, refused: StepForm | DayForm | None
-    ) -> None:
+    def __init__(self, request: PageRequest, state: EntryState, refused: Form | None = None) -> None:
         self.refused_answer = refused if isinstance(refused, ReceivingForm) else None
         super().__init__(request, state, None if self.refused_answer else refused)
-        self.shape = shape
-        self.direction = shape.find_direction(state.entry.values)
-        self.letter = next(iter(list_letters([state])), None)
+        self.shape = get_shape(state.definition)
+        self.direction = self.shape.find_direction(state.entry.values)
+
+    @cached_property
+    def letter(self) -> Letter | None:
+        """The letter, while the transfer is open."""
+        return next(iter(list_letters([self.state])), None)
 
     @cached_property
     def answer(self) -> ReceivingForm | None:
@@ -90,12 +96,49 @@ class TransferCard(StepCard):
         """Return the form that corrects the day of a step, likewise."""
         return None if taken.step == self.shape.arrived else super().find_day_form(taken)
 
-    def name_step(self, step: StepDefinition) -> str:
+    def name_entry(self, facts: Facts) -> str:
+        """Call a transfer by its member."""
+        member = next((fact["value"] for fact in facts if fact["code"] == self.shape.member), None)
+        return member or super().name_entry(facts)
+
+    def name_step(self, step: StepDefinition, taken: StepTaken | None = None) -> str:
         """Name a step. The register words a refusal as the sender sees it."""
+        if taken and taken.found_in_roster and (self.state.entry.from_roster or step.code == self.shape.receipt.code):
+            return gettext("Entered on the roster")
         is_own_refusal = step.code == self.shape.refused and is_only_receiver(self.request, self.state.entry)
         return gettext("Reception refused") if is_own_refusal else in_words(step.label)
 
-    def select_facts(self, facts: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    def offer_answer(self) -> Decision | None:
+        """Offer the receiver to accept the member, or to refuse that."""
+        if self.answer is None:
+            return None
+        key = self.answer.taken.pk
+        answers = [
+            Answer(gettext("Receive the member"), "receive", needs_reason=False),
+            Answer(gettext("Do not receive"), "refuse", reverse("procedures:refusal", args=[key])),
+        ]
+        inputs = Part("procedures/reception.html", {"form": self.answer})
+        form = build_answer_form(reverse("procedures:receiving", args=[key]), answers, inputs)
+        effect = gettext("From this day on the member belongs to the receiving branch.")
+        return build_decision(self.state, effect, None, form)
+
+    def adapt_form(self, form: StepForm) -> None:
+        """Require the day of reception in a receipt. In a version without a field for it, it is the step's day."""
+        super().adapt_form(form)
+        if form.step.code != self.shape.receipt.code:
+            return
+        day = form[form.sections[0].name("on")]
+        if self.shape.received_on in form.fields:
+            day.label = gettext("Day on which the receipt came")
+            day = form[self.shape.received_on]
+            day.field.required = not form.is_bound or day.html_name in form.data
+        else:
+            day.label = gettext("Received on")
+        day.help_text = gettext(
+            "The day on the receipt. From that day on, the member no longer belongs to this branch."
+        )
+
+    def select_facts(self, facts: Facts) -> Facts:
         """Return the filled-in details in words that fit both sides."""
         selected = [fact for fact in facts if fact["value"]]
         field = self.state.definition.fields.get(self.shape.received_on)
@@ -112,16 +155,10 @@ class TransferCard(StepCard):
         """Whether the member came from outside."""
         return is_arrival(self.shape, self.state.entry)
 
-    def offer_continuation(self) -> list[ProbationerOffer]:
-        """Offer to continue the admission of a probationer who has arrived."""
+    def describe_membership(self) -> dict[str, Any]:
+        """Return what other procedures offer for a member who has arrived, such as continuing an admission."""
         if not (self.may_write and self.state.taken.keys() & {self.shape.arrived, self.shape.receipt.code}):
-            return []
+            return {}
         member = self.state.entry.values.get(self.shape.member)
         memberships = Membership.objects.on(self.request.today).filter(person=member)
-        return offer_probationer(self.request, memberships.first())
-
-
-def build_card(request: PageRequest, state: EntryState, refused: StepForm | DayForm | None) -> StepCard:
-    """Build the steps of any entry for its reader."""
-    shape = find_shape(state.definition)
-    return TransferCard(request, state, shape, refused) if shape else StepCard(request, state, refused)
+        return membership_context.collect(self.request, memberships.first())

@@ -1,4 +1,4 @@
-"""The forms that issue a letter of transfer, and that take one from outside with its member."""
+"""The forms that issue and correct a letter of transfer, and that take one from outside with its member."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -8,18 +8,21 @@ from django import forms
 from django.utils.translation import gettext
 from django_stubs_ext import StrOrPromise
 
-from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, refuse_arrivals
 from taizhang.domain.procedures.transfers.letters import names_other_year, propose_number
-from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.values.links import read_uuids
 from taizhang.domain.registers.values.mentions import PersonMention
 from taizhang.domain.registers.values.names import Names
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.people.forms import GROUPS, RegistrationForm
 from taizhang.web.orgs.people.locked_days import CONSENT
-from taizhang.web.registers.entries.forms import NewEntryForm
+from taizhang.web.procedures.transfers.lookups import get_shape
+from taizhang.web.registers.entries.forms import ChangeForm, NewEntryForm
 from taizhang.web.registers.forms import build_field
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest
@@ -32,9 +35,10 @@ Keepers = Sequence[tuple[str, str]]
 class LetterForm(NewEntryForm):
     """A letter to a branch of the district, or to a name outside. `?member=` proposes its member."""
 
-    def __init__(
-        self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers, shape: TransferShape
-    ) -> None:
+    page_template = "procedures/new_letter.html"
+
+    def __init__(self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers) -> None:
+        shape = get_shape(definition)
         self.shape = shape
         self.direction = _choose_direction(request, shape)
         stay = _find_stay(request, keepers)
@@ -91,6 +95,28 @@ class LetterForm(NewEntryForm):
         names = ("organization", shape.member, shape.branch, shape.destination, shape.number, *days, *self.codes)
         return [self[name] for name in dict.fromkeys(names) if name in self.fields]
 
+    def describe_addition(self, entry: Entry) -> str:
+        """Call the transfer by its member, and not by the number of its letter."""
+        member = Person.objects.filter(pk=entry.values.get(self.shape.member)).first()
+        if member is None:
+            return super().describe_addition(entry)
+        return gettext("The transfer of %(name)s has been added.") % {"name": member.name}
+
+
+class LetterChangeForm(ChangeForm):
+    """The values of a letter, whose destination can change from a branch to a name outside, and back."""
+
+    def __init__(self, request: PageRequest, state: EntryState) -> None:
+        super().__init__(request, state)
+        member = get_shape(state.definition).member
+        if member in self.fields:
+            self[member].label = gettext("Name of the member")
+
+    def pair_fields(self, organization: forms.BoundField, text: forms.BoundField) -> None:
+        """Keep both inputs."""
+        if not text.field.disabled:
+            text.help_text = gettext("Change either this name or the branch. The other follows.")
+
 
 def _choose_direction(request: PageRequest, shape: TransferShape) -> Direction:
     """Return the direction of the address; a post that has only a text needs none there."""
@@ -109,8 +135,8 @@ class ArrivalForm(RegistrationForm):
     """The roster's form for a new member, after the letter."""
 
     def __init__(self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers) -> None:
-        shape = find_shape(definition)
-        if shape is None or not shape.takes_arrivals:
+        shape = get_shape(definition)
+        if not shape.takes_arrivals:
             raise refuse_arrivals()
         branch = keepers[0][1] if len(keepers) == 1 else request.GET.get("organization", "")
         initial = {"id": uuid7(), "starts_on": request.today, "organization": branch}

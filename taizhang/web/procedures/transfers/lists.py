@@ -14,14 +14,15 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.procedures.transfers.letters import is_arrival
-from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
+from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape
 from taizhang.domain.registers.calculation.endings import GROUNDS
-from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.procedure import find_effective_day
 from taizhang.kernel.identity import mask_numbers
+from taizhang.web.procedures.transfers.lookups import get_shape
 from taizhang.web.registers.lists.filters import EntryFilter, select_text
+from taizhang.web.registers.lists.selection import EntrySelection
 from taizhang.web.registers.lookups import VIEW
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import condition, match_number
@@ -72,22 +73,21 @@ class Viewpoint:
         return rows.alias(member_key=select_text(self._shape.member)).filter(is_named | (match_number(words) or Q()))
 
 
-def add_sides(base: type[EntryFilter], request: PageRequest, definition: RegisterDefinition) -> type[EntryFilter]:
-    """Return the filter of a register; that of transfers also has the side, and finds members."""
-    shape = find_shape(definition)
-    if shape is None:
-        return base
-    viewpoint = Viewpoint(request, shape)
-    side = condition(pgettext("transfer", "Direction"), viewpoint.keep_side, default="", options=list(SIDES.items()))
-    search = condition(gettext("Member or number of the letter"), viewpoint.search, default="", type="search")
-    return make_dataclass("TransferFilter", [("q", str, search), (SIDE, str, side)], bases=(base,), frozen=True)
+class TransferSelection(EntrySelection):
+    """The transfers that an address asks for."""
+
+    def build_filter_class(self) -> type[EntryFilter]:
+        """Add the side, and let the search find members."""
+        viewpoint = Viewpoint(self.request, get_shape(self.definition))
+        sides = list(SIDES.items())
+        side = condition(pgettext("transfer", "Direction"), viewpoint.keep_side, default="", options=sides)
+        search = condition(gettext("Member or number of the letter"), viewpoint.search, default="", type="search")
+        conditions = [("q", str, search), (SIDE, str, side)]
+        return make_dataclass("TransferFilter", conditions, bases=(super().build_filter_class(),), frozen=True)
 
 
-def arrange_transfers(listing: Listing, request: PageRequest, definition: RegisterDefinition) -> Listing:
-    """Return the list of a register; that of transfers begins with the member."""
-    shape = find_shape(definition)
-    if shape is None:
-        return listing
+def arrange_transfers(listing: Listing, request: PageRequest, shape: TransferShape) -> Listing:
+    """Return a list of transfers that begins with the member, and can be narrowed to one side."""
     columns = _list_leading_columns(listing.table, Viewpoint(request, shape), shape)
     if request.GET.get("format") == "xlsx":
         return replace(listing, table=_extend_workbook(listing.table, columns, (shape.member, shape.origin)))

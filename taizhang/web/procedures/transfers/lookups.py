@@ -4,8 +4,9 @@ from uuid import UUID
 
 from taizhang.domain.access import policy
 from taizhang.domain.procedures.transfers import registers
-from taizhang.domain.procedures.transfers.shapes import find_shape
+from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
 from taizhang.domain.procedures.transfers.turns import RECEIVE
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.kernel.errors import N_, Refused
@@ -15,6 +16,14 @@ from taizhang.web.ui.pages import PageRequest
 def find_transfer_register(request: PageRequest) -> Register | None:
     """Find the register of transfers that is in force."""
     return registers.find_transfer_register(registers.find_transfer_versions(request.today), request.today)
+
+
+def get_shape(definition: RegisterDefinition) -> TransferShape:
+    """Return the shape of a register that the procedure of transfers serves."""
+    shape = find_shape(definition)
+    if shape is None:
+        raise ValueError(f"No step of the register {definition.code} moves a member.")
+    return shape
 
 
 def is_receiver(request: PageRequest, entry: Entry) -> bool:

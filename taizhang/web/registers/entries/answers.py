@@ -13,7 +13,6 @@ from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.web.decisions import Answer, AnswerForm, Decision, Part
-from taizhang.web.procedures.transfers.cards import ReceivingForm
 from taizhang.web.registers.entries.step_card import StepCard
 from taizhang.web.registers.entries.step_forms import StepForm
 from taizhang.web.registers.logs.cards import WaitingRow
@@ -29,9 +28,9 @@ def offer_review(card: StepCard, taken: StepTaken) -> Decision:
         effect = gettext(
             "You entered some of these details yourself, so another reviewer in the office must approve them."
         )
-        return _build_decision(card.state, effect, since, _build_form(back.url, [back]))
-    form = _build_form(reverse("registers:confirmation", args=[taken.pk]), [Answer.approve("approve"), back])
-    return _build_decision(card.state, _describe_approval(card.state, taken), since, form)
+        return build_decision(card.state, effect, since, build_answer_form(back.url, [back]))
+    form = build_answer_form(reverse("registers:confirmation", args=[taken.pk]), [Answer.approve("approve"), back])
+    return build_decision(card.state, _describe_approval(card.state, taken), since, form)
 
 
 def offer_row_review(state: EntryState, waiting: WaitingRow) -> Decision:
@@ -45,22 +44,8 @@ def offer_row_review(state: EntryState, waiting: WaitingRow) -> Decision:
         effect = gettext("Once this is approved, the row counts in “{log}”.")
     answers = [Answer.approve("approve"), Answer.send_back("return", reverse("registers:row_return", args=[row.pk]))]
     boxes = Part("registers/answers/step_boxes.html", {"waiting": waiting}) if waiting.offers else None
-    form = _build_form(reverse("registers:row_confirmation", args=[row.pk]), answers, boxes)
-    return _build_decision(state, effect.format(log=in_words(state.definition.logs[row.log].label)), row.at, form)
-
-
-def offer_reception(state: EntryState, form: ReceivingForm) -> Decision:
-    """Offer to receive a member, or to refuse that."""
-    key = form.taken.pk
-    answers = [
-        Answer(gettext("Receive the member"), "receive", needs_reason=False),
-        Answer(gettext("Do not receive"), "refuse", reverse("registers:refusal", args=[key])),
-    ]
-    inputs = Part("procedures/reception.html", {"form": form})
-    effect = gettext("From this day on the member belongs to the receiving branch.")
-    return _build_decision(
-        state, effect, None, _build_form(reverse("registers:receiving", args=[key]), answers, inputs)
-    )
+    form = build_answer_form(reverse("registers:row_confirmation", args=[row.pk]), answers, boxes)
+    return build_decision(state, effect.format(log=in_words(state.definition.logs[row.log].label)), row.at, form)
 
 
 def offer_step(card: StepCard, form: StepForm) -> Decision:
@@ -85,7 +70,7 @@ def offer_step(card: StepCard, form: StepForm) -> Decision:
         fields=Part("registers/answers/step.html", {"form": form}),
         has_files=True,
     )
-    return _build_decision(state, effect, None, answer_form)
+    return build_decision(state, effect, None, answer_form)
 
 
 def name_step_button(card: StepCard, form: StepForm, received: StepTaken | None) -> str:
@@ -124,11 +109,13 @@ def _describe_completion(state: EntryState, step: StepDefinition) -> str:
     return join_sentences(sentence, gettext("The roster changes with it.")) if step.membership else sentence
 
 
-def _build_form(url: str, answers: list[Answer], inputs: Part | None = None) -> AnswerForm:
+def build_answer_form(url: str, answers: list[Answer], inputs: Part | None = None) -> AnswerForm:
+    """Build the form of some answers, with the limit that registers have for a reason."""
     return AnswerForm(url, answers, max_length=REGISTER_REASON.max_length, answer_name=ANSWER_NAME, fields=inputs)
 
 
-def _build_decision(state: EntryState, effect: str, since: datetime | None, form: AnswerForm) -> Decision:
+def build_decision(state: EntryState, effect: str, since: datetime | None, form: AnswerForm) -> Decision:
+    """Build a decision about an entry. `effect` says what the main answer does."""
     entry = state.entry
     who = getattr(entry, "org_name", "")
     return Decision(who, entry.name, reverse("registers:entry", args=[entry.pk]), effect, since, form)

@@ -15,11 +15,9 @@ from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import REVIEWING, reviewers_of
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.transfers.shapes import find_shape, is_about_transfers
 from taizhang.domain.registers.actions.entries.entries import EntryInput
 from taizhang.domain.registers.actions.steps.submissions import Start, StepInput
-from taizhang.domain.registers.calculation.states import EntryState, load_states
+from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
@@ -36,16 +34,12 @@ from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.web.procedures.admission.inputs import offer_code_lists
-from taizhang.web.procedures.transfers.corrections import LetterChangeForm
-from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.editing import find_sealed, write_initial
 from taizhang.web.registers.entries.locks import lock_fields, lock_new_fields, select_completable
 from taizhang.web.registers.entries.proposed_keeper import propose_keeper
 from taizhang.web.registers.entries.step_forms import Section, SectionsForm, add_first_meeting, build_sections, list_run
 from taizhang.web.registers.forms import ValuesForm
 from taizhang.web.registers.lowest_grades import read_initial
-from taizhang.web.ui.editing import merge_form
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest
 
@@ -108,6 +102,7 @@ class Beginning:
 class NewEntryForm(SectionsForm):
     """A new entry with its first steps or, with `?start=`, with what must be known of the steps before that one."""
 
+    page_template = "registers/new_entry.html"
     wanted: Collection[str] = ()  # general fields that a step needs, so that they are not marked as optional
     id = forms.UUIDField(widget=forms.HiddenInput)
     organization = forms.ChoiceField(label=_("Organisation"))
@@ -195,6 +190,10 @@ class NewEntryForm(SectionsForm):
         days = {section.step.code: self.cleaned_data.get(section.name("on")) for section in self.earlier}
         return Start(self.start, {code: day for code, day in days.items() if day}) if days else None
 
+    def describe_addition(self, entry: Entry) -> str:
+        """Say that the entry has been saved."""
+        return gettext("“%(name)s” has been added.") % {"name": entry.name}
+
     def _list_causes(self, refused: Refused) -> list[str]:
         if refused.code == "registers.double":
             return [self.definition.key]
@@ -229,28 +228,23 @@ def _list_general_fields(
     return [field for code, field in fields if field.required or code in definition.named_by or code not in left_out]
 
 
-def build_change_form(request: PageRequest, entry: Entry) -> ValuesForm:
-    """Build the form that corrects an entry, without the fields that the form of a later step asks for."""
-    state = conceal_decisions(request, load_states([entry], request.today))[0]
-    values = state.entry.values
-    ahead = _find_fields_ahead(request, state).difference(request.POST)
-    fields = {code: field for code, field in entry.register.definition.typed_fields.items() if code not in ahead}
-    form_class = LetterChangeForm if is_about_transfers(state.definition) else ValuesForm
-    form = form_class(
-        fields.values(),
-        request.POST or None,
-        initial=write_initial(fields, values, find_names(fields.values(), [values], request.on)),
-        locked=lock_fields(request, [state])[entry.pk],
-        misfits=list_misfits(values),
-        organization=entry.organization,
-        on=request.today,
-    )
-    if (shape := find_shape(state.definition)) and shape.member in form.fields:
-        form[shape.member].label = gettext("Name of the member")
-    if is_about_applicants(state.definition):
-        offer_code_lists(form, state.definition)
-    merge_form(request, form, entry, sealed=find_sealed(fields, values))
-    return form
+class ChangeForm(ValuesForm):
+    """The form that corrects an entry, without the fields that the form of a later step asks for."""
+
+    def __init__(self, request: PageRequest, state: EntryState) -> None:
+        entry = state.entry
+        ahead = _find_fields_ahead(request, state).difference(request.POST)
+        fields = {code: field for code, field in entry.register.definition.typed_fields.items() if code not in ahead}
+        super().__init__(
+            fields.values(),
+            request.POST or None,
+            initial=write_initial(fields, entry.values, find_names(fields.values(), [entry.values], request.on)),
+            locked=lock_fields(request, [state])[entry.pk],
+            misfits=list_misfits(entry.values),
+            organization=entry.organization,
+            on=request.today,
+        )
+        self.sealed = find_sealed(fields, entry.values)
 
 
 def _find_fields_ahead(request: PageRequest, state: EntryState) -> set[str]:

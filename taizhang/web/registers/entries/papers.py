@@ -10,7 +10,6 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS
 from taizhang.domain.orgs.names import find_last_places
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_last_day
 from taizhang.domain.registers.definitions.fields import PROTECTED
@@ -30,9 +29,9 @@ from taizhang.domain.registers.papers.catalogue import (
 from taizhang.domain.registers.papers.papers import is_coming, is_draft, list_papers
 from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.plan import FormPlan, load_form_states, plan_documents
-from taizhang.web.procedures.transfers.lookups import is_only_receiver
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.meetings import MeetingCorrectionForm, list_meeting_lines
+from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.ui.pages import PageRequest
 
 ALL = "all"  # in place of a form's key
@@ -63,9 +62,8 @@ def build_paper_context(request: PageRequest, state: EntryState) -> dict[str, An
 
 
 def list_entry_forms(request: PageRequest, state: EntryState) -> list[OfferedForm]:
-    """List the Word forms for an entry that are in use at its organisation; a receiver needs no void letter."""
-    shape = find_shape(state.definition)
-    if shape and state.closed and shape.receipt.code not in state.taken and is_only_receiver(request, state.entry):
+    """List the Word forms for an entry that are in use at its organisation."""
+    if not find_pages(state.definition).offers_word_forms(request, state):
         return []
     places = find_last_places([state.entry.organization_id], request.today).values()
     forms = list_forms(state.entry.register_code, [place.path for place in places], request.today)

@@ -5,19 +5,19 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from django.forms import Form
 from django.utils.functional import cached_property
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.procedures.roster.actions.groups import find_groups, find_own_group
-from taizhang.domain.procedures.roster.members import find_probation_end
+from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.registers.actions.steps.days import find_day_lock
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_returned
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.dependants import list_dependants
-from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.entries.keepers import find_keeper, list_moves
 from taizhang.domain.registers.entries.rights import Rights, list_reserved_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.entries import Proposal
@@ -30,7 +30,7 @@ from taizhang.domain.registers.steps.rules import cite, find_authors, list_excus
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.validation import missing_from
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.procedures.transfers.receipts import ask_for_reception
+from taizhang.web.decisions import Decision
 from taizhang.web.registers.entries.decisions import find_concealed_steps
 from taizhang.web.registers.entries.editing import write_initial
 from taizhang.web.registers.entries.meetings import MeetingForm
@@ -40,11 +40,16 @@ from taizhang.web.registers.lookups import holds_over
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
+Facts = list[dict[str, Any]]
+
 
 class StepCard:
-    """The steps of an entry for one reader; `refused` is a form that is shown again with its errors."""
+    """The steps of an entry for one reader; `refused` is a form that is shown again with its errors.
 
-    def __init__(self, request: PageRequest, state: EntryState, refused: StepForm | DayForm | None = None) -> None:
+    A procedure may supply a subclass. It can narrow the rights, and override the methods from `has_warning` on.
+    """
+
+    def __init__(self, request: PageRequest, state: EntryState, refused: Form | None = None) -> None:
         self.request = request
         self.state = state
         self.refused = refused
@@ -200,6 +205,51 @@ class StepCard:
             and all(self.rights.acts_for(closure.office_id) for closure in self._closures if closure.was_confirmed)
         )
 
+    def describe_moves(self) -> list[str]:
+        """Say from which organisations the entry was taken over."""
+        sentences = []
+        for move in list_moves(self._entry):
+            if move.on <= self.state.on:
+                words = {"day": format_day(move.on), "name": find_nearest_place(move.left_id, move.on).name}
+                sentences.append(gettext("Taken over from %(name)s on %(day)s") % words)
+        return sentences
+
+    @property
+    def has_warning(self) -> bool:
+        """Whether the procedure shows a warning of its own, in which case the heading has no light."""
+        return False
+
+    def name_entry(self, facts: Facts) -> str:
+        """Return the title of the entry's page. `facts` are its details, each with `code`, `name` and `value`."""
+        return self._entry.name
+
+    def name_step(self, step: StepDefinition, taken: StepTaken | None = None) -> str:
+        """Return the name of a step. `taken` is its record, where the page lists that."""
+        return in_words(step.label)
+
+    def mark_facts(self, facts: Facts) -> Facts:
+        """Return the details for the entry's own page, which shows the `note` of a detail below its value."""
+        return facts
+
+    def select_facts(self, facts: Facts) -> Facts:
+        """Return the details that the reader is shown, on the entry's page and on the to-do page."""
+        return facts
+
+    def offer_answer(self) -> Decision | None:
+        """Return a decision that the procedure asks of the reader instead of the form or the review of a step."""
+        return None
+
+    def list_omitted_fields(self, step: StepDefinition) -> Collection[str]:
+        """Return the codes of the fields for which the form of a step does not ask."""
+        return ()
+
+    def propose_values(self, step: StepDefinition) -> dict[str, Any]:
+        """Return values for the empty fields of a step's form, by their codes and as an entry stores them."""
+        return {}
+
+    def adapt_form(self, form: StepForm) -> None:
+        """Change the inputs of a step's form once it is built, whether it is shown or was sent."""
+
 
 def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = False) -> StepForm:
     """Build the form of a step and of its owner's following ones; a returned step begins as it was submitted."""
@@ -231,9 +281,7 @@ def build_step_form(card: StepCard, step: StepDefinition, *, is_sent: bool = Fal
     if returned and (names := gettext(", ").join(file.name for file in returned.files.all())):
         text = gettext("These files are kept unless you choose others: %(names)s")
         form.fields[sections[0].name("papers")].help_text = text % {"names": names}
-    for code in fields.keys() & {section.step.group for section in sections}:
-        form.offer_groups(code, find_groups(state.entry, request.today))
-    ask_for_reception(form, state.definition)
+    card.adapt_form(form)
     return form
 
 
@@ -249,15 +297,12 @@ def _add_meeting(card: StepCard, section: Section, data: Any, *, is_first: bool)
 
 
 def _propose_values(card: StepCard, sections: Sequence[Section]) -> dict[str, Any]:
-    """Return what the entry and the roster already say about the fields of some steps, as a form shows it."""
+    """Return what the entry and its procedure already say about the fields of some steps, as a form shows it."""
     state = card.state
     values: dict[str, Any] = {}
     for step in (section.step for section in sections):
         values |= {code: state.entry.values[source] for code, source in step.proposes if source in state.entry.values}
-        if step.group and (group := find_own_group(state.entry, state.on)):
-            values[step.group] = group.name
-        if step.membership and step.membership.effective and (day := find_probation_end(state)):
-            values[step.membership.effective] = day.isoformat()
+        values |= card.propose_values(step)
     fields = {code: state.definition.fields[code] for code in values}
     return write_initial(fields, values, find_names(fields.values(), [values], state.on)) if values else {}
 
@@ -298,7 +343,8 @@ def _list_sections(card: StepCard, first: StepDefinition) -> list[Section]:
 
     others = {code for code, field in fields.items() if not (card.rights.may_enter(state.entry, field) or code in sent)}
     run = list_run(state.definition, first, may_join)
-    others.update(step.group for step in run if step.group and not find_groups(state.entry, state.on))
+    for step in run:
+        others.update(card.list_omitted_fields(step))
     earlier = state.taken.keys() - {first.code} - list_excused_steps(state)
     lacking = missing_from(fields.values(), state.entry.values, frozenset(earlier))
     lacking = [field for field in lacking if field.code not in others]

@@ -84,7 +84,6 @@ class EntryFilter(Filter):
     step: str = condition(_("Step"), _at_step, default="")
     taken: str = condition(_("Step already taken"), applied_by_view, default="", type="hidden")
     taken_since: date | None = condition(_("Step taken since"), applied_by_view, default=None, type="hidden")
-    admitted_in: int = condition(_("Year of admission as a probationer"), applied_by_view, default=0, type="hidden")
     not_taken: str = condition(_("Step not yet taken"), applied_by_view, default="", type="hidden")
     light: str = condition("", applied_by_view, default="", type="carried")
     due: str = condition("", applied_by_view, default="", type="carried")

@@ -10,8 +10,6 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.admission.person_fields import BIRTH, NUMBER
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_returned
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -21,8 +19,7 @@ from taizhang.domain.registers.steps.owners import describe_turns
 from taizhang.domain.registers.turns.filters import is_returned
 from taizhang.domain.registers.turns.lights import describe_delay, list_alerts
 from taizhang.domain.registers.values.queries import label_organizations
-from taizhang.domain.registers.values.written_texts import give_out
-from taizhang.kernel.identity import mask_numbers
+from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -34,7 +31,7 @@ class RowNotes:
     is_returned: bool
     alerts: str
     other_alerts: str  # without the one that only repeats the missed deadline
-    namesake: str = ""  # what tells an applicant from another of the same name
+    namesake: str = ""  # what tells the entry from another of the same name
 
     @property
     def progress(self) -> str:
@@ -46,28 +43,17 @@ def describe_rows(request: PageRequest, states: Sequence[EntryState]) -> dict[UU
     """Return the notes by entry; the queries do not grow with the entries."""
     turns = describe_turns(states, request.on, for_workbook=request.GET.get("format") == "xlsx")
     returned = _find_returned(request, states)
-    marks = _mark_namesakes(states)
+    name_counts = Counter(state.entry.name for state in states)
     notes = {}
     for state in states:
         key = state.entry.pk
         sentences = [alert.sentence for alert in list_alerts(state)]
         alerts = gettext("; ").join(map(in_words, sentences))
         others = gettext("; ").join(in_words(sentence) for sentence in sentences if sentence != describe_delay(state))
-        notes[key] = RowNotes(turns[key], key in returned, alerts, others, marks.get(key, ""))
+        has_namesake = name_counts[state.entry.name] > 1
+        namesake = find_pages(state.definition).describe_namesake(state) if has_namesake else ""
+        notes[key] = RowNotes(turns[key], key in returned, alerts, others, namesake)
     return notes
-
-
-def _mark_namesakes(states: Sequence[EntryState]) -> dict[UUID, str]:
-    """Return the birthday and the masked identity number of the applicants whose name is listed more than once."""
-    counts = Counter(state.entry.name for state in states)
-    marks = {}
-    for state in states:
-        if counts[state.entry.name] > 1 and is_about_applicants(state.definition):
-            values = give_out(state.entry.values)
-            marks[state.entry.pk] = " · ".join(
-                mask_numbers(str(values[code])) for code in (BIRTH, NUMBER) if code in values
-            )
-    return marks
 
 
 def name_keepers(definition: RegisterDefinition, entries: Collection[Any], on: date) -> None:

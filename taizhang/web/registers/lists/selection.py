@@ -12,7 +12,6 @@ from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
 from taizhang.core.language import active_language
-from taizhang.domain.procedures.admission.outcomes import keep_admitted
 from taizhang.domain.registers.calculation.expressions import EntryExpressions
 from taizhang.domain.registers.calculation.filters import keep
 from taizhang.domain.registers.calculation.list_calculation import ListCalculation
@@ -24,7 +23,6 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.turns.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
 from taizhang.domain.registers.values.stored_forms import any_of
-from taizhang.web.procedures.transfers.lists import add_sides
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.lists.filters import (
     LATE,
@@ -61,14 +59,17 @@ class EntrySelection:
     def __init__(self, request: PageRequest, definition: RegisterDefinition, visible: EntryQuerySet) -> None:
         self.request = request
         self.definition = definition
-        filter_class = build_filter(definition, self._keep_light, self._keep_due, partial(keep_turn, request))
-        self.filter: EntryFilter = add_sides(filter_class, request, definition).from_query(request.GET)
+        self.filter = self.build_filter_class().from_query(request.GET)
         self.states: dict[UUID, EntryState] = {}  # those that this request has loaded to rank them
         self.reached = annotate_past(visible, definition, request.on, request.today)
         self.path = ""  # of the chosen organisation
         if self.filter.organization:
             self.path = find_organization(request, self.filter.organization, VIEW).path
             self.reached = self.reached.under(self.path)
+
+    def build_filter_class(self) -> type[EntryFilter]:
+        """Build the class of the filter. A procedure may derive one with further conditions from it."""
+        return build_filter(self.definition, self._keep_light, self._keep_due, partial(keep_turn, self.request))
 
     @cached_property
     def candidates(self) -> EntryQuerySet:
@@ -83,8 +84,6 @@ class EntrySelection:
         if (measure := definition.measures.get(self.filter.measure)) and measure.where:
             counted = keep(Entry.objects.of(definition.code).standing(on), definition, measure.where, on)
             rows = rows.filter(pk__in=counted.values("pk"))
-        if self.filter.admitted_in:
-            rows = keep_admitted(rows, definition, self.path, self.filter.admitted_in, on)
         return keep_by_steps(rows, self.filter, on)
 
     @cached_property

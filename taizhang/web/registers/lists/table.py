@@ -1,7 +1,7 @@
 """The list of a register: its columns and chips are built from the definition."""
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from functools import partial
@@ -10,7 +10,6 @@ from typing import Any
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.calculation.endings import ENDED, ENDED_LABEL, FINISHED, map_stages
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -19,6 +18,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.tables.exports import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.units import (
@@ -28,7 +28,6 @@ from taizhang.domain.registers.values.units import (
     label_without_unit,
 )
 from taizhang.domain.registers.values.written_texts import list_misfits
-from taizhang.web.procedures.transfers.lists import arrange_transfers
 from taizhang.web.registers.lists.cells import Cell, build_field_column
 from taizhang.web.registers.lists.filters import (
     COLOURS,
@@ -45,6 +44,7 @@ from taizhang.web.registers.lists.row_notes import describe_rows, name_keepers
 from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
 from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES, EntrySorting
 from taizhang.web.registers.logs.tables import list_log_sheets, write_row_day
+from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.ui import markup
 from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, FILE, Column, Table
@@ -58,12 +58,11 @@ OWN_COLUMNS = frozenset({"number", "org_short", "step", "due", "light"})
 
 
 def build_listing(
-    selection: EntrySelection, shown: list[Entry], *, with_stages: bool = True
+    selection: EntrySelection, shown: list[Entry], context: Mapping[str, Any]
 ) -> tuple[Listing, EntryQuerySet]:
-    """Build the list of a register and its rows; `shown` collects the sealed ones.
+    """Build the list of a register and its rows; `shown` collects the sealed ones, and `context` is that of the page.
 
-    A page that counts the stages above the list needs no chips for them. In a workbook, programs expect the order
-    of the numbers.
+    In a workbook, programs expect the order of the numbers.
     """
     output_format = selection.request.GET.get("format", "")
     output_format = output_format if output_format in FILE_FORMATS else ""
@@ -76,15 +75,11 @@ def build_listing(
         table,
         "registers/entries.html",
         taken_by="register",
-        chips=tuple(
-            chip
-            for chip in _list_chips(selection)
-            if with_stages or chip.field != "stage" or chip.value in (FINISHED, selection.filter.stage)
-        ),
+        chips=_list_chips(selection),
         cached=True,
         find_page=sorting.find_page if sorting else None,
     )
-    listing = arrange_transfers(listing, selection.request, selection.definition)
+    listing = find_pages(selection.definition).arrange_list(listing, selection, context)
     return listing, sorting.annotate(rows) if sorting and output_format else rows
 
 
@@ -133,11 +128,6 @@ def _build_table(selection: EntrySelection, order: tuple[str, ...], output_forma
     state = "light" if definition.lights else "step" if definition.steps else ""
     keys = [column.key for column in columns if column.shown == ALWAYS and column.key not in (head, state)]
     phone = sorted(keys, key=lambda key: (key != sorted_by, key not in ("due", "step")))[:2]
-    if is_about_applicants(definition):  # The row says in words what its light means.
-        state = STAGE_COLUMN if definition.stages else "step"
-        phone = sorted(
-            set(keys) & {sorted_by, "org_short", "due"} - {state}, key=lambda key: (key != sorted_by, key == "due")
-        )[:2]
     sheets = partial(list_log_sheets, definition, selection.request.on)
     return Table(columns, order=order, head=head, phone=tuple(phone), state=state, sheets=sheets)
 
@@ -156,22 +146,10 @@ def _list_columns(definition: RegisterDefinition, output_format: str) -> list[Co
     room = MOST_COLUMNS - sum(column.shown == ALWAYS for column in (*fields.values(), *standing))
     logs = _list_log_columns(definition, room, output_format)
     notes = _list_note_columns(definition, ALWAYS if output_format else FILE)
-    if not output_format and is_about_applicants(definition):
-        return _arrange_for_applicants(definition, [number, *fields.values(), *standing, *notes], logs)
     if output_format != "xlsx":
         return [number, *fields.values(), *logs, *standing, *notes]
     appended = [fields.pop(code) for code in definition.appended if code in fields]
     return [number, *fields.values(), *standing, *notes, *logs, *appended]
-
-
-def _arrange_for_applicants(definition: RegisterDefinition, columns: list[Column], logs: list[Column]) -> list[Column]:
-    """Put first where an applicant stands and what comes next; the light and the logs are only offered."""
-    by_key = {column.key: column for column in columns}
-    keys = (name_column(definition.key, definition), "org_short", STAGE_COLUMN, "step", "due")
-    by_key["due"] = replace(by_key["due"], label=gettext("Next step"))
-    offered = [by_key.pop("light"), *logs] if definition.lights else logs
-    leading = [replace(by_key.pop(key), shown=ALWAYS) for key in keys if key in by_key]
-    return [*leading, *by_key.values(), *(replace(column, shown=FILE) for column in offered)]
 
 
 def _list_standing(definition: RegisterDefinition, output_format: str) -> Iterator[Column]:
@@ -253,7 +231,9 @@ def _build_column(field: FieldDefinition, definition: RegisterDefinition, output
     def find(row: Any) -> Cell:
         state = row.state
         is_too_large = state.is_too_large(field.code)
-        return Cell(state.value(field.code), state.entry.values, row.names, state.definition.sensitive, is_too_large)
+        value = state.value(field.code)
+        procedure = find_procedure(state.definition)
+        return Cell(value, state.entry.values, row.names, state.definition.sensitive, is_too_large, procedure)
 
     shown = ALWAYS if field.code in (definition.key, *definition.keys, *definition.columns) else ASKED
     shown = FILE if shown == ASKED and definition.journal and field.typed else shown  # its rows are known as a whole

@@ -10,9 +10,6 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.models import Person
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.transfers.shapes import Direction, find_shape
 from taizhang.domain.registers.actions.entries.entries import (
     change_entry,
     remove_entry,
@@ -27,21 +24,14 @@ from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web import additions
-from taizhang.web.procedures.admission.forms import ApplicantForm
-from taizhang.web.procedures.admission.probationers import PROBATIONER, continue_from_page
-from taizhang.web.procedures.roster.cards import PeopleCard
-from taizhang.web.procedures.transfers.arrival_views import handle_arrival
-from taizhang.web.procedures.transfers.cards import build_card
-from taizhang.web.procedures.transfers.forms import DIRECTION, LetterForm
 from taizhang.web.registers.endings import find_ended, render_choice
-from taizhang.web.registers.entries.answers import name_step_button, offer_reception, offer_review, offer_row_review
+from taizhang.web.registers.entries.answers import name_step_button, offer_review, offer_row_review
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.editing import hold_entries
-from taizhang.web.registers.entries.forms import NewEntryForm, build_change_form
+from taizhang.web.registers.entries.forms import NewEntryForm
 from taizhang.web.registers.entries.meetings import MeetingCorrectionForm
 from taizhang.web.registers.entries.papers import build_paper_context
 from taizhang.web.registers.entries.saving import Saving
-from taizhang.web.registers.entries.step_forms import DayForm, StepForm
 from taizhang.web.registers.entries.step_lines import choose_open_stages, find_undone, list_stages
 from taizhang.web.registers.forms import LogForm
 from taizhang.web.registers.logs.cards import list_logs
@@ -54,6 +44,7 @@ from taizhang.web.registers.lookups import (
     note_look,
     require_keepers,
 )
+from taizhang.web.registers.procedure_pages import build_card, find_pages
 from taizhang.web.registers.revealing import may_reveal
 from taizhang.web.registers.showing import (
     find_entry_names,
@@ -62,7 +53,7 @@ from taizhang.web.registers.showing import (
     show_masked,
     show_value,
 )
-from taizhang.web.ui.editing import edits
+from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import find_origin, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -78,26 +69,24 @@ def entry_page(request: PageRequest, key: UUID) -> HttpResponse:
 def render_entry(
     request: PageRequest,
     entry: Entry,
-    step_form: StepForm | DayForm | None = None,
+    step_form: Form | None = None,
     log_forms: Mapping[str, LogForm] | None = None,
     meeting_correction: MeetingCorrectionForm | None = None,
-    people_form: Form | None = None,
 ) -> HttpResponse:
-    """Render the page of an entry, with the refused form of a step or the refused forms of logs by their codes."""
+    """Render the page of an entry, with the refused form of its card or the refused forms of logs by their codes."""
     state = conceal_decisions(request, load_states([entry], request.on))[0]
     note_look(request, [entry])
     show = partial(show_masked if state.definition.sensitive else show_value, names=find_entry_names(state))
     steps = build_card(request, state, step_form)
     stages = list_stages(state)
-    people = PeopleCard(state, people_form)
     context = {
         "entry": entry,
         "state": state,
         "definition": state.definition,
         "today": request.today,
         "turn": "" if entry.removed_at else describe_turns([state], request.on)[entry.pk],
-        "values": people.mark_facts(list_reached_facts(state, show)),
-        "people": people,
+        "values": steps.mark_facts(list_reached_facts(state, show)),
+        "includes": find_pages(state.definition).includes,
         "alerts": list_alerts(state),
         "returns": list_returns(state),
         "undone": find_undone(state) if steps.may_write else None,
@@ -108,7 +97,6 @@ def render_entry(
         "steps": steps,
         "offer_review": partial(offer_review, steps),
         "offer_row_review": partial(offer_row_review, state),
-        "offer_reception": partial(offer_reception, state),
         "name_step_button": partial(name_step_button, steps),
         "came_from": find_origin(request, "") if request.method == "POST" else "",  # A refused form still leads onward.
         "stages": stages,
@@ -118,7 +106,7 @@ def render_entry(
         **build_paper_context(request, state),
     }
     context |= {"meeting_correction": meeting_correction} if meeting_correction else {}
-    is_refused = step_form or log_forms or people_form or meeting_correction
+    is_refused = step_form or log_forms or meeting_correction
     return render_page(request, "registers/entry.html", context, status=422 if is_refused else 200)
 
 
@@ -129,20 +117,13 @@ def new_entry(request: PageRequest, code: str) -> HttpResponse:
     keepers = require_keepers(request, register.definition)
     if ending := find_ended(request, register):
         return render_choice(request, ending)
-    if PROBATIONER in request.POST:
-        return continue_from_page(request, register)
-    shape = find_shape(register.definition)
-    if shape is None:
-        form_class = ApplicantForm if is_about_applicants(register.definition) else NewEntryForm
-        form = form_class(request, register.definition, keepers)
-        return _handle_new_entry(request, register, form, "registers/new_entry.html")
-    if request.GET.get(DIRECTION) == Direction.IN:
-        return handle_arrival(request, register)
-    form = LetterForm(request, register.definition, keepers, shape)
-    return _handle_new_entry(request, register, form, "procedures/new_letter.html")
+    if response := find_pages(register.definition).handle_new_entry(request, register, keepers):
+        return response
+    return handle_entry_form(request, register, NewEntryForm(request, register.definition, keepers))
 
 
-def _handle_new_entry(request: PageRequest, register: Register, form: NewEntryForm, template: str) -> HttpResponse:
+def handle_entry_form(request: PageRequest, register: Register, form: NewEntryForm) -> HttpResponse:
+    """Save a new entry and open it, or show its form."""
     if form.is_valid():
         try:
             entry = begin_entry(
@@ -155,16 +136,10 @@ def _handle_new_entry(request: PageRequest, register: Register, form: NewEntryFo
         except Refused as refused:
             form.show_refusal(refused)
         else:
-            show_message(request, _describe_addition(entry))
+            show_message(request, form.describe_addition(entry))
             return see_other(reverse("registers:entry", args=[entry.pk]))
-    return render_form(request, template, form, {"definition": register.definition})
-
-
-def _describe_addition(entry: Entry) -> str:
-    shape = find_shape(entry.register.definition)
-    if shape and (member := Person.objects.filter(pk=entry.values.get(shape.member)).first()):
-        return gettext("The transfer of %(name)s has been added.") % {"name": member.name}
-    return gettext("“%(name)s” has been added.") % {"name": entry.name}
+    context = {"definition": register.definition, "includes": find_pages(register.definition).includes}
+    return render_form(request, form.page_template, form, context)
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -174,7 +149,10 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     entry = get_entry(request, key, WRITE)
     hold_entries(request, [entry])
     definition = entry.register.definition
-    form = build_change_form(request, entry)
+    pages = find_pages(definition)
+    state = conceal_decisions(request, load_states([entry], request.today))[0]
+    form = pages.change_form_class(request, state)
+    merge_form(request, form, entry, sealed=form.sealed)
     if request.method == "POST" and form.is_valid():
         saving = Saving(request, entry)
         try:
@@ -186,7 +164,8 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
         else:
             saving.announce(describe_proposal() if _is_proposed(entry, form.changes) else gettext("Saved."))
             return see_other(reverse("registers:entry", args=[key]))
-    return render_form(request, "registers/form.html", form, {"definition": definition, "entry": entry})
+    context = {"definition": definition, "entry": entry, "includes": pages.includes}
+    return render_form(request, "registers/form.html", form, context)
 
 
 def _is_proposed(entry: Entry, changes: Mapping[str, Any]) -> bool:

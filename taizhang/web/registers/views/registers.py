@@ -7,8 +7,6 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.actions.versions.withdrawal import describe_withdrawal, withdraw_register
 from taizhang.domain.registers.definitions.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -19,9 +17,6 @@ from taizhang.domain.registers.values.units import find_quantity
 from taizhang.domain.registers.versions.adoption import find_adoption
 from taizhang.domain.registers.versions.supplied import find_demo_document, find_newer_supplied
 from taizhang.web.additions import read_lines, register_page
-from taizhang.web.procedures.admission.matches import list_matches
-from taizhang.web.procedures.admission.overview import summarize_admissions
-from taizhang.web.procedures.admission.probationers import offer_probationers
 from taizhang.web.registers.description import describe_register
 from taizhang.web.registers.endings import load_year_ends
 from taizhang.web.registers.entries.locks import select_completable
@@ -45,6 +40,7 @@ from taizhang.web.registers.lookups import (
     has_few_entries,
     note_look,
 )
+from taizhang.web.registers.procedure_pages import find_pages, select_entries
 from taizhang.web.registers.revealing import may_disclose
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import FILE_FORMATS, render_list
@@ -82,11 +78,12 @@ def entries(request: PageRequest, code: str) -> HttpResponseBase:
     definition = register.readable
     if definition is None:
         return _render_unreadable(request, register)
-    selection = EntrySelection(request, definition, find_visible_entries(request, code))
+    selection = select_entries(request, definition, find_visible_entries(request, code))
     view = selection.filter.view
     context = {"register": register, "view": "", "of_people": counts_people(definition)}
     context |= {"demo_document": find_demo_document(definition), "may_publish": _may_publish(request)}
     context |= describe_tabs(request, register)
+    context["includes"] = find_pages(definition).includes
     context["adoption"] = find_newer_supplied(definition, request.today) and find_adoption(code, request.today)
     if shown := _build_view(selection, register):
         keepers = find_keepers(request, definition, VIEW) if view != "about" else []
@@ -115,7 +112,7 @@ def describe_tabs(request: PageRequest, register: Register) -> dict[str, Any]:
 
 def find_listed_entries(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> EntryQuerySet:
     """Return the entries that the list shows with the filter of the address."""
-    return EntrySelection(request, definition, rows).rows
+    return select_entries(request, definition, rows).rows
 
 
 def _render_entries(
@@ -132,12 +129,11 @@ def _render_entries(
         context |= {
             "may_write": may_add,
             "form_url": form_url,
-            "transfers": find_shape(definition),
             "may_import": may_add and find_form_url(request, register.code) and _may_import(request, register),
         }
         context |= _describe_list(request, register, selection)
     listed: list[Entry] = []
-    listing, rows = build_listing(selection, listed, with_stages=not context.get("admissions"))
+    listing, rows = build_listing(selection, listed, context)
     options = list_options(definition, keepers, selection.periods, selection.filter.task)
     response = render_list(request, listing, selection.filter, rows, options=options, context=context)
     note_look(request, listed)
@@ -156,14 +152,12 @@ def _describe_list(request: PageRequest, register: Register, selection: EntrySel
         "home": find_home(register.code, request.on),
         "standing": Standing.of(ranking.count, ranking.outlooks, request.on) if ranking else None,
         "is_unranked": ranking is None and is_watched(definition),
-        "admissions": summarize_admissions(selection),
-        "matches": list_matches(request, register.code) if is_about_applicants(definition) else {},
-        "probationers": offer_probationers(request, register),
         "fields": {name_column(code, definition): field for code, field in definition.fields.items()},
         "is_named_by_key": is_named_by_key(definition),
         "quantities": {code: find_quantity(field, definition) for code, field in definition.fields.items()},
         "totals": totals,
         "faults": [fault.sentence(gettext) for fault in faults],
+        **find_pages(definition).describe_list(selection, register),
     }
 
 

@@ -17,7 +17,7 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.registers.entries.saving import Saving
-from taizhang.web.registers.entries.step_card import StepCard, build_step_form
+from taizhang.web.registers.entries.step_card import build_step_form
 from taizhang.web.registers.entries.step_forms import DayForm
 from taizhang.web.registers.entries.step_lookups import get_step_to_return
 from taizhang.web.registers.lookups import (
@@ -28,6 +28,7 @@ from taizhang.web.registers.lookups import (
     get_step,
     get_waiting_step,
 )
+from taizhang.web.registers.procedure_pages import build_card
 from taizhang.web.registers.views.entries import describe_proposal, render_entry
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page
@@ -43,7 +44,7 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     if step is None:
         raise Refused(N_("This step cannot be taken now."), N_("Open the entry again."), code="registers.step")
     state = conceal_decisions(request, load_states([entry], request.today))[0]
-    form = build_step_form(StepCard(request, state), step, is_sent=True)
+    form = build_step_form(build_card(request, state), step, is_sent=True)
     if form.is_valid():
         saving = Saving(request, entry)
         try:
@@ -77,7 +78,7 @@ def step_file(request: PageRequest, key: UUID, file_key: UUID) -> HttpResponseBa
     """Return a paper that was filed with a step."""
     step = get_step(request, key, VIEW)
     refusal = Refused(N_("This file does not exist."), N_("Open the entry again."), code="registers.file")
-    if not step.confirmed and not StepCard(request, load_states([step.entry], request.today)[0]).may_read(step):
+    if not step.confirmed and not build_card(request, load_states([step.entry], request.today)[0]).may_read(step):
         raise refusal
     file = first_or_refuse(step.files.filter(pk=file_key), refusal)
     return file_response(served(file), file.name, file.media_type)

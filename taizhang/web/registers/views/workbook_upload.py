@@ -8,8 +8,8 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.imports.actions import import_runs
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.imports.examples import find_example
+from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.endings import find_ended, render_choice
 from taizhang.web.registers.forms import FileForm
@@ -44,7 +44,8 @@ def upload(request: PageRequest, code: str) -> HttpResponse:
         with catch_refusal(form):
             run = import_runs.preview(kind="register", file=file, name=file.name, answers=answers, **given).run
             return see_other(reverse("imports_one", args=[run.pk]))
-    if len(keepers) > 1 and is_about_applicants(definition):  # No applicant goes to a branch because it is the first.
+    if len(keepers) > 1 and find_import_rules(definition).rows_name_branches:
+        # No row may go to a branch only because that is the first choice.
         keepers = [("", gettext("Only as the list says")), *keepers]
     context: dict[str, object] = {"definition": definition, "keepers": keepers}
     context["has_example"] = find_example(definition) is not None

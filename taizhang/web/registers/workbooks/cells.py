@@ -7,10 +7,10 @@ from decimal import Decimal
 from typing import Any
 
 from taizhang.core.workbooks import FORMATS, HOURS, SECONDS, Formatted, MarkedText, show_places, to_sheet_digits
-from taizhang.domain.procedures.admission.person_fields import find_birth_month
 from taizhang.domain.registers.calculation.states import UNREADABLE, typed_value
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
+from taizhang.domain.registers.procedure import Procedure
 from taizhang.domain.registers.values.units import find_own_size
 from taizhang.domain.registers.values.written_texts import find_misfit, find_sealed
 from taizhang.kernel.tables.moments import HOUR, write_hours
@@ -29,7 +29,7 @@ def write_marked(field: FieldDefinition, values: Values, whole: Mapping[str, str
     return None if misfit is None else MarkedText(whole.get(find_sealed(values, field.code) or "", misfit))
 
 
-def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decimal) -> Any:
+def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decimal, procedure: Procedure | None) -> Any:
     """Return the cell of a number, a time or a day, in a column that counts `factor` yuan; None for other values."""
     try:
         if field.type is FieldType.MOMENT:
@@ -38,7 +38,8 @@ def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decim
             return _write_duration(value if isinstance(value, Decimal) else typed_value(field, value))
     except UNREADABLE:  # of an entry that keeps a version in which the field has another type
         return values.get(field.code)
-    text = str(find_birth_month(field, values) or find_telling_text(field, values) or "")
+    month = procedure.find_partial_day(field, values) if procedure else None
+    text = str(month or find_telling_text(field, values) or "")
     if field.type in NUMBERS and text and value == 0 and not any(map(str.isdigit, text)):  # a dash
         return text
     if field.type in NUMBERS:

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.procedures.admission.imports.vocabulary import STAGE, name_stage
 from taizhang.domain.registers.calculation.states import EntryState, typed_value
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
@@ -17,12 +16,14 @@ from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.imports.tables.months import MONTH, MonthColumns, split_key
 from taizhang.domain.registers.models import Layout
+from taizhang.domain.registers.procedure import Procedure, find_procedure
 from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_factor, find_own_size, label_with_unit
 from taizhang.kernel.tables import units
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Headings, Item, choices
+from taizhang.web.registers.procedure_pages import find_pages
 from taizhang.web.registers.workbooks.cells import Values, write_cell, write_marked
 
 YUAN = Decimal(1)
@@ -147,20 +148,28 @@ def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
         return step.day if step else None
     field = column.field
     if field is None:
-        return name_stage(state.definition, state.taken) if column.key == STAGE else None
+        return find_pages(state.definition).read_cell(column.key, state) if column.key else None
     if column.key.startswith(MONTH):
         rows = (row for row in state.logs.get(split_key(column.key)[0], ()) if row.on.replace(day=1) == column.month)
         values: Values = next((row.values for row in rows), {})
         return _write_value(field, typed_value(field, values.get(field.code)), values, column.factor, names)
     if state.is_too_large(field.code):
         return gettext("Too large to calculate")
-    return _write_value(field, state.value(field.code), state.entry.values, column.factor, names)
+    procedure = find_procedure(state.definition)
+    return _write_value(field, state.value(field.code), state.entry.values, column.factor, names, procedure)
 
 
-def _write_value(field: FieldDefinition, value: Any, values: Values, factor: Decimal, names: Names) -> Any:
+def _write_value(
+    field: FieldDefinition,
+    value: Any,
+    values: Values,
+    factor: Decimal,
+    names: Names,
+    procedure: Procedure | None = None,
+) -> Any:
     if value in (None, "", []):
         return write_marked(field, values, names)
-    if (cell := write_cell(field, value, values, factor)) is not None:
+    if (cell := write_cell(field, value, values, factor, procedure)) is not None:
         return cell
     if isinstance(value, bool):
         return cell_text(value)

@@ -24,6 +24,7 @@ from taizhang.web.registers.lists.figures import write_measure
 from taizhang.web.registers.lists.filters import COLOURS, DEADLINES, PREFIX, list_stages
 from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look
+from taizhang.web.registers.procedure_pages import select_entries
 from taizhang.web.search.registry import Condition, Subject, load_vocabulary, load_words
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.ui.formats import format_number
@@ -58,7 +59,7 @@ def count_entries(code: str, asked: Asked) -> Reply:
     since = asked.span.first if asked.span and "taken" in asked.conditions else None
     address = reverse("registers:entries", args=[code])
     page, url = asked.open(address, organization=asked.code, on=asked.past_day, taken_since=since)
-    selection = EntrySelection(page, get_register(page, code).definition, find_visible_entries(page, code))
+    selection = select_entries(page, get_register(page, code).definition, find_visible_entries(page, code))
     count = selection.rows.count()
     listed = []
 

@@ -219,15 +219,15 @@ rows("registers.publish", "registers:rollover", "registers:rollover_undoing", ov
      keys=lambda world, at: {**register(world, at), "year": 2018})  # fmt: skip
 rows("imports.run", "registers:ended_destination", over="whole", never="O",
      keys=lambda world, at: nouns.import_run(world, at) | register(world, at))  # fmt: skip
-rows("orgs.edit", "registers:match", keys=match)
-rows("records.review", "registers:plan", keys=lambda world, at: {**register(world, at), "office": at.code})
+rows("orgs.edit", "procedures:match", keys=match)
+rows("records.review", "procedures:plan", keys=lambda world, at: {**register(world, at), "office": at.code})
 rows("imports.run", "registers:recognition")
 rows("imports.run", "registers:destination", keys=nouns.import_run, over="whole", never="O")
 rows("registers.publish", "registers:draft", "registers:new_column", keys=nouns.import_run, over="whole", never="O")
-rows("people.edit", "registers:arrivals")
-rows("people.edit", "registers:receiving", "registers:refusal", keys=arrival)
+rows("people.edit", "procedures:arrivals")
+rows("people.edit", "procedures:receiving", "procedures:refusal", keys=arrival)
 rows("registers.view", "registers:entry", "api:register_entry", keys=entry)
-rows("registers.write", "registers:people", "registers:changing", "registers:removal", "registers:restoring",
+rows("registers.write", "procedures:people", "registers:changing", "registers:removal", "registers:restoring",
      "registers:steps", keys=entry)  # fmt: skip
 rows("registers.write", "api:register_entry_change", keys=entry, body=corrected, json=True)
 rows("registers.write", "api:register_step", keys=entry, body=taken, json=True)

@@ -33,6 +33,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.forms import FormPage, handle_form
 from taizhang.web.orgs.merges.questions import ask_about_duplicates, offer_merge, with_answer
+from taizhang.web.orgs.people.additions import registration_context, transfer_context
 from taizhang.web.orgs.people.exemptions import describe_unconfirmed
 from taizhang.web.orgs.people.forms import (
     GROUPS,
@@ -47,7 +48,6 @@ from taizhang.web.orgs.people.forms import (
 )
 from taizhang.web.orgs.people.locked_days import CONSENT, ask_about_locked_days
 from taizhang.web.orgs.people.lookups import find_person
-from taizhang.web.procedures.member_pages import find_arrival_form, find_letter_form, list_procedures
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import UNPROCESSABLE
@@ -247,7 +247,7 @@ def _build_registration_page(request: PageRequest, act: Callable[[FormData], str
         trail=[build_crumb("/people/"), (gettext("Register a person"), None)],
         groups=[(str(legend), (*names, CONSENT) if "starts_on" in names else names) for legend, names in GROUPS],
         then=then,
-        more={"arrival_form": find_arrival_form(request)},
+        more=registration_context.collect(request),
         template=ITEMS_TEMPLATE,
     )
 
@@ -288,11 +288,7 @@ def _reaches_another_branch(request: PageRequest, person: Person) -> bool:
 
 def _explain_transfer(request: PageRequest, person: Person) -> HttpResponse:
     """Show the ways that are open to a user who keeps one branch only, in place of a form that must fail."""
-    context = {
-        "person": person,
-        "procedures": [procedure for procedure in list_procedures(request, person) if procedure.is_letter],
-        "letter_form": find_letter_form(request, Membership.objects.on(request.today).filter(person=person).first()),
-    }
+    context = {"person": person, **transfer_context.collect(request, person)}
     status = UNPROCESSABLE if request.method == "POST" else 200
     return render_page(request, "orgs/people/transfer_ways.html", context, status=status)
 

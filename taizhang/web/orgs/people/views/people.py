@@ -23,7 +23,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.additions import read_lines
 from taizhang.web.orgs.context import day_context, url_on_day
 from taizhang.web.orgs.merges.lookups import find_successor_address, list_alike
-from taizhang.web.orgs.people.additions import member_page
+from taizhang.web.orgs.people.additions import member_page, membership_context, person_context
 from taizhang.web.orgs.people.calls import may_call
 from taizhang.web.orgs.people.endings import describe_ending, format_registration
 from taizhang.web.orgs.people.exemptions import describe_unconfirmed
@@ -31,8 +31,6 @@ from taizhang.web.orgs.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STA
 from taizhang.web.orgs.people.lookups import find_person, permissions_over
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.points.member_scores import find_score
-from taizhang.web.procedures.admission.probationers import offer_probationer
-from taizhang.web.procedures.member_pages import find_letter_form, list_procedures
 from taizhang.web.registers.about_people import list_personal_entries
 from taizhang.web.ui.documents import list_printouts
 from taizhang.web.ui.formats import format_day
@@ -65,8 +63,6 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
     now = next((row for row in memberships if row.holds(request.on)), None)
     heading = person_heading(request, found, "overview")
     score = find_score(request, found.pk, request.on.year) if any(row.has_scheme for row in memberships) else None
-    procedures = list_procedures(request, found)
-    may_issue = heading["may_edit"] and not any(procedure.is_letter for procedure in procedures)
     return {
         **heading,
         **describe_ending(request, found, memberships),
@@ -80,9 +76,8 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
         "exemptions": [(row, SHORT_GROUND_LABELS[Ground(row.ground)], row.holds(request.on)) for row in exemptions],
         "unconfirmed": describe_unconfirmed(found.pk, request.on) if is_exempt else "",
         "entries": list_personal_entries(request, found),
-        "procedures": procedures,
-        "letter_form": find_letter_form(request, now) if may_issue else "",
-        "offers": offer_probationer(request, now),
+        **person_context.collect(request, found, now, heading["may_edit"]),
+        **membership_context.collect(request, now),
         "attended": _attended(found, request),
         "score": score,
         "points": None if score else _points(found, request),

@@ -1,0 +1,30 @@
+"""Register what the procedures add to the pages of registers and of members."""
+
+from taizhang.domain.procedures.admission.procedure import AdmissionProcedure, ApplicantProcedure
+from taizhang.domain.procedures.roster.procedure import RosterProcedure
+from taizhang.domain.procedures.transfers.procedure import TransferProcedure
+from taizhang.domain.registers.procedure import add_part
+from taizhang.web.orgs.people.additions import (
+    membership_context,
+    person_context,
+    registration_context,
+    transfer_context,
+)
+from taizhang.web.procedures.admission.pages import AdmissionPages, ApplicantPages
+from taizhang.web.procedures.admission.probationers import describe_membership
+from taizhang.web.procedures.member_pages import describe_person, describe_registration, describe_transfer_ways
+from taizhang.web.procedures.roster.pages import RosterPages
+from taizhang.web.procedures.transfers.pages import TransferPages
+
+
+def register_procedure_pages() -> None:
+    """Give each procedure its pages, and link the pages about members to them. `web/extensions.py` calls this."""
+    add_part(RosterProcedure, RosterPages())
+    add_part(AdmissionProcedure, AdmissionPages())
+    add_part(ApplicantProcedure, ApplicantPages())
+    add_part(TransferProcedure, TransferPages())
+
+    person_context.register(describe_person)
+    membership_context.register(describe_membership)
+    transfer_context.register(describe_transfer_ways)
+    registration_context.register(describe_registration)

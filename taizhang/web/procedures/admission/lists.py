@@ -1,0 +1,60 @@
+"""The filter and the columns of a list of admissions."""
+
+from dataclasses import make_dataclass, replace
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+
+from taizhang.domain.procedures.admission.outcomes import keep_admitted
+from taizhang.domain.registers.logs.summaries import list_summaries
+from taizhang.domain.registers.models import EntryQuerySet
+from taizhang.web.registers.lists.filters import EntryFilter
+from taizhang.web.registers.lists.selection import EntrySelection
+from taizhang.web.registers.lists.table import STAGE_COLUMN
+from taizhang.web.ui.lists.filters import applied_by_view, condition
+from taizhang.web.ui.lists.tables import ALWAYS, FILE, Column, Table
+
+ADMITTED_IN = "admitted_in"
+
+
+class AdmissionSelection(EntrySelection):
+    """The admissions that an address asks for."""
+
+    def build_filter_class(self) -> type[EntryFilter]:
+        """Add the year of admission, with which an office's number of the admitted opens its rows."""
+        year = condition(gettext("Year of admission as a probationer"), applied_by_view, default=0, type="hidden")
+        conditions = [(ADMITTED_IN, int, year)]
+        return make_dataclass("AdmissionFilter", conditions, bases=(super().build_filter_class(),), frozen=True)
+
+    @cached_property
+    def candidates(self) -> EntryQuerySet:
+        """The entries of the chosen year. That condition runs queries, so it is not repeated for each chip."""
+        rows = super().candidates
+        year = getattr(self.filter, ADMITTED_IN)
+        return keep_admitted(rows, self.definition, self.path, year, self.request.on) if year else rows
+
+
+def arrange_applicants(table: Table, selection: EntrySelection) -> Table:
+    """Return the table for the screen. A row says in words what its light means, so the stage takes its place."""
+    sorted_by = selection.filter.sort.removeprefix("-")
+    columns = _arrange_columns(table, selection, sorted_by)
+    state = STAGE_COLUMN if selection.definition.stages else "step"
+    shown = {column.key for column in columns if column.shown == ALWAYS} - {table.head, state}
+    phone = [key for key in dict.fromkeys((sorted_by, "org_short", "due")) if key in shown]
+    return replace(table, columns=tuple(columns), state=state, phone=tuple(phone[:2]))
+
+
+def _arrange_columns(table: Table, selection: EntrySelection, sorted_by: str) -> list[Column]:
+    """Put first where an applicant stands and what comes next. The light and the logs are only offered."""
+    definition = selection.definition
+    columns = {column.key: column for column in table.columns}
+    columns["due"] = replace(columns["due"], label=gettext("Next step"))
+
+    leading_keys = (table.head, "org_short", STAGE_COLUMN, "step", "due")
+    leading = [replace(columns.pop(key), shown=ALWAYS) for key in leading_keys if key in columns]
+
+    offered_keys = ["light"] if definition.lights else []
+    for summaries in list_summaries(definition):
+        offered_keys += [summary.key for summary in summaries if summary.key in columns]
+    offered = [replace(columns.pop(key), shown=ALWAYS if key == sorted_by else FILE) for key in offered_keys]
+    return [*leading, *columns.values(), *offered]
