@@ -42,7 +42,7 @@ DATA = {
     "domain/orgs/english_names.py": "the parts of the names of organisations",
     "domain/orgs/kinds.py": "how the name of a committee ends",
     "domain/orgs/terms.py": "how the branch of a village is named",
-    "core/rule_files/editions.py": "the marks around the title of a document",
+    "core/editions.py": "the marks around the title of a document",
     "domain/imports/rosters/exchange.py": "headings and cells of the national record",
     "domain/imports/rosters/actions/exchange.py": "yes and no in cells of the national record",
     "domain/orgs/code_lists.py": "values of the national record",

@@ -12,7 +12,7 @@ class OrgsConfig(AppConfig):
 
     def ready(self) -> None:
         """Name the editions that the terms and the list of ethnic groups follow."""
-        from taizhang.core.rule_files.editions import register_supplied_rules
+        from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.orgs.editions import list_supplied_rules
 
         register_supplied_rules("organizations", list_supplied_rules)

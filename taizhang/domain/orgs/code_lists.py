@@ -13,7 +13,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from taizhang import packs
-from taizhang.core.rule_files.editions import SuppliedRule
+from taizhang.core.editions import SuppliedRule
 from taizhang.kernel.tables.vocabulary import plain_word
 
 FILE = Path(packs.__file__).parent / "code-lists.toml"

@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.rule_files.editions import SuppliedRule
+from taizhang.core.editions import SuppliedRule
 
 
 def list_supplied_rules() -> list[SuppliedRule]:

@@ -12,7 +12,7 @@ class ReportsConfig(AppConfig):
 
     def ready(self) -> None:
         """Name the editions that the annual return and the code lists that it counts by follow; watch grades."""
-        from taizhang.core.rule_files.editions import register_supplied_rules
+        from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.assignments.watches import register_watch
         from taizhang.domain.orgs import code_lists
         from taizhang.domain.reports.grade_watch import build_watch

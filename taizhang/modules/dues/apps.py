@@ -13,7 +13,7 @@ class DuesConfig(AppConfig):
 
     def ready(self) -> None:
         """Let payments meet duties, and add dues to imports, letters of transfer, archives and work books."""
-        from taizhang.core.rule_files.editions import register_supplied_rules
+        from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.access.roles import Permission
         from taizhang.domain.archives.books.chapters import register_chapter
         from taizhang.domain.archives.parts import Part, register_part

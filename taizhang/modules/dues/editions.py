@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from django.utils.translation import gettext
 
-from taizhang.core.rule_files.editions import SuppliedRule
+from taizhang.core.editions import SuppliedRule
 from taizhang.kernel.dues.bands import list_supplied_tables
 
 

@@ -12,7 +12,7 @@ class ElectionsConfig(AppConfig):
 
     def ready(self) -> None:
         """Let duties and the demands of documents follow elections."""
-        from taizhang.core.rule_files.editions import register_supplied_rules
+        from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.assignments.watches import register_watch
         from taizhang.domain.duties.results import register_result
         from taizhang.domain.orgs.terms import election_day_changed

@@ -9,7 +9,7 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.core.rule_files.editions import SuppliedRule
+from taizhang.core.editions import SuppliedRule
 from taizhang.domain.duties.packfile.definitions import Wording
 
 GROUNDS_FILE = Path(__file__).with_name("grounds.toml")

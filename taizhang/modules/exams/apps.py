@@ -12,7 +12,7 @@ class ExamsConfig(AppConfig):
 
     def ready(self) -> None:
         """Register the import of questions, the figure and the supplied rules."""
-        from taizhang.core.rule_files.editions import register_supplied_rules
+        from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.imports.kinds import IMPORT_KINDS
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure

@@ -7,8 +7,8 @@ from functools import cache
 from django.utils.translation import gettext_lazy as _
 
 from taizhang import packs
+from taizhang.core.editions import SuppliedRule
 from taizhang.core.models import AuditEntry
-from taizhang.core.rule_files.editions import SuppliedRule
 from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.kernel.questions import question as values
 from taizhang.modules.exams.entries import QuestionEntry

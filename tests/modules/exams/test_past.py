@@ -8,7 +8,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
-from taizhang.core.rule_files.editions import load_editions
+from taizhang.core.editions import load_editions
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.models.person import Ending

@@ -11,7 +11,7 @@ from typing import Any
 
 from django.utils.functional import cached_property
 
-from taizhang.core.rule_files.editions import Edition
+from taizhang.core.editions import Edition
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType

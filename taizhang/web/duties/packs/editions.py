@@ -10,8 +10,8 @@ from typing import Any
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.editions import Edition, find_edition, find_outdated, list_supplied_rules, load_editions
 from taizhang.core.language import in_words, localized
-from taizhang.core.rule_files.editions import Edition, find_edition, find_outdated, list_supplied_rules, load_editions
 from taizhang.core.rule_files.yaml_files import load_yaml
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.duties.models import Pack

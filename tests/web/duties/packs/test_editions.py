@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from lxml import html
 
-from taizhang.core.rule_files import editions as editions_module
-from taizhang.core.rule_files.editions import list_supplied_rules, load_editions
+from taizhang.core import editions as editions_module
+from taizhang.core.editions import list_supplied_rules, load_editions
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.registers.actions.entries.entries import EntryInput

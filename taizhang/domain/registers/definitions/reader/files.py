@@ -10,7 +10,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from taizhang.core.rule_files.editions import Edition, find_edition
+from taizhang.core.editions import Edition, find_edition
 from taizhang.core.rule_files.yaml_cursor import Cursor
 from taizhang.core.rule_files.yaml_syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording

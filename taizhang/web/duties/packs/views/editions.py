@@ -2,7 +2,7 @@
 
 from django.http import HttpResponse
 
-from taizhang.core.rule_files.editions import load_editions
+from taizhang.core.editions import load_editions
 from taizhang.domain.access import policy
 from taizhang.web.duties.packs.editions import list_published, list_supplied
 from taizhang.web.duties.packs.views.packs import PUBLISH, VIEW
