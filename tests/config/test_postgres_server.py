@@ -250,9 +250,9 @@ def watched(server: PostgresServer) -> Iterator[PostgresServer]:
     code = f"""
 import time
 from pathlib import Path
-from taizhang.config import postgres_server
-postgres_server.WATCH = postgres_server.AFTERMATH = {SHORT_WAIT}
-postgres_server.keep_running(Path({str(server.home)!r}))
+from taizhang.config.postgres import server
+server.WATCH = server.AFTERMATH = {SHORT_WAIT}
+server.keep_running(Path({str(server.home)!r}))
 time.sleep(600)
 """
     with (server.home / WATCHER_LOG).open("w") as log:
