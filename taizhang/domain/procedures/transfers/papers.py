@@ -1,18 +1,23 @@
-"""Read what a letter of transfer says beyond the fields of its entry."""
+"""What the documents of a transfer say beyond the fields of its entry, and which transfers get a letter."""
 
-from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
+from typing import cast
 from uuid import UUID
 
-from django.utils.functional import cached_property
+from django.utils.translation import gettext
 
 from taizhang.core.language import in_site_language
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.procedures.transfers.letters import find_completion_day
 from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
-from taizhang.domain.registers.papers.details import Details
+from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
+from taizhang.domain.registers.definitions.placeholders import FIELD
+from taizhang.domain.registers.papers.rules import PaperRules, Reader
+from taizhang.domain.registers.papers.values import FieldRow, Reason, Value, mask_if_sealed
 from taizhang.domain.registers.values.links import read_uuids
 from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel.errors import N_
@@ -28,59 +33,109 @@ def register_paid_months(name: str, load: PaidMonths) -> None:
     _PAID_MONTHS[name] = load
 
 
-@dataclass
-class Letters:
-    """The letters of some entries. `places` are the organisations that their fields name, by code."""
+class TransferPaperRules(PaperRules):
+    """Fills the letter of transfer, which is the supplied Word form of such a register."""
 
-    details: Details
-    places: Mapping[str, Placement]
+    def choose_papers(self, state: EntryState, reached: list[PaperDefinition]) -> list[PaperDefinition]:
+        """Offer no papers for a transfer that was made on the roster, without a letter."""
+        return [] if state.entry.from_roster else super().choose_papers(state, reached)
 
-    def read(self, state: EntryState, shape: TransferShape) -> dict[str, str]:
-        """Read the number, the two sides and the validity of a letter."""
-        sender = self.details.places.name_keeper(state, shape.letter)
-        number = str(state.entry.values.get(shape.number) or "")
-        if state.closed and shape.receipt.code not in state.taken and not is_arrival(state):
-            number = in_site_language(N_("{number} (void letter)")).format(number=number)
-        parts = {"number": number, "sender": sender.get("office", ""), "committee": sender.get("above", "")}
-        parts["addressee"] = self._name_addressee(state, shape, parts["committee"])
-        validity = shape.receipt.latest or shape.receipt.within
-        if validity and (last := find_end(state, validity)):
-            parts["until"] = format_day(last)
-            parts["days"] = str((last - state.taken[validity.after].on).days)
-        return parts
+    def offers_supplied_form(self, state: EntryState) -> bool:
+        """Offer no letter for an arrival, or for a transfer that was made on the roster."""
+        return not (state.entry.from_roster or _comes_from_outside(state))
 
-    def read_paid_month(self, state: EntryState) -> str:
-        """Read from the member's account up to which month dues are paid."""
-        key = _find_payer(state)
-        month = self._paid_months.get(key) if key else None
-        return format_day(KnownDay(month, month_only=True)) if month else ""
+    def read_placeholder(self, states: Sequence[EntryState], source: Source, reader: Reader) -> Mapping[UUID, Value]:
+        """Read one part of each entry's letter."""
+        if source.part == "dues":
+            return _read_dues(states, reader)
+        values = {}
+        for state in states:
+            text = _read_letter(state, reader).get(source.part, "")
+            values[state.entry.pk] = Value(mask_if_sealed(state, text))
+        return values
 
-    def _name_addressee(self, state: EntryState, shape: TransferShape, sender: str) -> str:
-        """Name the addressee. Inside the district it is the receiver's committee, unless that issues the letter."""
-        values = state.entry.values
-        branch = self.places.get(values.get(shape.branch) or "")
-        if branch is None or values.get(shape.addressee):
-            return str(values.get(shape.addressee) or values.get(shape.destination) or "")
-        committee = self.details.places.name_offices(branch, state.on)["above"]
-        return branch.name if committee == sender else committee
+    def explains_absence(self, state: EntryState, person: Person) -> bool:
+        """Check whether the person has left by this very transfer."""
+        shape = _get_shape(state)
+        return shape.receipt.code in state.taken and state.entry.values.get(shape.member) == str(person.pk)
 
-    @cached_property
-    def _paid_months(self) -> Mapping[PersonDay, date]:
-        keys = {key for state in self.details.states if (key := _find_payer(state))}
-        return {key: month for load in _PAID_MONTHS.values() for key, month in load(keys).items()}
+    def revise_field_rows(self, state: EntryState, rows: Mapping[str, FieldRow]) -> Mapping[str, FieldRow]:
+        """Label the member plainly, and print the day of the reception even if nobody has typed it."""
+        shape = _get_shape(state)
+        revised = dict(rows)
+        if shape.member in rows:
+            revised[shape.member] = rows[shape.member]._replace(label=gettext("Name of the member"))
+        completed_on = find_completion_day(state, shape)
+        if completed_on and shape.received_on in rows:
+            revised[shape.received_on] = rows[shape.received_on]._replace(text=format_day(completed_on))
+        return revised
 
 
-def is_arrival(state: EntryState) -> bool:
-    """Check whether an entry is about a letter that was issued outside the district."""
-    shape = find_shape(state.definition)
-    return shape is not None and shape.find_direction(state.entry.values) is Direction.IN
+def _get_shape(state: EntryState) -> TransferShape:
+    # TransferProcedure serves only registers that have a shape.
+    return cast(TransferShape, find_shape(state.definition))
+
+
+def _comes_from_outside(state: EntryState) -> bool:
+    return _get_shape(state).find_direction(state.entry.values) is Direction.IN
+
+
+def _read_letter(state: EntryState, reader: Reader) -> dict[str, str]:
+    """Read the number, the two sides and the validity of a letter."""
+    shape = _get_shape(state)
+    sender = reader.places.name_keeper(state, shape.letter)
+    number = str(state.entry.values.get(shape.number) or "")
+    if state.closed and shape.receipt.code not in state.taken and not _comes_from_outside(state):
+        number = in_site_language(N_("{number} (void letter)")).format(number=number)
+    parts = {"number": number, "sender": sender.get("office", ""), "committee": sender.get("above", "")}
+    parts["addressee"] = _name_addressee(state, shape, parts["committee"], reader)
+    validity = shape.receipt.latest or shape.receipt.within
+    if validity and (last := find_end(state, validity)):
+        parts["until"] = format_day(last)
+        parts["days"] = str((last - state.taken[validity.after].on).days)
+    return parts
+
+
+def _name_addressee(state: EntryState, shape: TransferShape, sender: str, reader: Reader) -> str:
+    """Name the addressee. Inside the district it is the receiver's committee, unless that issues the letter."""
+    values = state.entry.values
+    branch = reader.named_places.get(values.get(shape.branch) or "")
+    if branch is None or values.get(shape.addressee):
+        return str(values.get(shape.addressee) or values.get(shape.destination) or "")
+    committee = reader.places.name_offices(branch, state.on)["above"]
+    return branch.name if committee == sender else committee
+
+
+def _read_dues(states: Sequence[EntryState], reader: Reader) -> dict[UUID, Value]:
+    """Read up to which month dues are paid. A month that was typed comes before that of the member's account."""
+    values = {}
+    payers = {}
+    for state in states:
+        entry = state.entry
+        code = _get_shape(state).dues_until
+        if entry.values.get(code):
+            values[entry.pk] = reader.read(state, Source(FIELD, code))
+        elif not reader.may(Permission.DUES_VIEW, entry):
+            values[entry.pk] = Value(reason=Reason.NO_ACCESS)
+        elif payer := _find_payer(state):
+            payers[entry.pk] = payer
+        else:
+            values[entry.pk] = Value()
+    if not payers:
+        return values
+
+    months: dict[PersonDay, date] = {}
+    for load in _PAID_MONTHS.values():
+        months.update(load(set(payers.values())))
+    for key, payer in payers.items():
+        month = months.get(payer)
+        values[key] = Value(format_day(KnownDay(month, month_only=True)) if month else "")
+    return values
 
 
 def _find_payer(state: EntryState) -> PersonDay | None:
     """Return the member with the day of the account; what is paid to the next branch does not change a letter."""
-    shape = find_shape(state.definition)
-    if shape is None:
-        return None
+    shape = _get_shape(state)
     received = state.taken.get(shape.receipt.code)
     members = read_uuids([str(state.entry.values.get(shape.member))]).values()
     return next(((member, received.on if received else state.on) for member in members), None)

@@ -11,12 +11,12 @@ import yaml
 from django.db.models.fields.json import KT
 
 from taizhang.domain.duties.packfile.definitions import Wording as Words
-from taizhang.domain.procedures.transfers.papers import is_arrival
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
 from taizhang.domain.registers.definitions.placeholders import find_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.papers import name_printout
+from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.reports.documents import KINDS_FOLDER
 from taizhang.domain.reports.models import Template
 from taizhang.domain.reports.templates import write_form_file
@@ -114,9 +114,11 @@ def list_forms(code: str, paths: Iterable[str], on: date) -> list[OfferedForm]:
 
 
 def is_for_entry(form: WordForm | OfferedForm, state: EntryState) -> bool:
-    """Check whether a form applies to an entry: an arrival and a transfer made on the roster get no letter."""
+    """Check whether a form applies to an entry. A procedure may withhold the supplied form and its replacements."""
     supplied = _read_supplied().get(state.definition.code)
-    return not (supplied and form.name == supplied["name"] and (state.entry.from_roster or is_arrival(state)))
+    if supplied and form.name == supplied["name"]:
+        return find_paper_rules(state).offers_supplied_form(state)
+    return True
 
 
 def choose_form(forms: Iterable[OfferedForm], key: str) -> OfferedForm:

@@ -16,7 +16,8 @@ from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.domain.registers.models.meetings import StepMeeting
-from taizhang.domain.registers.papers.places import Places
+from taizhang.domain.registers.papers.places import Places, StepOrigin
+from taizhang.domain.registers.papers.rules import group_by_rules
 from taizhang.domain.registers.steps.meetings.changes import LinkedMeeting, load_meetings
 from taizhang.domain.registers.steps.meetings.facts import ATTENDANCE, USUAL_VOTES, describe_votes
 from taizhang.domain.reports.typesetting.document import format_day
@@ -63,7 +64,10 @@ class Details:
     @cached_property
     def places(self) -> Places:
         """The organisations that kept the entries, and their offices."""
-        return Places(self.states)
+        origins: dict[UUID, StepOrigin] = {}
+        for rules, states in group_by_rules(self.states).items():
+            origins.update(rules.find_step_origins(states))
+        return Places(self.states, origins)
 
     def list_log_rows(self, state: EntryState, log: str) -> list[LogRow]:
         """List the rows of a log that count, and then those that wait."""

@@ -8,7 +8,6 @@ from decimal import Decimal
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_site_language
-from taizhang.domain.procedures.admission.applicants import is_about_applicants
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import MOST_EXTENSION, find_steps_ahead
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -23,9 +22,10 @@ from taizhang.domain.registers.definitions.papers import (
 from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, STEP, list_sources
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.papers.places import find_recorded
+from taizhang.domain.registers.papers.reader import ValueReader
+from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.registers.papers.tables import EntryPrinter, build_log_tables, build_tables, is_unconfirmed
-from taizhang.domain.registers.papers.values import EntryNumber, Reason, Value, ValueReader
-from taizhang.domain.registers.steps.history import is_taken_elsewhere
+from taizhang.domain.registers.papers.values import EntryNumber, Reason, Value
 from taizhang.domain.registers.values.written_texts import find_protected
 from taizhang.domain.reports.typesetting.document import Block, Document, Form, Paragraph, format_day
 from taizhang.kernel.errors import N_
@@ -183,16 +183,12 @@ def name_printout(definition: RegisterDefinition) -> str:
 
 def list_papers(state: EntryState) -> list[PaperDefinition]:
     """List the papers that an entry has reached: their step is recorded or being prepared, or they have none."""
-    if state.entry.from_roster:
-        return []
     steps = state.definition.steps
     # What was done before the rules asked for a step had other papers.
     recorded = {"", *(row.step for row in state.steps if row.step in steps and row.on >= steps[row.step].since)}
-    # In an admission, the papers of a step from before the entry, or before an arrival, were written by others.
-    personal = state.steps if is_about_applicants(state.definition) else ()
-    earlier = {row.step for row in personal if row.before_start or is_taken_elsewhere(state, row)}
-    papers = (paper for paper in state.definition.papers.values() if paper.step not in earlier)
-    return [paper for paper in papers if paper.step in recorded or is_coming(paper, state)]
+    papers = state.definition.papers.values()
+    reached = [paper for paper in papers if paper.step in recorded or is_coming(paper, state)]
+    return find_paper_rules(state).choose_papers(state, reached)
 
 
 def is_coming(paper: PaperDefinition, state: EntryState) -> bool:

@@ -4,21 +4,26 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 from uuid import UUID
 
 from django.db.models import Q, prefetch_related_objects
 from django.utils.functional import cached_property
 
-from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.orgs.past_places import choose_nearest
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.definitions.people import find_changing_step
-from taizhang.domain.registers.definitions.steps import Change
 from taizhang.domain.registers.entries.keepers import find_keeper, list_moves
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.kernel import trees
+
+
+class StepOrigin(NamedTuple):
+    """Where a step was taken, or None if that is unknown, and what a printout remarks beside the step."""
+
+    organization_id: UUID | None
+    remark: str
 
 
 @dataclass
@@ -26,6 +31,7 @@ class Places:
     """The places of the organisations that had to do with some entries, loaded for all at once."""
 
     states: Sequence[EntryState]
+    origins: Mapping[UUID, StepOrigin]  # The keys are those of the steps.
 
     def name(self, organization_id: UUID, on: date) -> str:
         """Name an organisation as it was called on a day."""
@@ -35,8 +41,8 @@ class Places:
         """Name the keeper and its offices at a recorded step, or else on the day of the state; none if unknown."""
         histories = self._histories
         taken = find_recorded(state, step)
-        is_earlier = taken and (taken.before_start or is_taken_elsewhere(state, taken))
-        keeper = self._find_earlier_keeper(state, taken) if taken and is_earlier else find_keeper(state, step)
+        origin = self.origins.get(taken.pk) if taken else None
+        keeper = origin.organization_id if origin else find_keeper(state, step)
         if keeper is None:
             return {}
         day = taken.on if taken else state.on
@@ -50,23 +56,6 @@ class Places:
         above = [office.name for office in places if office.kind in REVIEWING]
         return {"above": above[-1] if above else "", "top": above[0] if above else place.name}
 
-    def _find_earlier_keeper(self, state: EntryState, taken: StepTaken) -> UUID | None:
-        """Ask the roster where a step from before the entry was taken: a member may have been admitted elsewhere."""
-        memberships = self._memberships.get(state.entry.person_id)
-        if not memberships:
-            return find_keeper(state, taken.step)
-        day = max(taken.on, memberships[0].person.joined_on or taken.on)
-        return next((row.organization_id for row in memberships if row.holds(day)), None)
-
-    @cached_property
-    def _memberships(self) -> Mapping[UUID | None, list[Membership]]:
-        begun = (state for state in self.states if any(taken.before_start for taken in state.steps))
-        people = [state.entry.person_id for state in begun if find_changing_step(state.definition, Change.BEGINS)]
-        rows: dict[UUID | None, list[Membership]] = defaultdict(list)
-        for row in Membership.objects.filter(person__in=people).select_related("person"):
-            rows[row.person_id].append(row)
-        return rows
-
     @cached_property
     def _histories(self) -> Mapping[UUID, list[Placement]]:
         entries = [state.entry for state in self.states]
@@ -74,7 +63,7 @@ class Places:
         keys = {
             *(entry.organization_id for entry in entries),
             *(move.left_id for entry in entries for move in list_moves(entry)),
-            *(row.organization_id for rows in self._memberships.values() for row in rows),
+            *(origin.organization_id for origin in self.origins.values() if origin.organization_id),
             *(taken.confirmed_for_id for state in self.states for taken in state.steps if taken.confirmed_for_id),
         }
         places = defaultdict(list)

@@ -14,7 +14,8 @@ from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.papers.catalogue import MEGABYTE, BuiltForm, WordForm, is_for_entry
 from taizhang.domain.registers.papers.papers import Paper, Printout, list_papers
-from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber, Reason, Value, ValueReader
+from taizhang.domain.registers.papers.reader import ValueReader
+from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber, Reason, Value
 from taizhang.kernel.errors import N_, Refused
 
 MOST_ENTRIES = 200
@@ -74,15 +75,17 @@ def plan_documents(
     form: WordForm | BuiltForm, states: Sequence[EntryState], account: Account | None, today: date
 ) -> FormPlan:
     """Plan a document for each of the entries, which the user must be allowed to see; the operator has no account."""
-    reader = ValueReader(states, account, states[0].on, today)
+    on = states[0].on
+    if isinstance(form, WordForm):
+        states = [state for state in states if is_for_entry(form, state)]
+    reader = ValueReader(states, account, on, today)
     built: Mapping[Entry, Paper | Printout] = {}
     if isinstance(form, BuiltForm):
         built = _plan_built(form, states, reader)
         values = {entry: document.read_values() for entry, document in built.items()}
     else:
         sources = form.sources.items()
-        fitting = [state for state in states if is_for_entry(form, state)]
-        values = {state.entry: {name: reader.read(state, source) for name, source in sources} for state in fitting}
+        values = {state.entry: {name: reader.read(state, source) for name, source in sources} for state in states}
     if not values:
         raise Refused(
             N_("None of these entries has reached the step of “{name}”."),

@@ -9,9 +9,6 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.procedures.admission.person_fields import find_birth_month
-from taizhang.domain.procedures.transfers.letters import find_completion_day
-from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.calculation.formula_words import FormulaWords
 from taizhang.domain.registers.calculation.operators import round_places
 from taizhang.domain.registers.calculation.states import UNREADABLE, EntryState, add_up, typed_value
@@ -23,8 +20,10 @@ from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.domain.registers.papers.places import find_recorded
-from taizhang.domain.registers.papers.values import PERCENT_PLACES, ValueReader, mask_if_sealed, print_field
-from taizhang.domain.registers.steps.history import is_taken_elsewhere
+from taizhang.domain.registers.papers.reader import ValueReader
+from taizhang.domain.registers.papers.rules import find_paper_rules
+from taizhang.domain.registers.papers.values import PERCENT_PLACES, FieldRow, mask_if_sealed, print_field
+from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
@@ -74,7 +73,7 @@ class EntryPrinter:
         """Print a stored value of the entry or of one of its rows."""
         if number := self.whole.get(find_protected(field, values) or ""):
             return number
-        if month := find_birth_month(field, values):
+        if month := find_procedure(self.state.definition).find_partial_day(field, values):
             return format_day(month)
         value = values.get(field.code)
         if misfit := find_misfit(values, field.code):
@@ -189,13 +188,8 @@ def _build_fields(printer: EntryPrinter) -> Table:
     definition = printer.state.definition
     paired = list_paired_fields(definition.fields)
     fields = [field for field in definition.fields.values() if field.formula is None and field not in paired]
-    labels = {field.code: printer.print_label(field) for field in fields}
-    texts = {field.code: printer.print_own(field) for field in fields}
-    if shape := find_shape(definition):
-        labels[shape.member] = gettext("Name of the member")
-        if day := find_completion_day(printer.state, shape):
-            texts[shape.received_on] = format_day(day)
-    rows = [(labels[field.code], texts[field.code]) for field in fields]
+    usual = {field.code: FieldRow(printer.print_label(field), printer.print_own(field)) for field in fields}
+    rows = list(find_paper_rules(printer.state).revise_field_rows(printer.state, usual).values())
     return _build((gettext("Item of the entry"), gettext("Content")), rows, (3, 7))
 
 
@@ -255,7 +249,7 @@ def _name_new_keepers(printer: EntryPrinter, steps: Sequence[StepTaken]) -> dict
     """Name each keeper of an entry that has moved, by the first of its steps."""
     if not printer.state.entry.has_moved:
         return {}
-    places = printer.reader.details.places
+    places = printer.reader.places
     runs = groupby(steps, key=lambda taken: places.name_keeper(printer.state, taken.step).get("office"))
     return {next(run).step: gettext("From this step at {name}").format(name=name) for name, run in runs if name}
 
@@ -273,8 +267,8 @@ def _print_open_step(state: EntryState, step: StepDefinition) -> list[str]:
 def _print_step(printer: EntryPrinter, step: StepDefinition, taken: StepTaken, keeper: str) -> list[str]:
     parts = printer.reader.details.read_step(taken)
     remarks = [keeper, gettext("Done before this register was started") if taken.before_start else ""]
-    if not taken.before_start and is_taken_elsewhere(printer.state, taken):
-        remarks.append(gettext("Done at the former branch, before the transfer."))
+    if origin := printer.reader.places.origins.get(taken.pk):
+        remarks.append(origin.remark)
     if meeting := printer.reader.details.meetings.get(taken.pk):
         remarks += [meeting.facts.title, meeting.facts.question, describe_numbers(meeting.facts)]
     confirmer = _join_lines(parts["office"], parts["confirmer"]) if taken.confirmed else gettext("Not confirmed yet")

@@ -1,0 +1,77 @@
+"""What the documents of an admission say about steps that were taken before its entry was added."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from uuid import UUID
+
+from taizhang.core.language import in_site_language
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.procedures.transfers.papers import TransferPaperRules
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.papers import PaperDefinition
+from taizhang.domain.registers.entries.keepers import find_keeper
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.papers.places import StepOrigin
+from taizhang.domain.registers.papers.rules import PaperRules
+from taizhang.domain.registers.steps.history import is_taken_elsewhere
+from taizhang.kernel.errors import N_
+
+
+class AdmissionPaperRules(PaperRules):
+    """A member may have been admitted by another branch than the one that keeps the entry."""
+
+    def find_step_origins(self, states: Sequence[EntryState]) -> Mapping[UUID, StepOrigin]:
+        """Ask the roster where the steps from before an entry, or from before its member arrived, were taken."""
+        continued = [state for state in states if any(taken.before_start for taken in state.steps)]
+        people = [state.entry.person_id for state in continued]
+        memberships = defaultdict[UUID | None, list[Membership]](list)
+        for membership in Membership.objects.filter(person__in=people).select_related("person"):
+            memberships[membership.person_id].append(membership)
+
+        origins = {}
+        for state in continued:
+            for taken in _list_earlier_steps(state):
+                branch = _find_branch(state, taken, memberships[state.entry.person_id])
+                origins[taken.pk] = StepOrigin(branch, _describe_earlier_step(taken))
+        return origins
+
+
+class ApplicantPaperRules(AdmissionPaperRules):
+    """A branch does not write the papers of an applicant again that others have written."""
+
+    def choose_papers(self, state: EntryState, reached: list[PaperDefinition]) -> list[PaperDefinition]:
+        """Leave out the papers of the steps from before the entry, or from before its member arrived."""
+        earlier = {taken.step for taken in _list_earlier_steps(state)}
+        return [paper for paper in reached if paper.step not in earlier]
+
+
+class AdmissionWithTransferPaperRules(TransferPaperRules, ApplicantPaperRules):
+    """The rules of both procedures."""
+
+
+def _list_earlier_steps(state: EntryState) -> list[StepTaken]:
+    """List the steps from before an entry was added, or from before its member arrived."""
+    earlier = [taken for taken in state.steps if taken.before_start]
+    entered = [taken for taken in state.steps if not taken.before_start]
+    # Each check may cost a query, so stop at the first step after the arrival.
+    for taken in sorted(entered, key=lambda taken: taken.on):
+        if not is_taken_elsewhere(state, taken):
+            break
+        earlier.append(taken)
+    return earlier
+
+
+def _find_branch(state: EntryState, taken: StepTaken, memberships: Sequence[Membership]) -> UUID | None:
+    """Return the branch that took a step, or None if the member was not on the district's roster then."""
+    if not memberships:
+        return find_keeper(state, taken.step)
+    # The steps before the admission belong to the branch that admitted the member.
+    day = max(taken.on, memberships[0].person.joined_on or taken.on)
+    return next((membership.organization_id for membership in memberships if membership.holds(day)), None)
+
+
+def _describe_earlier_step(taken: StepTaken) -> str:
+    # Every printout already marks the steps from before the start of its register.
+    if taken.before_start:
+        return ""
+    return in_site_language(N_("Done at the former branch, before the transfer."))

@@ -1,0 +1,192 @@
+"""Read what the placeholders of a form stand for in entries, with protected numbers masked."""
+
+from collections import defaultdict
+from collections.abc import Callable, Sequence
+from datetime import date
+from functools import partial
+from typing import cast
+from uuid import UUID
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import Visibility
+from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS, ProtectedField
+from taizhang.domain.orgs.homes import find_home_paths
+from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.orgs.past_places import choose_nearest
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import NUMBERS, PEOPLE
+from taizhang.domain.registers.definitions.papers import Source
+from taizhang.domain.registers.definitions.placeholders import ENTRY, FIELD, PERSON, STEP
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.papers.details import Details
+from taizhang.domain.registers.papers.places import Places, find_recorded
+from taizhang.domain.registers.papers.rules import find_paper_rules, group_by_rules
+from taizhang.domain.registers.papers.values import (
+    EntryNumber,
+    PersonNumber,
+    Reason,
+    Value,
+    mask_if_sealed,
+    print_field,
+)
+from taizhang.domain.registers.procedure import find_procedure
+from taizhang.domain.registers.values.links import name_links, read_uuids
+from taizhang.domain.registers.values.queries import flatten
+from taizhang.domain.registers.values.written_texts import find_misfit, find_protected
+from taizhang.domain.reports.fields.entries import read_person
+from taizhang.domain.reports.typesetting.document import format_day
+from taizhang.kernel import trees
+
+
+class ValueReader:
+    """Reads values of entries for a user, or for the operator if there is no account.
+
+    The number of its queries does not grow with the entries.
+    """
+
+    def __init__(self, states: Sequence[EntryState], account: Account | None, on: date, today: date) -> None:
+        self._account = account
+        self._on = on
+        self._today = today
+        self.details = Details(states, on, today)
+        people = {state.entry.person_id for state in states if state.entry.person_id}
+        people.update(read_uuids(_list_references(self.details, *PEOPLE)).values())
+        self._people = {str(person.pk): person for person in Person.objects.filter(pk__in=people)}
+        memberships = list(Membership.objects.filter(person__in=people).order_by("starts_on"))
+        self._memberships = {row.person_id: row for row in memberships if row.starts_on <= on}
+        self._homes = find_home_paths(people, today)
+        organizations = {row.organization_id for row in memberships} | {state.entry.organization_id for state in states}
+        self._paths = {key: place.path for key, place in find_last_places(organizations, today).items()}
+        branches = {person.pk: person.applicant_of_id for person in self._people.values()}
+        self._homes |= {key: self._paths[branch] for key, branch in branches.items() if branch in self._paths}
+        self.named_places = _load_places(_list_references(self.details, FieldType.ORGANIZATION), on)
+        self._procedure_values: dict[Source, dict[UUID, Value]] = {}
+        self.names = {
+            **{key: person.name for key, person in self._people.items()},
+            **{code: place.name for code, place in self.named_places.items()},
+            **name_links(read_uuids(_list_references(self.details, FieldType.ENTRY)).values()),
+        }
+
+    @property
+    def places(self) -> Places:
+        """The organisations that kept the entries, and their offices."""
+        return self.details.places
+
+    def read(self, state: EntryState, source: Source, own_step: str = "") -> Value:
+        """Read one value by the entry's own version of the register.
+
+        A paper's own step need not count yet, and the organisations are those of that step.
+        """
+        readers: dict[str, Callable[[EntryState, Source], Value]] = {
+            FIELD: self._read_field,
+            PERSON: self._read_person,
+            ENTRY: partial(self._read_entry, own_step=own_step),
+            STEP: partial(self._read_step, own_step=own_step),
+        }
+        value = readers.get(source.group, self._ask_procedure)(state, source)
+        return value if value.text or value.reason else Value(reason=Reason.EMPTY)
+
+    def may_reveal(self, number: EntryNumber | PersonNumber) -> bool:
+        """Check whether the user may see a whole number."""
+        if isinstance(number, PersonNumber):
+            return self._may(Permission.PEOPLE_REVEAL, self._homes.get(number.person.pk))
+        return self.may(Permission.PEOPLE_REVEAL, number.entry)
+
+    def may(self, permission: Permission, entry: Entry) -> bool:
+        """Check whether the user has a permission at the organisation of an entry."""
+        return self._may(permission, self._paths.get(entry.organization_id))
+
+    def _may(self, permission: Permission, path: str | None) -> bool:
+        return Visibility.of(self._account, self._today, permission).reaches(path)
+
+    def _read_entry(self, state: EntryState, source: Source, own_step: str) -> Value:
+        parts = {"number": state.entry.number, "opened": format_day(state.entry.opened_on), "on": format_day(self._on)}
+        return Value(parts.get(source.part) or self.places.name_keeper(state, own_step).get(source.part, ""))
+
+    def _ask_procedure(self, state: EntryState, source: Source) -> Value:
+        """Read a placeholder that belongs to a procedure. The first call reads it for all entries."""
+        if source not in self._procedure_values:
+            values: dict[UUID, Value] = {}
+            for rules, states in group_by_rules(self.details.states).items():
+                values.update(rules.read_placeholder(states, source, self))
+            self._procedure_values[source] = values
+        return self._procedure_values[source].get(state.entry.pk, Value(reason=Reason.NO_FIELD))
+
+    def _read_step(self, state: EntryState, source: Source, own_step: str) -> Value:
+        if source.code not in state.definition.steps:
+            return Value(reason=Reason.NO_FIELD)
+        if source.part == "due":
+            due_on = state.due_on(state.definition.steps[source.code])
+            return Value(format_day(due_on) if due_on else "")
+        taken = find_recorded(state, own_step) if source.code == own_step else state.taken.get(source.code)
+        if taken and source.part == "keeper":
+            return self._read_entry(state, Source(ENTRY, "", "office"), source.code)
+        return Value(mask_if_sealed(state, self.details.read_step(taken).get(source.part, "")) if taken else "")
+
+    def _read_field(self, state: EntryState, source: Source) -> Value:
+        field = state.definition.fields.get(source.code)
+        if field is None:
+            return Value(reason=Reason.NO_FIELD)
+        if month := find_procedure(state.definition).find_partial_day(field, state.entry.values):
+            return Value(format_day(month))
+        is_stored_text = field.typed and field.type not in (*NUMBERS, FieldType.DAY)
+        value = state.entry.values.get(field.code) if is_stored_text else state.value(field.code)
+        text = find_misfit(state.entry.values, field.code) or print_field(field, value, self.names)
+        if stored := find_protected(field, state.entry.values):
+            return Value(text, number=EntryNumber(state.entry, field, stored))
+        if field.type is FieldType.PERSON and (person := self._find_person(state, source)):
+            return self._name_person(state, person)
+        return Value(text if field.type in NUMBERS else mask_if_sealed(state, text))
+
+    def _read_person(self, state: EntryState, source: Source) -> Value:
+        """Read a person. The entry tells the name; the rest is for those who may see the person today."""
+        if source.code and source.code not in state.definition.fields:
+            return Value(reason=Reason.NO_FIELD)
+        person = self._find_person(state, source)
+        if person is None:
+            return Value()
+        if source.part == "name":
+            return self._name_person(state, person)
+        if not self._may(Permission.PEOPLE_VIEW, self._homes.get(person.pk)):
+            return Value(reason=Reason.NO_ACCESS)
+        text = read_person(person, self._memberships.get(person.pk), self._on)[source.part]
+        if source.part in PROTECTED_FIELDS:
+            return Value(text, number=PersonNumber(person, cast(ProtectedField, source.part)))
+        return Value(text)
+
+    def _find_person(self, state: EntryState, source: Source) -> Person | None:
+        key = state.entry.values.get(source.code) if source.code else state.entry.person_id
+        return self._people.get(str(key))
+
+    def _name_person(self, state: EntryState, person: Person) -> Value:
+        membership = self._memberships.get(person.pk)
+        # The person of an entry who has never been a member has not left either.
+        if membership is None and person.pk == state.entry.person_id:
+            return Value(person.name)
+        if find_paper_rules(state).explains_absence(state, person):
+            return Value(person.name)
+        home = self._paths.get(membership.organization_id) if membership and membership.holds(self._on) else None
+        belongs = home is not None and trees.under(home, self._paths.get(state.entry.organization_id, ""))
+        return Value(person.name, None if belongs else Reason.LEFT)
+
+
+def _list_references(details: Details, *types: FieldType) -> set[str]:
+    """List what the entries and their logs store in their fields of some types."""
+    parts = [(state.definition.fields, state.entry.values) for state in details.states]
+    for state in details.states:
+        for code, log in state.definition.logs.items():
+            parts += [(log.fields, row.values) for row in details.list_log_rows(state, code)]
+    stored = (values.get(code) for fields, values in parts for code, field in fields.items() if field.type in types)
+    return {str(value) for value in flatten(stored) if value}
+
+
+def _load_places(codes: set[str], on: date) -> dict[str, Placement]:
+    """Load the places of organisations on a day by their codes; a closed one has its last place."""
+    places = defaultdict(list)
+    rows = Placement.objects.filter(organization__code__in=codes).select_related("organization")
+    for place in rows.order_by("starts_on"):
+        places[place.organization.code].append(place)
+    return {code: choose_nearest(history, on) for code, history in places.items()}
