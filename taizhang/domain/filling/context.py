@@ -14,6 +14,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import WHOLE_TREE, Visibility
 from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.finder.finder import Finder
 from taizhang.domain.indicators.extents import Days
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
@@ -81,9 +82,9 @@ class Context:
         return {place.organization.label: place for place in ordered}
 
     @cached_property
-    def directory(self) -> Directory:
-        """The names of all organisations, by which a row of another office is told from one of this office."""
-        return Directory(self.day, WHOLE_TREE)
+    def finder(self) -> Finder:
+        """The finder of all organisations, by which a row of another office is told from one of this office."""
+        return Finder(Directory(self.day, WHOLE_TREE))
 
     def list_places_above(self, path: str) -> Iterator[Placement]:
         """Yield the organisation at a path, and then those above it."""

@@ -62,9 +62,9 @@ class Matcher:
             return []
         near = self._find_near(number, column)
         if self._kind.is_place:
-            directory = self._context.directory
+            finder = self._context.finder
             text = self._read(number, column)
-            places = directory.find(text, near or [directory.by_code[self._context.office.organization.code]])
+            places = finder.search(text, near or [finder.directory.by_code[self._context.office.organization.code]])
             rows = [self._by_path[place.path] for place in places if place.path in self._by_path]
         else:
             rows = self._tell_apart(number, self._look_up(number, column, column.source))
@@ -143,9 +143,9 @@ class Matcher:
     def _find_near(self, number: int, naming: Column) -> list[KnownOrganization]:
         """Find those organisations, and that of the row's section, the nearest first."""
         section = self._sections.get(number, "")
-        near = self._context.directory.around(section) if section else []
+        near = self._context.finder.around(section)
         for text in self._list_surroundings(number, naming):
-            if len(places := self._context.directory.find(text, near)) == 1:
+            if len(places := self._context.finder.search(text, near)) == 1:
                 near = [*places, *near]
         return near
 

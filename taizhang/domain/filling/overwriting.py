@@ -122,10 +122,10 @@ class Overwriting:
             return True
         if column.choice not in PLACE_CODES:
             return False
-        directory = self._context.directory
+        directory = self._context.finder.directory
         codes = [above.organization.code for above in self._context.list_places_above(line.row.path)]
         near = [directory.by_code[code] for code in codes if code in directory.by_code]
-        return any(named.code in codes for named in directory.find(shown_text(written), near))
+        return any(named.code in codes for named in self._context.finder.search(shown_text(written), near))
 
 
 def _name(place: Place) -> str:

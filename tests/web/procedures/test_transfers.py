@@ -10,7 +10,7 @@ from taizhang.core.doubts import collect_doubts
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import end_membership
-from taizhang.domain.orgs.actions.placements import merge_organizations
+from taizhang.domain.orgs.actions.placements import merge_organizations, rename_organization
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.procedures.transfers.actions.letters import accept_member
@@ -170,7 +170,9 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
     branch = orgs.branch(town.street, name="淮河社区第一支部")
     letter = issue(stored, town, to="淮河社区第一支部")
     assert letter.values["branch"] == branch.code
-    names = (OUTSIDE, "二七区淮河社区第一党支部", "准河社区第一支部", "中共淮河社区第1党支部委员会")
+    rename_organization(organization=town.joint, name="先锋党支部", short_name="", on=DAY, because="更名", by=SEED)
+    misspelt = ("二七区淮河社区第一党支部", "准河社区第一支部", "中共淮河社区第1党支部委员会")
+    names = (OUTSIDE, "大学路商圈联合支部", *misspelt)
     with collect_doubts() as doubts:
         for name in names:
             assert "branch" not in change_entry(entry=letter, values={"to": name}, by=SEED).values

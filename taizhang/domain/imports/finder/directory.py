@@ -1,28 +1,44 @@
-"""Find organisations by code or by any spelling of their names, as files write them."""
+"""Load the organisations of a scope, and index their codes and all spellings of their present and other names."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 from uuid import UUID
 
 from taizhang.domain.imports.cells import ImportScope
-from taizhang.domain.imports.finder.names import core_name, name_variants, own_places, parse_unit_name
+from taizhang.domain.imports.finder.names import (
+    BRANCH,
+    GENERAL,
+    STREET_OFFICE,
+    VILLAGE_OFFICE,
+    VILLAGES,
+    core_name,
+    name_variants,
+    names_committee,
+    own_places,
+    parse_unit_name,
+    shorten_forms,
+)
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.vocabulary import plain_word
 
 DIRECTORY_FIELDS = (
     "organization_id",
     "organization__code",
     "organization__founded_on",
+    "parent_id",
     "name",
+    "short_name",
     "kind",
     "category",
     "path",
+    "starts_on",
     "ends_on",
 )
 NUMERALS = "一二三四五六七八九十"
@@ -40,8 +56,22 @@ class KnownOrganization:
     category: Category | None = None
     path: str = ""
     founded_on: date | None = None
-    ends_on: date | None = None
+    ends_on: date | None = None  # Its last day, if it has been or will be closed or merged.
+    has_ended: bool = False
     above: "KnownOrganization | None" = None
+
+    @property
+    def label(self) -> str:
+        """Its name with that of the organisation above it, which tells namesakes apart."""
+        return f"{self.name}（{self.above.name}）" if self.above else self.name
+
+    def existed_on(self, day: date) -> bool:
+        """Check whether a day lies between its founding and its end."""
+        return (self.founded_on or date.min) <= day <= (self.ends_on or date.max)
+
+    def is_within(self, other: "KnownOrganization") -> bool:
+        """Check whether it is another organisation or lies below that one."""
+        return self is other or self.stands_below(other)
 
     def all_above(self) -> "Iterator[KnownOrganization]":
         """Yield those above it from the nearest up, as far as they are known; each once, even in a cycle."""
@@ -60,128 +90,141 @@ class KnownOrganization:
 Found = list[KnownOrganization]
 
 
+@dataclass(slots=True)
+class NameIndex:
+    """Organisations by the forms of their names, and by the place that has only them: 赵庄村 for 赵庄村党支部."""
+
+    by_form: dict[str, Found] = field(default_factory=dict)
+    by_place: dict[str, Found] = field(default_factory=dict)
+
+    def add(self, one: KnownOrganization, forms: set[str]) -> None:
+        """Enter an organisation under some forms of its names."""
+        for form in forms:
+            self.by_form.setdefault(form, []).append(one)
+        for place in set(own_places(forms)):
+            self.by_place.setdefault(place, []).append(one)
+
+    def find(self, forms: Sequence[str]) -> Found:
+        """Return the bearers of a name, and without any, the organisations of the place of that name."""
+        return _first(forms, self.by_form) or _topmost(_first(forms, self.by_place))
+
+    def find_all(self, forms: Sequence[str]) -> Found:
+        """Return both. 竹溪村 may have a committee in one township, and only a branch in another."""
+        return _topmost(list(dict.fromkeys((*_first(forms, self.by_form), *_first(forms, self.by_place)))))
+
+
 class Directory:
-    """The organisations of a day within a part of the tree; one query."""
+    """The organisations within a part of the tree on a day, with the names that they have on any day; one query.
+
+    An organisation is within the scope if it stands there on that day, or stood there when it ended. No name leads to
+    any other.
+    """
 
     def __init__(self, on: date, where: ImportScope) -> None:
         self.scope = where
         self.by_code: dict[str, KnownOrganization] = {}
-        self._mentioned: dict[str, Found] = {}
-        self._by_form: defaultdict[str, Found] = defaultdict(list)
-        self._by_place: defaultdict[str, Found] = defaultdict(list)  # 赵庄村 has one branch: 赵庄村党支部
+        self.by_path: dict[str, KnownOrganization] = {}
+        self.ended: dict[str, KnownOrganization] = {}  # Those that were closed or merged, by their codes.
+        self.top: KnownOrganization | None = None  # The top of the tree, if it is within the scope.
+        self._present = NameIndex()
+        self._present_short = NameIndex()
+        self._former = NameIndex()  # It also holds future names, and the names of ended organisations.
+        self._former_short = NameIndex()
         self._by_ending: defaultdict[str, Found] = defaultdict(list)  # without the place that it shares: 第一支部
-        rows = list(Placement.objects.on(on).order_by("path").values_list(*DIRECTORY_FIELDS, "short_name"))
-        self.district = min((parse_unit_name(rows[0][3]), parse_unit_name(rows[0][-1])), key=len) if rows else ""
-        self.is_empty = not rows
-        self.top: KnownOrganization | None = None  # where it lies within reach
-        by_path: dict[str, KnownOrganization] = {}
-        for key, code, founded_on, name, kind, category, path, ends_on, short in rows:
-            organization = KnownOrganization(name, code, key, Kind(kind), Category(category), path, founded_on, ends_on)
-            organization.above = by_path.get(trees.parent(path))
-            by_path[path] = organization
-            if where.covers(path):
-                self.add(organization, short)
-                self.enter_endings(organization)
-                self.top = self.top or (organization if organization.above is None else None)
+        self._mentioned: dict[tuple[str, bool], Found] = {}
+        rows = list(Placement.objects.order_by("starts_on").values_list(*DIRECTORY_FIELDS, named=True))
+        places = {row.organization_id: row for row in rows if row.starts_on <= on}
+        tops = [row for row in places.values() if row.parent_id is None]
+        self.district = min(map(parse_unit_name, (tops[0].name, tops[0].short_name)), key=len) if tops else ""
+        self.is_empty = not places
+        known = _build_organizations(places, rows, on)
+        for place in sorted(places.values(), key=lambda place: place.path):
+            if where.covers(place.path):
+                self._add_stored(known[place.organization_id], place.short_name)
+        for row in rows:
+            one = known.get(row.organization_id)
+            if one and (one.code in self.ended or (one.code in self.by_code and row is not places[one.key])):
+                forms = self._list_forms(row.name, row.short_name)
+                self._former.add(one, forms)
+                self._former_short.add(one, shorten_forms(forms))
 
     def add(self, one: KnownOrganization, *names: str) -> None:
-        """Enter an organisation under its names."""
+        """Enter an organisation under its present names."""
         if one.code:
             self.by_code[one.code] = one
-        forms = {form for name in (one.name, *names) if name for form in name_variants(name, self.district)}
-        for form in forms:
-            self._by_form[form].append(one)
-        for place in set(own_places(forms)):
-            self._by_place[place].append(one)
+        forms = self._list_forms(one.name, *names)
+        self._present.add(one, forms)
+        self._present_short.add(one, shorten_forms(forms))
         self._mentioned.clear()
 
     def enter_endings(self, one: KnownOrganization) -> None:
         """Enter an organisation under what its name adds to those above it, once these are known."""
         forms = name_variants(one.name, self.district)
-        shared = {
-            place for organization in one.all_above() for place in name_variants(organization.name, self.district)
-        }
+        shared = self._list_forms(*(above.name for above in one.all_above()))
         for ending in {form.removeprefix(place) for form in forms for place in shared}.difference(forms):
             self._by_ending[ending].append(one)
 
+    def list_readings(self, text: str, near: Sequence[KnownOrganization] = ()) -> list[Found]:
+        """List what a text may name, the surest reading first: as a present name, a former one, and a short one."""
+        plain = VILLAGE_OFFICE.sub("", plain_word(text))
+        forms = name_variants(plain, self.district)
+        present = self.find(text, near)
+        if plain.endswith(VILLAGES):
+            present = _topmost(list(dict.fromkeys((*present, *self._present.find_all(forms)))))
+        readings = [present, *self._read_loosely(plain, near)]
+        if not any(readings):
+            readings = self._read_behind_place(plain)
+        if names_committee(plain):  # 枫坪党委 is not short for 枫坪村党支部.
+            readings[2:] = ([one for one in found if one.kind not in BRANCHES] for found in readings[2:])
+        return readings
+
     def find(self, text: str, near: Sequence[KnownOrganization] = ()) -> Found:
-        """Return those that a text may name: by code, by any spelling of their names, or by a place of their own.
+        """Return those that a text names by their code, by a spelling of their present name, or by their own place.
 
         `near` holds what the file is about, the closest first. Of several names only those below it count, and only
-        there may a name leave out the place: 第一支部 in a list of 汇金社区.
+        there may a name leave out the place: 第一支部 in a list of 汇金社区. Importers ask a `Finder` instead.
         """
         if text in self.by_code:
             return [self.by_code[text]]
         forms = name_variants(text, self.district)
-        organizations = self._first(forms, self._by_form) or _topmost(self._first(forms, self._by_place))
+        organizations = self._present.find(forms)
         for above in near:
-            if below := [
-                organization
-                for organization in organizations
-                if organization is above or organization.stands_below(above)
-            ] or self._below(above, forms):
+            if below := [one for one in organizations if one.is_within(above)] or self._below(above, forms):
                 return below
         if any(form in self._by_ending for form in forms):  # 第一支部 may be that of any community
-            return (
-                list(dict.fromkeys([*organizations, *self._first(forms, self._by_ending)]))
-                if organizations and not near
-                else []
-            )
+            if near or not organizations:
+                return []
+            return list(dict.fromkeys([*organizations, *_first(forms, self._by_ending)]))
         return organizations or self._within(forms)
 
-    def _first(self, forms: Iterable[str], index: Mapping[str, Found]) -> Found:
-        return next((list(dict.fromkeys(index[form])) for form in forms if form in index), [])
+    def find_place(self, text: str) -> Found:
+        """Return what a place or a title names: by the longest name in it, or else as a whole by a short name."""
+        if mentioned := self.mentioned(text, with_former=True):
+            return mentioned
+        # As a place, 枫坪 is the township and not only the village in it.
+        return _topmost(self._find_short(plain_word(text)))
 
-    def _below(self, above: KnownOrganization, forms: Sequence[str]) -> Found:
-        """Return those right or further below another that a form without its place names; the nearest only."""
-        indexes = (self._by_form, self._by_place, self._by_ending)
-        organizations = [
-            organization
-            for index in indexes
-            for organization in self._first(forms, index)
-            if organization.stands_below(above)
-        ]
-        return [organization for organization in dict.fromkeys(organizations) if organization.above is above] or list(
-            dict.fromkeys(organizations)
-        )
-
-    def _within(self, forms: Sequence[str]) -> Found:
-        """Return those of a text that begins with the place above them: 大安镇赵庄村 is 赵庄村 below 大安镇."""
-        for form in forms:
-            for size in range(len(form) - 2, 1, -1):
-                for above in self._by_form.get(form[:size], ()):
-                    if organizations := self._below(above, (form[size:],)):
-                        return organizations
-        return []
-
-    def mentioned(self, title: str) -> Found:
+    def mentioned(self, title: str, *, with_former: bool = False) -> Found:
         """Return what a title names, by the longest name in it; nothing for the organisation at the top."""
-        if title not in self._mentioned:
-            self._mentioned[title] = self._find_longest(core_name(title))
-        return self._mentioned[title]
+        if (title, with_former) not in self._mentioned:
+            indexes = (self._present, self._former) if with_former else (self._present,)
+            self._mentioned[title, with_former] = self._find_longest(core_name(title), indexes)
+        return self._mentioned[title, with_former]
 
-    def around(self, *titles: str) -> Found:
-        """Return the organisations that places and titles name, in their order."""
-        organizations = (self.mentioned(title) for title in titles if title)
-        return list(dict.fromkeys(each[0] for each in organizations if len(each) == 1))
+    def listed(self, said: Mapping[str, Any], *, is_loose: bool = False) -> Found:
+        """Return those that a row of a list of organisations may mean: by code, else by name below its parent.
 
-    def _find_longest(self, text: str) -> Found:
-        for size in range(min(len(text), LONGEST_FORM), 1, -1):
-            for start in range(len(text) - size + 1):
-                form = text[start : start + size]
-                organizations = self._by_form.get(form) or self._by_place.get(form)
-                is_number = start and text[start - 1] in NUMERALS and form[0] in NUMERALS  # 一支部 of 二十一支部
-                if organizations and not is_number and self.top not in organizations:
-                    return list(dict.fromkeys(organizations))
-        return []
-
-    def listed(self, said: Mapping[str, Any]) -> Found:
-        """Return those that a row of a list may mean: by code, else by name below the one that it names."""
+        With `is_loose`, the name is read as a former one, or as that of a branch without the word for its village.
+        """
         if said.get("code"):
             return [organization] if (organization := self.by_code.get(said["code"])) else []
         forms = name_variants(said["name"], self.district)
         above = said.get("parent")
-        organizations = self._first(forms, self._by_form)
+        organizations = _first(forms, self._present.by_form)
+        if is_loose:
+            organizations = [one for one in _first(forms, self._former.by_form) if not one.has_ended]
+            if above and (BRANCH.search(said["name"]) or GENERAL.search(said["name"])):
+                organizations = organizations or _first(forms, self._present_short.by_form)
         if not above or (len(organizations) == 1 and self._is_called(organizations[0], above)):
             return organizations
         right_below = [one for one in organizations if one.above and self._is_called(one.above, above)]
@@ -189,28 +232,116 @@ class Directory:
             one for one in organizations if any(self._is_called(each, above) for each in one.all_above())
         ]
 
-    def _is_called(self, organization: KnownOrganization, text: str) -> bool:
-        forms = set(name_variants(text, self.district))
-        return organization.code == text or bool(forms.intersection(name_variants(organization.name, self.district)))
-
-    def one(self, text: str, near: Sequence[KnownOrganization] = ()) -> KnownOrganization:
-        """Return the one that a text names; refuse when there is none, or several."""
-        return require_one(text, self.find(text, near))
-
     def beginning(self, name: str, without: KnownOrganization) -> KnownOrganization | None:
         """Return the organisation whose place a longer name begins with: 绿云社区 of 绿云社区第一支部."""
         for form in reversed(name_variants(name, self.district)):
             for length in range(len(form) - 1, 1, -1):
                 organizations = [
-                    organization for organization in self._by_form.get(form[:length], ()) if organization is not without
+                    organization
+                    for organization in self._present.by_form.get(form[:length], ())
+                    if organization is not without
                 ]
                 if len(organizations) == 1:
                     return organizations[0]
         return None
 
+    def _add_stored(self, one: KnownOrganization, short_name: str) -> None:
+        if one.has_ended:
+            self.ended[one.code] = one
+            return
+        self.by_path[one.path] = one
+        self.add(one, short_name)
+        self.enter_endings(one)
+        if one.above is None:
+            self.top = self.top or one
+
+    def _list_forms(self, *names: str) -> set[str]:
+        return {form for name in names if name for form in name_variants(name, self.district)}
+
+    def _read_loosely(self, text: str, near: Sequence[KnownOrganization]) -> list[Found]:
+        """List what a text names as a former name, as a short name, and as the short form of a former name."""
+        core = core_name(text)
+        if not core:
+            return []
+        forms = (*name_variants(text, self.district), core)
+        # Within 西前街社区, 第一支部 may be the former 西前街社区第一支部, and 红星 the present 西前街社区红星支部.
+        joined = []
+        for above in near:
+            places = name_variants(above.name, self.district)
+            joined += [place + core for place in (*places, *own_places(places))]
+        return [
+            self._former.find(forms) or self._former.find(joined),
+            self._find_short(text) or self._present.find(joined),
+            self._former_short.find_all(forms),
+        ]
+
+    def _find_short(self, text: str) -> Found:
+        """Return the bearers of a short name. 枫坪 may be a township or a village, but 枫坪镇政府 only a township."""
+        forms = (*name_variants(text, self.district), core_name(text))
+        index = self._present_short
+        streets = filter(_is_street, _first((*forms, STREET_OFFICE.sub("", text)), index.by_form))
+        named = dict.fromkeys((*_first(forms, index.by_form), *_first(forms, index.by_place)))
+        return [*_topmost([one for one in named if not _is_street(one)]), *streets]
+
+    def _read_behind_place(self, text: str) -> list[Found]:
+        """List the readings of a text that begins with the place above: 枫坪乡竹溪 is 竹溪 below 枫坪乡."""
+        for size in range(min(len(text) - 2, LONGEST_FORM), 1, -1):
+            forms = name_variants(text[:size], self.district)
+            for above in _first(forms, self._present.by_form) or _first(forms, self._former.by_form):
+                rest = text[size:]
+                readings = [self.find(rest, [above]), *self._read_loosely(rest, [above])]
+                below = [[one for one in found if one.stands_below(above)] for found in readings]
+                if any(below):
+                    return below
+        return []
+
+    def _below(self, above: KnownOrganization, forms: Sequence[str]) -> Found:
+        """Return those right or further below another that a form without its place names; the nearest only."""
+        indexes = (self._present.by_form, self._present.by_place, self._by_ending)
+        below = dict.fromkeys(one for index in indexes for one in _first(forms, index) if one.stands_below(above))
+        return [one for one in below if one.above is above] or list(below)
+
+    def _within(self, forms: Sequence[str]) -> Found:
+        """Return those of a text that begins with the place above them: 大安镇赵庄村 is 赵庄村 below 大安镇."""
+        for form in forms:
+            for size in range(len(form) - 2, 1, -1):
+                for above in self._present.by_form.get(form[:size], ()):
+                    if organizations := self._below(above, (form[size:],)):
+                        return organizations
+        return []
+
+    def _find_longest(self, text: str, indexes: Sequence[NameIndex]) -> Found:
+        for size in range(min(len(text), LONGEST_FORM), 1, -1):
+            for start in range(len(text) - size + 1):
+                form = text[start : start + size]
+                if start and text[start - 1] in NUMERALS and form[0] in NUMERALS:  # 一支部 of 二十一支部
+                    continue
+                for index in indexes:
+                    organizations = index.by_form.get(form) or index.by_place.get(form)
+                    if organizations and self.top not in organizations:
+                        return list(dict.fromkeys(organizations))
+        return []
+
+    def _is_called(self, organization: KnownOrganization, text: str) -> bool:
+        """Check whether a text is the code of an organisation, or its present, former or short name."""
+        forms = name_variants(text, self.district)
+        if organization.code == text or self._list_forms(organization.name).intersection(forms):
+            return True
+        if _first(forms, self._present.by_form):  # The present bearer of a name comes before any former one.
+            return False
+        return any(organization in _first(forms, index.by_form) for index in (self._former, self._present_short))
+
 
 def require_one(text: str, found: Found) -> KnownOrganization:
-    """Return the only organisation that a text names; refuse when there is none, or several."""
+    """Return the only organisation that a text names; refuse when there is none, or several, or it has ended."""
+    if len(found) == 1 and found[0].has_ended:
+        raise Refused(
+            N_("{name} was closed or merged after {day}."),
+            N_("Enter the organisation that has taken its place."),
+            code="imports.organization-ended",
+            name=found[0].name,
+            day=found[0].ends_on,
+        )
     if len(found) == 1:
         return found[0]
     if found:
@@ -230,13 +361,39 @@ def require_one(text: str, found: Found) -> KnownOrganization:
     )
 
 
+def _build_organizations(places: Mapping[UUID, Any], rows: Iterable[Any], on: date) -> dict[UUID, KnownOrganization]:
+    """Build each organisation from its latest placement by a day. `rows` are all placements, the earliest first."""
+    last_days = {row.organization_id: row.ends_on for row in rows}
+    known = {}
+    for key, place in places.items():
+        known[key] = KnownOrganization(
+            name=place.name,
+            code=place.organization__code,
+            key=key,
+            kind=Kind(place.kind),
+            category=Category(place.category),
+            path=place.path,
+            founded_on=place.organization__founded_on,
+            ends_on=last_days[key],
+            has_ended=place.ends_on is not None and place.ends_on < on,
+        )
+    for key, place in places.items():
+        known[key].above = known.get(place.parent_id)
+    return known
+
+
+def _first(forms: Iterable[str], index: Mapping[str, Found]) -> Found:
+    return next((list(dict.fromkeys(index[form])) for form in forms if form in index), [])
+
+
+def _is_street(organization: KnownOrganization) -> bool:
+    return organization.kind is Kind.STREET
+
+
 def _topmost(organizations: Found) -> Found:
     """Leave out those below another one: a village's general branch speaks for its branches."""
-    return [
-        organization
-        for organization in organizations
-        if not any(organization.stands_below(other) for other in organizations)
-    ]
+    listed = set(organizations)
+    return [one for one in organizations if listed.isdisjoint(one.all_above())]
 
 
 def sort_parents_first(rows: Iterable[KnownOrganization]) -> list[KnownOrganization]:

@@ -23,6 +23,12 @@ WORKING = re.compile(r"工作委员会|工委")  # of a place, or of what an off
 PLACES = ("区", "街", "路", "园", "场", "港", "城")  # how places end that only a working committee leads
 VILLAGE = re.compile(r"(?<!新)村(?:第?[0-9一二三四五六七八九十]+)?(?:联合|临时)?(?:党?支部|党?总支|党委|委员会|$)")
 OWN = re.compile(r"机关$|(?:机关)?(?:支部|总支)$")  # the organisation of a village or office, which people name instead
+VILLAGE_WORD = re.compile(r"(?<=..)(?:社区|村)")  # People leave it out, unless one character would remain: 张村.
+STREET_WORD = re.compile(r"(?<=..)(?:街道|镇|乡|苏木)$")
+# This matches what stands around 淮河路 in 1.淮河路办事处.
+STREET_OFFICE = re.compile(r"^\d+[、.]?|(?:街道|镇|乡)?(?:办事处|办|(?:人民)?政府)?$")
+VILLAGE_OFFICE = re.compile(r"(?:(?<=村)村?民?委员?会|(?<=社区)居民?委员?会)$")
+COMMON_WORDS = re.compile(r"社区|街道|支部|总支|(?<=.)[村镇乡]")
 
 
 def core_name(name: str) -> str:
@@ -96,6 +102,23 @@ def own_places(forms: Iterable[str]) -> Iterator[str]:
         place = OWN.sub("", form)
         if place != form and len(place) > 1:
             yield place
+
+
+def shorten_forms(forms: Iterable[str]) -> set[str]:
+    """Return the forms of a name without the word for a village or township: 竹溪支部 of 竹溪村支部, 枫坪 of 枫坪乡."""
+    return {STREET_WORD.sub("", VILLAGE_WORD.sub("", form)) for form in forms}
+
+
+def names_committee(text: str) -> bool:
+    """Check whether a text says that it means a committee or a general branch, and not only a place."""
+    plain = BRACKETS.sub("", VILLAGE_OFFICE.sub("", plain_word(text)))
+    return bool(GENERAL.search(plain) or (COMMITTEE.search(plain) and not BRANCH.search(plain)))
+
+
+def strip_common_words(name: str, district: str) -> str:
+    """Return what distinguishes a name from others: 竹溪 of 中共竹溪村支部委员会."""
+    forms = name_variants(name, district)
+    return COMMON_WORDS.sub("", forms[-1]) if forms else ""
 
 
 def parse_unit_name(name: str) -> str:

@@ -1,5 +1,6 @@
 """Find the column that says where rows belong by what its cells are: names of known organisations."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, Protocol
 
@@ -26,6 +27,9 @@ OTHER_PLACES = (
     "驻",
     "共建",
 )  # in headings
+# These words mark the heading of what an organisation lies under, from the nearest up.
+ABOVE_WORDS = ("总支", "社区", "村", "单位", "党委", "工委", "工)委", "街道", "镇", "乡")
+TOWNSHIP_HEADING = re.compile(r"(?:街道|镇|乡|党委|工\)?委)\)?(?:名称)?$")
 
 
 class Row(Protocol):
@@ -67,6 +71,18 @@ def find_place_column(table: Table, is_known: Callable[[str], bool]) -> int | No
             shares[column] = sum(len(word) <= LONGEST_NAME and is_known(word) for word in words) / len(words)
     best = max(shares, key=lambda column: shares[column], default=None)
     return best if best is not None and shares[best] >= KNOWN_SHARE else None
+
+
+def list_columns_above(table: Table, own: int | None) -> list[int]:
+    """List the columns that say under what the organisations of column `own` lie, the nearest level first."""
+    titles = {column: plain_word(title) for column, title in enumerate(table.head.titles) if column != own}
+    places = {column: title for column, title in titles.items() if not any(sign in title for sign in OTHER_PLACES)}
+    return list(dict.fromkeys(column for word in ABOVE_WORDS for column, title in places.items() if word in title))
+
+
+def is_township_column(table: Table, column: int) -> bool:
+    """Check whether a column is headed as that of the township or committee above each row's organisation."""
+    return TOWNSHIP_HEADING.search(plain_word(table.head.titles[column])) is not None
 
 
 def columns_like_places(table: Table) -> Iterator[str]:

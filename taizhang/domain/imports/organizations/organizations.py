@@ -12,8 +12,10 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.undo.row_log import watch
-from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, sort_parents_first
+from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, require_one, sort_parents_first
+from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.names import (
+    BRANCH,
     parse_category,
     parse_kind,
     parse_kind_word,
@@ -90,6 +92,7 @@ class _OrganizationCreator:
         self.by = by
         self.done = CreationResult()
         self.fresh: dict[int, ListedOrganization] = {}  # by the identity of what is known
+        self._named: set[KnownOrganization] = set()  # those that a row names by code or by present name
         self._stated: dict[tuple[str, str], Any] = {}  # what the first row says, by code and item
 
     @cached_property
@@ -105,13 +108,15 @@ class _OrganizationCreator:
 
     def found(self, lists: Sequence[OrganizationList]) -> CreationResult:
         """Found what is new, from the top down, and correct the days of what exists."""
+        named = (row.said for each in lists for row in each.rows if row.said.get("name"))
+        self._named = {one for values in named for one in self.directory.listed(values)}
         new = [listed for each in lists for row in each.rows if (listed := self._recognised(each, row))]
         for listed in new:
             self.directory.add(listed.one, listed.row.said.get("short_name", ""))
             self.fresh[id(listed.one)] = listed
         for each in lists:
             if not each.table.head.columns.keys() & {"parent", "organization"}:  # nor in a list of posts
-                prove_places(each.rows, each.table, ("parent",), lambda text: bool(self.directory.find(text)))
+                prove_places(each.rows, each.table, ("parent",), Finder(self.directory).knows)
         for listed in new:
             self._attempt(listed, "parent", self._set_above)
         settle_followers(lists, {listed.row: listed.one for listed in new}, self.directory.district)
@@ -131,6 +136,9 @@ class _OrganizationCreator:
             return None
         organizations = self.directory.listed(values)
         if not organizations:
+            # A former name is that of a new organisation if another row has the former bearer.
+            organizations = [one for one in self.directory.listed(values, is_loose=True) if one not in self._named]
+        if not organizations:
             return ListedOrganization(each, row, KnownOrganization(values["name"], values.get("code", "")))
         listed = ListedOrganization(each, row, organizations[0])
         if len(organizations) > 1:
@@ -148,8 +156,11 @@ class _OrganizationCreator:
             listed.before["founded_on"] = str(organization.founded_on)
         stored = self._described[organization.code]
         category = _compare_unit(listed, stored)
-        if organization not in self.directory.find(values["name"]):  # the row names it by its code
-            listed.before["name"] = organization.name
+        if organization not in self.directory.find(values["name"]):
+            if values.get("code"):
+                listed.before["name"] = organization.name
+            else:  # The row has a former or short name, which renames nothing.
+                listed.row.unstored.append("name")
         if not keeps_from_above(self.directory.scope, organization.path):
             _keep_own_place(listed)
         listed.elected_on = stored[ELECTED_ON] if ELECTED_ON in values else None
@@ -270,7 +281,7 @@ def _list_unstored(
     word = values.get("kind", "")
     above = known.above.kind if known.above else None
     kind = parse_kind_word(word, known.name, above) if word and not parse_category(word) else None
-    parents = directory.find(values["parent"]) if values.get("parent") else []
+    parents = Finder(directory).find(Naming(values["parent"])) if values.get("parent") else []
     agreements = {
         "short_name": "name" in listed.before or values.get("short_name") == short_name,
         "contact_name": values.get("contact_name") == stored["contact_name"],
@@ -303,18 +314,20 @@ def _find_parent(listed: ListedOrganization, directory: Directory) -> KnownOrgan
     organization = listed.one
     line = listed.row.section
     above: KnownOrganization | None = None
+    finder = Finder(directory)
     if values.get("parent") and organization not in directory.find(values["parent"]):  # a town stands in its own group
-        above = directory.one(values["parent"], directory.around(line, *listed.list.titles))
+        found = finder.find(Naming(values["parent"], titles=(line, *listed.list.titles)))
+        above = require_one(values["parent"], [one for one in found if not BRANCH.search(one.name)] or found)
     else:
         by_name = directory.beginning(organization.name, without=organization)
-        by_line = next((each for each in directory.find(line) if each is not organization), None) if line else None
+        by_line = _find_named_parent(line, organization, finder)
         if by_line is not None:
             above = by_name if by_name and by_name.stands_below(by_line) else by_line
         elif parse_kind_word(values.get("kind", ""), organization.name, Kind.DISTRICT) in (Kind.STREET, Kind.UNIT):
             above = by_name or directory.top
         else:
             above = by_name if by_name is not directory.top else None
-            above = above or next(iter(directory.find(listed.row.group)), None)
+            above = above or _find_named_parent(listed.row.group, organization, finder)
     if above is None or above is organization:
         raise Refused(
             N_("The parent organisation of {name} is missing."),
@@ -323,6 +336,12 @@ def _find_parent(listed: ListedOrganization, directory: Directory) -> KnownOrgan
             name=organization.name,
         )
     return above
+
+
+def _find_named_parent(text: str, child: KnownOrganization, finder: Finder) -> KnownOrganization | None:
+    """Return the other organisation that a line or an earlier row names; refuse a name that several have."""
+    found = [one for one in finder.find(Naming(text)) if one is not child]
+    return require_one(text, [one for one in found if not BRANCH.search(one.name)] or found) if found else None
 
 
 def _refuse_repeated(new: Sequence[ListedOrganization]) -> None:

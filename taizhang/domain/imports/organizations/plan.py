@@ -30,7 +30,7 @@ from taizhang.domain.imports.organizations.posts import (
     settle_places,
 )
 from taizhang.domain.imports.rosters.belonging import BranchSettler
-from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.branches import Branches
 from taizhang.domain.imports.rosters.changes import write_people
 from taizhang.domain.imports.rosters.members import (
     RosterPlan,
@@ -125,7 +125,7 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
     planned.organizations = create_listed_organizations(files.organizations, directory, by)
     _create_unlisted(planned, directory, by)
     about: list[UUID] = []
-    for settler in _settle_rosters(files, BranchFinder(directory, by.on)):
+    for settler in _settle_rosters(files, Branches(directory, by.on)):
         planned.rosters.append(plan_settled_roster(settler, by.on, lock=True))
         about += write_people(planned.rosters[-1], by, step).about
     note_missing_members(planned.rosters, by.on)
@@ -153,7 +153,7 @@ def _appoint(planned: DistrictPlan, by: Actor) -> None:
         planned.accounts += account_count
 
 
-def _settle_rosters(files: DistrictFiles, branches: BranchFinder) -> list[BranchSettler]:
+def _settle_rosters(files: DistrictFiles, branches: Branches) -> list[BranchSettler]:
     """Find the branches of all rosters. An answer that names no file is one as long as no other file asks."""
     plain = answers_of("", files.answers)
     several = len(files.rosters) > 1

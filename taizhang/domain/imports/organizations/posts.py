@@ -15,6 +15,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import ImportScope, name_some
 from taizhang.domain.imports.finder.directory import Directory, KnownOrganization, require_one
+from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.places import fill_down, prove_places
 from taizhang.domain.imports.organizations.listed import ListRow, OrganizationList
 from taizhang.domain.imports.rosters.row_checks import says_day
@@ -85,25 +86,26 @@ def nominees_of_organizations(listed: Iterable[Any]) -> Iterator[Nominee]:
 
 def settle_places(lists: Sequence[OrganizationList], directory: Directory) -> None:
     """Find the organisation of each row of lists of posts: by its own cell, the line above it, or the titles."""
+    finder = Finder(directory)
     for each in lists:
-        prove_places(each.rows, each.table, PLACES, lambda text: bool(directory.find(text)))
+        prove_places(each.rows, each.table, PLACES, finder.knows)
         fill_down(each.rows, "above")
         for row in each.rows:
             places = [row.said[key] for key in PLACES if key in row.said] or list(filter(None, [row.section]))
-            near = directory.around(*places[1:], row.section, *each.titles)
             row.named = places[0] if places else ""
-            row.may_be = directory.find(row.named, near) if places else near[:1]
-        _settle_offices(each, directory)
+            row.may_be = finder.find(Naming(row.named, places=tuple(places[1:]), titles=(row.section, *each.titles)))
+        _settle_offices(each, finder)
 
 
-def _settle_offices(listing: OrganizationList, directory: Directory) -> None:
+def _settle_offices(listing: OrganizationList, finder: Finder) -> None:
     """Place staff at the committee whose office a row names; ask where it names an organisation without one."""
+    directory = finder.directory
     unclear = defaultdict[KnownOrganization, list[ListRow]](list)
     for row in (row for row in listing.rows if row.post in OFFICE_POSTS):
         if office := OFFICE_NAME.search(row.named):
             top = [directory.top] if directory.top and office[1] == DEPARTMENT else []
             row.home = row.may_be
-            row.may_be = top or directory.find(row.named[: office.start()]) or row.may_be
+            row.may_be = top or finder.find(Naming(row.named[: office.start()])) or row.may_be
         if len(row.may_be) == 1 and not _has_office(row.may_be[0]):
             unclear[row.may_be[0]].append(row)
     for named, rows in unclear.items():

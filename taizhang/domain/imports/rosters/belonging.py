@@ -1,6 +1,6 @@
 """Settle to which branch each row of a roster belongs; what several rows leave open is one question."""
 
-from collections.abc import Sequence
+from collections import defaultdict
 from dataclasses import dataclass, field
 
 from taizhang.core.import_questions import Answers
@@ -12,6 +12,8 @@ from taizhang.domain.imports.cells import (
     parse_column_option,
 )
 from taizhang.domain.imports.finder.directory import Found, KnownOrganization
+from taizhang.domain.imports.finder.finder import Naming, list_options
+from taizhang.domain.imports.finder.names import names_committee
 from taizhang.domain.imports.finder.places import (
     columns_like_places,
     fill_down,
@@ -19,13 +21,14 @@ from taizhang.domain.imports.finder.places import (
     prove_places,
     unread_columns,
 )
-from taizhang.domain.imports.rosters.branches import BranchFinder, takes_members, unknown_branch_error
+from taizhang.domain.imports.rosters.branches import Branches, unknown_branch_error
 from taizhang.domain.imports.rosters.roster import Roster
 from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.sheets import Table
 
 PLACES = ("branch", "village", "town")  # where a row says that it belongs, from the closest
+MOST_OFFERED = 20  # branches that a question offers
 
 
 @dataclass(slots=True)
@@ -40,21 +43,29 @@ class OpenBranch:
 class BranchSettler:
     """Finds the branches of one roster: from its cells, its titles, or the answers to its questions."""
 
-    def __init__(self, roster: Roster, branches: BranchFinder) -> None:
+    def __init__(self, roster: Roster, branches: Branches) -> None:
         self.roster = roster
         self.branches = branches
         self.open: dict[str, OpenBranch] = {}  # by the key of the question
-        self._found: dict[tuple[Sequence[str], ...], Found] = {}
+        self._finder = branches.finder
+        self._inexact: defaultdict[str, list[RosterRow]] = defaultdict(list)  # found by a former or short name, by key
+        self._titled: dict[tuple[str, ...], Found] = {}
+        self._options: dict[Naming, list[tuple[str, str]]] = {}
         self._by_title: dict[KnownOrganization, None] = {}
         for table in roster.tables:
             if "branch_code" not in table.head.columns:
                 fill_down(self._rows_of(table), "town")
-                prove_places(self._rows_of(table), table, PLACES, lambda text: bool(branches.directory.find(text)))
+                prove_places(self._rows_of(table), table, PLACES, self._finder.knows)
         for row in roster.rows:
             self._settle(row)
+        for key in self.open:
+            self._inexact.pop(key, None)
 
     def use(self, answers: Answers) -> None:
         """Take answers; “branch” alone is one as long as nothing else is open."""
+        # An answer about a former or short name comes before what the finder makes of that name.
+        for key in [key for key in self._inexact if answers.get(key)]:
+            self.open[key] = OpenBranch("", [], self._inexact.pop(key))
         while key := next((key for key in self.open if answers.get(key)), ""):
             self._take(key, answers[key])
         if answers.get(branch_key("")) and len(self.open) == 1:
@@ -78,7 +89,7 @@ class BranchSettler:
             for row in rows:
                 self._settle(row)
             return
-        organizations = self.branches.find(answer)
+        organizations = [one for one in self._finder.find(Naming(answer)) if not one.has_ended]
         for row in rows:
             row.branch = organizations[0] if len(organizations) == 1 else None
             if row.branch is None:
@@ -100,51 +111,75 @@ class BranchSettler:
         if not texts and self.roster.has("branch_code", *PLACES):
             self.roster.refuse(row, "branch", _no_branch_error())
             return
-        organizations = self._find(texts, row)
-        if len(organizations) != 1 or not (takes_members(organizations[0]) or "branch" in row.said):
-            self._leave_open(row, texts, organizations)
+        naming = _read_naming(row, texts)
+        found = self._finder.find(naming) if texts else self._find_in_titles(row)
+        # A committee that is named as the branch is refused later, with the reason.
+        is_committee = "branch" in row.said and len(found) == 1 and _is_named_outright(found[0], naming.name)
+        if len(found) != 1 or not (self._finder.admits(found[0]) or is_committee):
+            self._leave_open(row, texts, naming)
             return
-        row.branch = organizations[0]
+        row.branch = found[0]
         if not texts:
-            self._by_title[organizations[0]] = None
+            self._by_title[found[0]] = None
+        elif not self.branches.directory.find(naming.name):
+            self._inexact[branch_key(_join_places(row, texts))].append(row)
 
-    def _find(self, texts: tuple[str, ...], row: RosterRow) -> Found:
-        """Return what the places of a row mean, else the titles above it; each combination is sought once."""
-        sought = texts, (row.section,), row.titles
-        if sought not in self._found:
-            near = self.branches.directory.around(*texts[1:], row.section, *row.titles)
-            self._found[sought] = self.branches.find(texts[0], near) if texts else self._by_titles(row, near)
-        return self._found[sought]
-
-    def _by_titles(self, row: RosterRow, near: Sequence[KnownOrganization]) -> Found:
-        """Return the branch that the line above a row names, else what the titles of its table name."""
-        for titles in ((row.section,), row.titles):
-            whole = [self.branches.find(title, near) for title in titles if title]  # 第一支部 as the name of a sheet
-            parts = [self.branches.only(organization) for organization in self.branches.directory.around(*titles)]
-            found = dict.fromkeys(
-                organization
-                for organizations in (*whole, *parts)
-                for organization in organizations
-                if takes_members(organization)
+    def _find_in_titles(self, row: RosterRow) -> Found:
+        """Return the branch that the line above a row names, else those that the titles of its table name."""
+        around = (row.section, *row.titles)
+        if around not in self._titled:
+            self._titled[around] = self._find_branches((row.section,), around) or self._find_branches(
+                row.titles, around
             )
-            if found:
-                return list(found)
-        return []
+        return self._titled[around]
 
-    def _leave_open(self, row: RosterRow, texts: tuple[str, ...], organizations: Found) -> None:
-        """Let a row wait for an answer; refuse a name to which none of the branches is similar."""
-        named = " ".join(dict.fromkeys(filter(None, (row.group, *reversed(texts)))))
+    def _find_branches(self, titles: tuple[str, ...], around: tuple[str, ...]) -> Found:
+        """Return the branches that some titles name as a whole, as a sheet 第一支部 does, or in a part."""
+        whole = [one for title in titles if title for one in self._finder.find(Naming(title, titles=around))]
+        parts = map(self._finder.descend, self._finder.around(*titles))
+        return list(filter(self._finder.admits, dict.fromkeys((*whole, *parts))))
+
+    def _leave_open(self, row: RosterRow, texts: tuple[str, ...], naming: Naming) -> None:
+        """Let a row wait for an answer; refuse a name that none of the branches is likely to have."""
+        named = _join_places(row, texts)
         key = branch_key(named)
         if key not in self.open:
-            near = self.branches.directory.around(*texts[1:], row.section, *row.titles)
-            options = self.branches.options(organizations) or self.branches.similar(texts[0] if texts else "", near)
+            if naming not in self._options:
+                offered = self._finder.list_candidates(naming) if texts else self._list_unnamed(row)
+                self._options[naming] = list_options(offered[:MOST_OFFERED])
+            options = self._options[naming]
             if texts and not options:
                 self.roster.refuse(row, "branch", unknown_branch_error(texts[0]))
                 return
             if not texts:
-                options += [column_option(title) for title in columns_like_places(row.table)]
+                options = [*options, *map(column_option, columns_like_places(row.table))]
             self.open[key] = OpenBranch(named, options)
         self.open[key].rows.append(row)
+
+    def _list_unnamed(self, row: RosterRow) -> Found:
+        """List the branches for a row that names none: those that its titles suggest, else all of a small district."""
+        titles = filter(None, (row.section, *row.titles))
+        suggested = [one for title in titles for one in self._finder.list_candidates(Naming("", titles=(title,)))]
+        everyone = self._finder.owners if len(self._finder.owners) < MOST_OFFERED else []
+        return self._find_in_titles(row) or suggested or everyone
+
+
+def _read_naming(row: RosterRow, texts: tuple[str, ...]) -> Naming:
+    """Describe how a row names its branch. A village without a township may only say where the member lives."""
+    name = texts[0] if texts else ""
+    titles = (row.section, *row.titles)
+    if "town" in row.said:
+        return Naming(name, places=texts[1:], titles=titles)
+    return Naming(name, titles=(*texts[1:], *titles))
+
+
+def _is_named_outright(organization: KnownOrganization, text: str) -> bool:
+    return not organization.has_ended and (text == organization.code or names_committee(text))
+
+
+def _join_places(row: RosterRow, texts: tuple[str, ...]) -> str:
+    """Join the places of a row from the highest down, as its question and the key of that question have them."""
+    return " ".join(dict.fromkeys(filter(None, (row.group, *reversed(texts)))))
 
 
 def _no_branch_error() -> Refused:

@@ -12,7 +12,7 @@ from taizhang.core.import_questions import Fault
 from taizhang.domain.imports.cells import VARIES, ImportScope, october_key
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.rosters.belonging import BranchSettler
-from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.branches import Branches
 from taizhang.domain.imports.rosters.endings import MEMBERS_QUESTION
 from taizhang.domain.imports.rosters.locked_days import CORRECT, LOCKED_QUESTION
 from taizhang.domain.imports.rosters.members import MemberChange, RosterPlan, plan_settled_roster
@@ -119,7 +119,7 @@ def compare_export(path: Path, where: ImportScope, today: date, *, fictional: bo
     roster = read_roster(path, today, fictional=fictional, answers=COMPARISON_ANSWERS)
     if not roster.tables:
         raise missing_columns(roster.sheets, MEMBER_HEADINGS, NAME_COLUMN)
-    plan = plan_settled_roster(BranchSettler(roster, BranchFinder(Directory(today, where), today)), today, lock=False)
+    plan = plan_settled_roster(BranchSettler(roster, Branches(Directory(today, where), today)), today, lock=False)
     people = Person.objects.in_bulk([change.person_id for change in plan.changed])
     unknown = [member.row for member in plan.added]
     unknown += [change.row for change in plan.changed if not change.is_reached]

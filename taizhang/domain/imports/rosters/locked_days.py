@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
-from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.branches import Branches
 from taizhang.domain.imports.rosters.roster import Roster
 from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.domain.orgs.reorganizations import find_first_open_day
@@ -17,7 +17,7 @@ LOCKED_QUESTION = "locked"
 CORRECT = "correct"
 
 
-def ask_about_locked_days(roster: Roster, branches: BranchFinder, changes: Iterable[tuple[RosterRow, date]]) -> None:
+def ask_about_locked_days(roster: Roster, branches: Branches, changes: Iterable[tuple[RosterRow, date]]) -> None:
     """Let the rows wait whose changes begin in or before a locked period of their branch."""
     if roster.answers.get(LOCKED_QUESTION) == CORRECT:
         return

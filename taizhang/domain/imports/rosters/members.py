@@ -15,7 +15,7 @@ from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.imports.cells import ImportScope, name_some
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.rosters.belonging import BranchSettler
-from taizhang.domain.imports.rosters.branches import BranchFinder
+from taizhang.domain.imports.rosters.branches import Branches
 from taizhang.domain.imports.rosters.doubts import find_change_doubts, find_entering_doubts
 from taizhang.domain.imports.rosters.endings import (
     EndingPlanner,
@@ -138,7 +138,7 @@ class RosterPlan:
     """What a roster would do."""
 
     roster: Roster
-    branches: BranchFinder
+    branches: Branches
     groups: dict[GroupName, UUID] = field(default_factory=dict)
     added: list[NewMember] = field(default_factory=list)
     changed: list[MemberChange] = field(default_factory=list)
@@ -157,7 +157,7 @@ class RowConflict(Exception):
 
 def plan_roster(roster: Roster, where: ImportScope, today: date, *, lock: bool = False) -> RosterPlan:
     """Compare a roster with the register as of a day, in a fixed number of queries; faults are added to it."""
-    settler = BranchSettler(roster, BranchFinder(Directory(today, where), today))
+    settler = BranchSettler(roster, Branches(Directory(today, where), today))
     settler.use(roster.answers)
     planned = plan_settled_roster(settler, today, lock=lock)
     note_missing_members([planned], today)

@@ -8,6 +8,9 @@ from typing import Any
 from django.utils.functional import cached_property
 
 from taizhang.core.doubts import Doubt
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.finder.finder import Finder, Naming
 from taizhang.domain.imports.finder.names import BRANCH, core_name
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.procedures.transfers.shapes import Direction, find_shape
@@ -53,6 +56,10 @@ class Destinations:
                 listings.setdefault(essence, []).append(listing)
         return listings
 
+    @cached_property
+    def _finder(self) -> Finder:
+        return Finder(Directory(self._on, WholeTree()))
+
     def _names_branch(self, text: str) -> bool:
         same = self._listings.get(_reduce(text), ())
         named = [listing for listing in same if text in _list_names(listing) and not listing.has_ended]
@@ -67,7 +74,10 @@ class Destinations:
             near = [name for name in self._listings if 2 * len(characters.intersection(name)) >= len(set(name))]
             names = get_close_matches(essence, near, MOST_NAMED, LIKENESS)
             names += sorted((name for name in self._listings if _overlap(essence, name)), key=len, reverse=True)
-        listings = [listing for name in names for listing in self._listings[name]]
+        # A former or short name may be that of a place outside too, so it is doubted and not taken.
+        directory = load_directory(self._on)
+        listings = [directory[known.code] for known in self._finder.find(Naming(text))]
+        listings += [listing for name in names for listing in self._listings[name]]
         return list(dict.fromkeys(listing.label for listing in listings))[:MOST_NAMED]
 
 

@@ -6,6 +6,7 @@ from datetime import date
 
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.finder.finder import Finder
 from taizhang.domain.registers.columns.columns import Column, Source
 from taizhang.domain.registers.columns.headings import added_word, is_called, pattern
 from taizhang.kernel.tables.corrections import SKIP, name_column
@@ -67,7 +68,7 @@ def gather_columns(tables: Sequence[Table], today: date) -> list[Column]:
 def gather_sections(tables: Sequence[Table], today: date) -> Column | None:
     """Return the lines above the rows as a column, unless each names an organisation, whose entries its rows become."""
     lines = {line for table in tables for entry in table.entries for line in entry.sections}
-    if not lines or all(map(Directory(today, WholeTree()).find, lines)):
+    if not lines or all(map(Finder(Directory(today, WholeTree())).knows, lines)):
         return None
     cells = tuple(" / ".join(entry.sections) for table in tables for entry in table.entries if entry.sections)
     return Column(-1, added_word("section"), cells, today)

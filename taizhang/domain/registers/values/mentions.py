@@ -7,6 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
+from taizhang.domain.imports.finder.finder import Naming
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.queries import distinguish_names
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -106,6 +107,8 @@ class OrganizationMention(Mention):
         if kept := [code for code in self.kept if code in directory and directory[code].label == self.text]:
             return kept[0]
         called = self.names.find_organizations(self.text)
+        if not called and self.names.is_file:
+            return self._find_in_file()
         found = [listing for listing in called if self._admits(listing) or self._is_stored(listing.code)]
         if called and not found:
             raise self._refuse_organization(called[0])
@@ -115,10 +118,7 @@ class OrganizationMention(Mention):
             found = [listing for listing in found if listing.code in self.kept]
         if len(found) == 1:
             return found[0].code
-        near = [listing.label for listing in self.suggest_organizations(NEAR)]
-        rule = N_("There is no single organisation called “{text}”.")
-        remedy = N_("Similar names: {known}.") if near else N_("Enter its code or its full name.")
-        raise self._refuse(rule, remedy, "registers.organization", known=near)
+        raise self._refuse_unclear(self.suggest_organizations(NEAR))
 
     def find_exactly(self) -> str | None:
         """Return the code of the only organisation that has this name, if it can be chosen."""
@@ -131,6 +131,23 @@ class OrganizationMention(Mention):
         near = (listing for listing in self.names.get_directory().values() if listing.path.startswith(reach))
         listings = [listing for listing in near if not listing.has_ended and self._admits(listing)]
         return match_listings(self.text, listings, self._home, most)
+
+    def _find_in_file(self) -> str:
+        """Return the code of the organisation that a cell names by another spelling, a former name or a short name."""
+        finder = self.names.get_finder(tuple(self.among.kinds))
+        directory = self.names.get_directory()
+        naming = Naming(self.text, office=finder.directory.by_path.get(self._home))
+        if known := finder.find_one(naming):
+            if not self._admits(directory[known.code]):
+                raise self._refuse_organization(directory[known.code])
+            return known.code
+        similar = (directory[known.code] for known in finder.suggest(naming, NEAR))
+        raise self._refuse_unclear(list(filter(self._admits, similar)))
+
+    def _refuse_unclear(self, similar: Collection[Listing]) -> Refused:
+        rule = N_("There is no single organisation called “{text}”.")
+        remedy = N_("Similar names: {known}.") if similar else N_("Enter its code or its full name.")
+        return self._refuse(rule, remedy, "registers.organization", known=[listing.label for listing in similar])
 
     def _admits(self, listing: Listing) -> bool:
         is_within = not self.among.within or listing.path.startswith(self.reach)

@@ -12,6 +12,9 @@ from django.conf import settings
 from django.db.models import F, Q
 from django.utils import translation
 
+from taizhang.domain.imports.cells import WholeTree
+from taizhang.domain.imports.finder.directory import Directory
+from taizhang.domain.imports.finder.finder import Finder
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names, list_marked_names
@@ -39,6 +42,8 @@ class Names:
     written: Mapping[UUID, Mapping[str, str]] = field(default_factory=dict)  # by organisation, as our workbooks have it
     paths: dict[UUID, str] = field(default_factory=dict)  # of the organisations that were asked for
     rows: dict[str, Row] = field(default_factory=dict)  # of the people who were met, by identifier
+    is_file: bool = False  # The texts come from a file, which may have former and short names of organisations.
+    finders: dict[tuple[str, ...], Finder] = field(default_factory=dict)  # by the kinds that they find
 
     @classmethod
     def load(cls, on: date, people: Iterable[str] = ()) -> "Names":
@@ -90,6 +95,12 @@ class Names:
                     called[getattr(listing, column)].append(listing)
                 self.organizations.update(called)
         return self.organizations.get(text, [])
+
+    def get_finder(self, kinds: tuple[str, ...]) -> Finder:
+        """Return the finder for some kinds of organisation in the whole district, loading it on first use."""
+        if kinds not in self.finders:
+            self.finders[kinds] = Finder(Directory(self.on, WholeTree()), kinds)
+        return self.finders[kinds]
 
     def find_people(self, text: str, day: date) -> dict[str, Member]:
         """Return by their identifiers the members of a day that a text may name."""

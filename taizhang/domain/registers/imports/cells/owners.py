@@ -4,18 +4,19 @@ A heading alone never decides it: 责任单位 may say who does the work, 所在
 counted. Only names of organisations that keep the register do.
 """
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import accumulate, chain
+from itertools import accumulate, chain, dropwhile
 
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
 from taizhang.domain.imports.cells import name_some
 from taizhang.domain.imports.finder.directory import KnownOrganization
-from taizhang.domain.imports.finder.places import column_texts, unread_columns
-from taizhang.domain.registers.imports.cells.keepers import Keepers
+from taizhang.domain.imports.finder.finder import Naming
+from taizhang.domain.imports.finder.places import column_texts, is_township_column, list_columns_above, unread_columns
+from taizhang.domain.registers.imports.cells.keepers import OFFICE, Keepers
 from taizhang.domain.registers.imports.rows import ORGANIZATION, EntryReading, EntryRow, Finding, group_rows
 from taizhang.domain.registers.imports.rules import find_import_rules
 from taizhang.kernel.errors import N_, Refused
@@ -33,9 +34,7 @@ BLANK = "blank"
 ABOVE = "above"
 MOST_ASKED = 20  # unknown names of branches
 SAYING = ("所属", "填报", "报送", "上报", "组织")  # in a heading that can only mean whose entry it is
-# Where rows name branches, these words mark the heading of the branch, and the heading of what a branch lies under.
-BRANCH_WORDS = ("支部", "党组织")
-ABOVE_WORDS = ("乡", "镇", "街道", "党委", "工委", "工)委", "总支", "社区", "村", "单位")
+BRANCH_WORDS = ("支部", "党组织")  # Where rows name branches, these words mark the heading of the branch.
 
 Named = dict[EntryRow, KnownOrganization | None]  # None while it is asked about, and for a name that is refused
 
@@ -56,9 +55,7 @@ def find_owners(reading: EntryReading, keepers: Keepers, key: str) -> tuple[Owne
     names = _read_names(reading, columns)
     decides, findings = _decide_column(reading, columns, names, keepers)
     names, asked = _fill_down(reading, names, keepers) if decides else ({}, [])
-    if _names_branches(reading):
-        names = {row: _tell_apart(row, name, keepers) for row, name in names.items()}
-    by_column, about_names = _settle_names(reading, names, keepers)
+    by_column, about_names = _settle_names(reading, _read_namings(reading, columns, names, keepers), keepers)
     by_lines, about_lines = _settle_lines(reading, [row for row in reading.rows if row not in names], keepers)
     named, about_outside = _settle_outside(reading, by_lines | by_column, keepers)
     findings += [*asked, *about_names, *about_lines, *about_outside]
@@ -112,7 +109,7 @@ def _decide_column(
     heading = table.head.titles[column]
     distinct = dict.fromkeys(names.values())
     known = [name for name in distinct if keepers.find(name)]
-    if _names_branches(reading) and _has_word(heading, BRANCH_WORDS):
+    if _names_branches(reading) and any(word in plain_word(heading) for word in BRANCH_WORDS):
         return True, []
     if table.choice("meaning", column) or any(word in heading for word in SAYING):
         return bool(table.choice("meaning", column)) or 2 * len(known) >= len(distinct), []
@@ -133,20 +130,22 @@ def _names_branches(reading: EntryReading) -> bool:
     return find_import_rules(reading.definition).rows_name_branches
 
 
-def _has_word(heading: str, words: Collection[str]) -> bool:
-    return any(word in plain_word(heading) for word in words)
-
-
-def _tell_apart(row: EntryRow, name: str, keepers: Keepers) -> str:
-    """Return the code for a name that several branches have, if the row also names what only one lies under."""
-    alike = keepers.find(name)
-    if len(alike) < 2:
-        return name
-    cells = zip(row.table.head.titles, row.table.sheet.rows[row.number - 1], strict=False)
-    texts = [*(shown_text(cell) for title, cell in cells if _has_word(title, ABOVE_WORDS)), *_list_lines_above(row)]
-    for text in (text for text in texts if len(text) > 1):
-        alike = [known for known in alike if any(text in above.name for above in known.all_above())] or alike
-    return alike[0].code if len(alike) == 1 else name
+def _read_namings(
+    reading: EntryReading, columns: Mapping[int, int], names: Mapping[EntryRow, str], keepers: Keepers
+) -> dict[EntryRow, Naming]:
+    """Return the name in each row with what stands around it, such as its township in another column."""
+    above = {part: list_columns_above(table, columns.get(part)) for part, table in enumerate(reading.tables)}
+    namings = {}
+    for row, name in names.items():
+        cells = row.table.sheet.rows[row.number - 1]
+        shown = {column: shown_text(cells[column]) for column in above[row.part] if column < len(cells)}
+        texts = {column: text for column, text in shown.items() if text}
+        lines = tuple(_list_lines_above(row))
+        if any(is_township_column(row.table, column) for column in texts):
+            namings[row] = Naming(name, places=tuple(texts.values()), titles=lines, office=keepers.home)
+        else:  # A village or an employer alone may say where somebody lives or works, so it excludes no office.
+            namings[row] = Naming(name, titles=(*texts.values(), *lines), office=keepers.home)
+    return namings
 
 
 def _fill_down(
@@ -166,46 +165,55 @@ def _fill_down(
 
 
 def _settle_names(
-    reading: EntryReading, names: Mapping[EntryRow, str], keepers: Keepers
+    reading: EntryReading, namings: Mapping[EntryRow, Naming], keepers: Keepers
 ) -> tuple[Named, list[Finding]]:
     """Return the offices that a column names; a name that several have is asked about, and an unknown one refused."""
-    unknown = {name for name in names.values() if not keepers.find(name)}
+    finder = keepers.finder
+    names = {naming.name for naming in namings.values()}
+    known = {naming.name for naming in namings.values() if any(map(finder.may_stand_for_owner, finder.find(naming)))}
+    unknown = {name for name in names - known if not keepers.find(name)}
     if _names_branches(reading) and len(unknown) <= MOST_ASKED and len(keepers.by_code) > 1:
         unknown.clear()  # Lists shorten the names of branches, so similar ones are offered.
-    findings: list[Finding] = [
-        row.refuse(ORGANIZATION, _unknown(name)) for row, name in names.items() if name in unknown
-    ]
-    meant = {}
-    for name, count in Counter(names.values()).items():
-        if name not in unknown:
-            meant[name], asked = keepers.choose(name, count, reading.answers)
-            findings += asked
-    return {row: meant.get(name) for row, name in names.items()}, findings
+    refused = {row: naming.name for row, naming in namings.items() if naming.name in unknown}
+    named, questions = _choose(reading, {row: naming for row, naming in namings.items() if row not in refused}, keepers)
+    faults = [row.refuse(ORGANIZATION, _unknown(name)) for row, name in refused.items()]
+    return named | dict.fromkeys(refused), [*faults, *questions]
+
+
+def _choose(reading: EntryReading, namings: Mapping[EntryRow, Naming], keepers: Keepers) -> tuple[Named, list[Finding]]:
+    """Return the office of each row as the finder or an answer says, and a question for each name that is left."""
+    named: Named = {row: keepers.finder.find_one(naming) for row, naming in namings.items()}
+    by_name = defaultdict[str, list[EntryRow]](list)
+    for row, naming in namings.items():
+        by_name[naming.name].append(row)
+    questions: list[Finding] = []
+    for name, rows in by_name.items():
+        unsettled = [row for row in rows if named[row] is None]
+        chosen = keepers.by_code.get(reading.answers.get(f"{OFFICE}{name}", ""))
+        # An answer about a former or short name comes before what the finder makes of that name.
+        if chosen and (unsettled or not keepers.finder.directory.find(name)):
+            named.update(dict.fromkeys(unsettled or rows, chosen))
+        elif unsettled:
+            questions.append(keepers.ask(list(dict.fromkeys(namings[row] for row in unsettled)), len(unsettled)))
+    return named, questions
 
 
 def _settle_lines(reading: EntryReading, rows: Sequence[EntryRow], keepers: Keepers) -> tuple[Named, list[Finding]]:
     """Return the offices that the nearest section, the sheet or, among several offices, the title gives to rows."""
-    counts = Counter(chain.from_iterable(map(_list_lines_above, rows)))
-    naming = _find_naming_lines(counts, keepers)
-    nearest = {row: line for row in rows if (line := _find_nearest_line(row, naming))}
-    offices = {}
-    findings: list[Finding] = []
-    for line in dict.fromkeys(nearest.values()):
-        offices[line], asked = keepers.choose(line, counts[line], reading.answers)
-        findings += asked
+    naming = _find_naming_lines(set(chain.from_iterable(map(_list_lines_above, rows))), keepers)
+    namings = {}
+    for row in rows:
+        if lines := tuple(dropwhile(lambda line: line not in naming, _list_lines_above(row))):
+            namings[row] = Naming(lines[0], titles=lines[1:], office=keepers.home)
+    by_line, findings = _choose(reading, namings, keepers)
     titled = _find_titled_offices(reading, naming, keepers)
     by_title: Named = {row: titled[row.part] for row in rows if row.part in titled}
-    by_line: Named = {row: offices[line] for row, line in nearest.items()}
     return by_title | by_line, findings
 
 
 def _list_lines_above(row: EntryRow) -> Iterator[str]:
     """Yield the sections of a row, the nearest first, and then the name of its sheet."""
     return filter(None, (*reversed(row.sections), row.table.sheet.name))
-
-
-def _find_nearest_line(row: EntryRow, naming: Collection[str]) -> str:
-    return next((line for line in _list_lines_above(row) if line in naming), "")
 
 
 def _find_naming_lines(lines: Collection[str], keepers: Keepers) -> set[str]:

@@ -170,6 +170,7 @@ def _load_names(reading: EntryReading, definition: RegisterDefinition, organizat
     people = [field for field in fields if field.type in PEOPLE]
     known = {key for names in written.values() for key in names.values()} if people else set()
     names = Names.load(reading.today, _list_names(reading.rows, people) | known)
+    names.is_file = True
     names.written = written
     names.describe_people(known)
     for field_definition in fields:
