@@ -19,6 +19,7 @@ from tests.web.api.programs import new, problem, program_of
 from tests.web.registers.every_job_helpers import User
 from tests.web.registers.helpers import at
 from tests.web.registers.lookup_helpers import request_of
+from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -77,6 +78,7 @@ def test_an_arrival_offers_the_admission_in_which_the_oath_keeps_its_day_and_bra
     case = Entry.objects.of(CODE).get(name="乔安宁")
     secretary.open(at("entry", case.pk)).send(at("steps", case.pk), {"on": DAY, "sworn-on": date(2017, 7, 1)}, "placed")
     assert secretary.open(secretary.address).page.text_content().count("转入前在原党组织办理") == 1
+    assert download(browser_of(town.secretary), case).count("转入前在原党组织办理") == 1
     page = browser_of(town.street_officer).get(at("entry", case.pk)).text
     assert "paper-record" in page and "paper-admission_approval" not in page
 
