@@ -29,6 +29,7 @@ R = TypeVar("R")
 Sources = tuple[str, ...]  # tracked tables, or one path of the tree; none for all facts
 
 STATES_KEY = "states"  # among the answers of a request
+TABLES_KEY = "tables"  # among them too: the only tables whose answers are kept, or none for all
 UNKNOWN_STATE = "unknown"  # of a value that was read without a state; it is never current
 SUBTREE = "subtree"  # in place of tables: the path that is the first argument of the function
 OVERVIEW_AGE = timedelta(seconds=30)
@@ -70,13 +71,15 @@ class _Entry(NamedTuple):
 
 
 @contextmanager
-def request_cache(states: States | None = None) -> Iterator[None]:
+def request_cache(states: States | None = None, *, tables: Sources = ()) -> Iterator[None]:
     """Keep answers while one request is served; only for one that changes nothing.
 
-    `states` spares a query where the request has read `select_states` already.
+    `states` spares a query where the request has read `select_states` already. A part of an action names the `tables`
+    to which it does not write, and keeps only the answers of the functions that read no others.
     """
     subtrees = {source: state for source, state in (states or {}).items() if source.startswith(trees.ROOT)}
-    with _setting(_answers, {} if states is None else {STATES_KEY: states, **subtrees}):
+    answers: dict[str, Any] = {} if states is None else {STATES_KEY: states, **subtrees}
+    with _setting(_answers, answers | {TABLES_KEY: frozenset(tables)}):
         yield
 
 
@@ -194,7 +197,7 @@ def _cached(key: str, count: Callable[[], R], sources: Sources, version: str = "
         _note_reading((ALL_FACTS,))
     if not is_caching():
         _note_reading(sources)
-        return _once(key, count)
+        return _once(key, count, sources)
     may_be_older = _overview.get() is not None and _is_of_facts(sources)
     with _setting(_watchers, ()):  # Its sources stand for all that a cached function reads.
         entry = _once(f"{may_be_older}{key}", partial(_get_or_count, _name(key), count, sources, version))
@@ -252,9 +255,9 @@ def _note_reading(sources: Sources, states: Sequence[str | None] = ()) -> None:
             reads.states.setdefault(source, states[position] if states else UNKNOWN_STATE)
 
 
-def _once(key: str, function: Callable[[], R]) -> R:
+def _once(key: str, function: Callable[[], R], sources: Sources = (ALL_FACTS,)) -> R:
     answers = _answers.get()
-    if answers is None:
+    if answers is None or (answers[TABLES_KEY] and not answers[TABLES_KEY].issuperset(sources)):
         return function()
     if key not in answers:
         answers[key] = function()

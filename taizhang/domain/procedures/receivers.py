@@ -6,7 +6,9 @@ from django.dispatch import receiver
 
 from taizhang.core.actions import Note, action_finishing, consequences
 from taizhang.core.actor import Actor
+from taizhang.core.cache import request_cache
 from taizhang.core.tracking import Changes
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.signals import day_begun, import_undone, tree_changed
 from taizhang.domain.procedures.admission.actions.details import mirror_details
@@ -21,6 +23,7 @@ from taizhang.domain.registers.actions.effects.turns import update_changed_turns
 from taizhang.domain.registers.actions.steps.meetings import follow_records
 from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
 from taizhang.domain.registers.imports.kind import get_register_import
+from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
 
 # After these, a record may no longer support the step that names it as its meeting.
@@ -33,29 +36,10 @@ def update_after_action(changes: Changes, notes: list[Note], **_signal: Any) -> 
 
     An action that concerns none of the five parts costs no query.
     """
-    if not notes:
-        return
-    changed = read_changes(changes, notes)
-
-    # The roster comes first. It may refuse the action, and it decides who keeps each entry and whether it is open.
-    with consequences(changes, notes):
-        relocate_changed_entries(changed)
-
-    # A letter is compared with the roster only once its entry is with the right keeper.
-    with consequences(changes, notes):
-        reconcile_transfers(changed)
-
-    # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
-    update_changed_turns(changes, notes)
-
-    # An application shares its details only with a person of its own branch, so it must have moved already. A reopened
-    # one is refused here if the roster has just closed it, or its rival, as a duplicate.
-    with consequences(changes, notes):
-        mirror_details(changed)
-
-    # Meetings only send notices, which go to those who keep the entries in the end.
-    if records := {note.subject.pk for note in changed.notes if note.subject and note.verb in RECORD_VERBS}:
-        follow_records(records, changed.by)
+    if notes:
+        # No part publishes a version or changes the tree, so these are read once for all.
+        with request_cache(tables=(Register._meta.db_table, *TREE_TABLES)):
+            _update_in_order(changes, notes)
 
 
 @receiver(tree_changed, dispatch_uid="taizhang.turns-in-a-changed-tree")
@@ -80,3 +64,27 @@ def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> Non
     else:
         pass_entries_to_successors(by)
         follow_all_turns(by=by)
+
+
+def _update_in_order(changes: Changes, notes: list[Note]) -> None:
+    changed = read_changes(changes, notes)
+
+    # The roster comes first. It may refuse the action, and it decides who keeps each entry and whether it is open.
+    with consequences(changes, notes):
+        relocate_changed_entries(changed)
+
+    # A letter is compared with the roster only once its entry is with the right keeper.
+    with consequences(changes, notes):
+        reconcile_transfers(changed)
+
+    # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
+    update_changed_turns(changes, notes)
+
+    # An application shares its details only with a person of its own branch, so it must have moved already. A reopened
+    # one is refused here if the roster has just closed it, or its rival, as a duplicate.
+    with consequences(changes, notes):
+        mirror_details(changed)
+
+    # Meetings only send notices, which go to those who keep the entries in the end.
+    if records := {note.subject.pk for note in changed.notes if note.subject and note.verb in RECORD_VERBS}:
+        follow_records(records, changed.by)

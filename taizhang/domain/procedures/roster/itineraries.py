@@ -10,9 +10,9 @@ from django.utils.functional import cached_property
 
 from taizhang.domain.orgs.endings import FINAL_ENDINGS
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Membership, Organization, Placement
-from taizhang.domain.orgs.past_places import choose_nearest, ended_before
+from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.successions import find_mergers
+from taizhang.domain.orgs.whole_tree import Place, list_all_places
 from taizhang.domain.procedures.changes import Memberships, load_memberships
 from taizhang.domain.registers.calculation.endings import DUPLICATE
 from taizhang.domain.registers.calculation.states import EntryState
@@ -69,19 +69,20 @@ class Whereabouts:
             place.organization_id == keeper_id for place in self.list_line(organization_id)
         )
 
-    def list_line(self, organization_id: UUID | None) -> Iterator[Placement]:
+    def list_line(self, organization_id: UUID | None) -> Iterator[Place]:
         """Yield the last place of an organisation, and those above it."""
         while organization_id:
-            place = choose_nearest(self._places[organization_id], self.on)
+            place = self._places[organization_id]
             yield place
             organization_id = place.parent_id
 
     @cached_property
     def mergers(self) -> dict[UUID, tuple[UUID, date]]:
         """The successor of each merged organisation, and the day of the merger."""
-        ended = dict(Placement.objects.filter(ended_before(self.on)).values_list("organization", "ends_on"))
+        last_places = {place.organization_id: place for place in list_all_places()}
+        ended = {key: place.ends_on for key, place in last_places.items() if place.has_ended(self.on)}
         codes = find_mergers(list(ended))
-        keys = dict(Organization.objects.filter(code__in=codes.values()).values_list("code", "pk"))
+        keys = {place.code: key for key, place in last_places.items()}
         return {key: (keys[code], day + ONE_DAY) for key, code in codes.items() if code in keys and (day := ended[key])}
 
     @cached_property
@@ -89,10 +90,12 @@ class Whereabouts:
         return load_memberships(self._people, self._loaded)
 
     @cached_property
-    def _places(self) -> dict[UUID, list[Placement]]:
-        places = defaultdict[UUID, list[Placement]](list)
-        for place in Placement.objects.only("organization", "parent", "kind", "starts_on").order_by("starts_on"):
-            places[place.organization_id].append(place)
+    def _places(self) -> dict[UUID, Place]:
+        """The place of each organisation on the day; its last if it had ended, and its first if it began later."""
+        places: dict[UUID, Place] = {}
+        for place in list_all_places():
+            if place.starts_on <= self.on or place.organization_id not in places:
+                places[place.organization_id] = place
         return places
 
 

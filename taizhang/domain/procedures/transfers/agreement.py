@@ -7,8 +7,8 @@ from uuid import UUID
 
 from django.utils.functional import cached_property
 
-from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.orgs.whole_tree import Place, map_last_places
 from taizhang.domain.procedures.transfers.roster import Departure, History, Move
 from taizhang.domain.procedures.transfers.shapes import TransferShape
 from taizhang.domain.registers.calculation.endings import ELSEWHERE
@@ -26,20 +26,19 @@ class Places:
         self._on = on
 
     @cached_property
-    def by_id(self) -> dict[UUID, Placement]:
+    def by_id(self) -> dict[UUID, Place]:
         """The places by their organisations."""
-        rows = Placement.objects.filter(starts_on__lte=self._on).select_related("organization")
-        return {row.organization_id: row for row in rows.order_by("starts_on")}
+        return map_last_places(self._on)
 
     @cached_property
-    def by_path(self) -> dict[str, Placement]:
+    def by_path(self) -> dict[str, Place]:
         """The places by their paths."""
         return {row.path: row for row in self.by_id.values()}
 
     @cached_property
     def ids(self) -> dict[str, UUID]:
         """The organisations by their codes."""
-        return {row.organization.code: key for key, row in self.by_id.items()}
+        return {row.code: key for key, row in self.by_id.items()}
 
     @cached_property
     def last_days(self) -> dict[UUID, date | None]:

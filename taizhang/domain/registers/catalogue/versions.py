@@ -1,11 +1,11 @@
 """Find the versions of the registers that are being kept."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from uuid import UUID
 
 from taizhang.core.cache import cached
-from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.models import Entry, Register
 
 
 @cached(Register._meta.db_table)
@@ -18,3 +18,13 @@ def find_live_versions(on: date) -> Mapping[UUID, Register]:
 def list_all_versions() -> list[Register]:
     """List the versions of all registers, the latest of each first."""
     return list(Register.objects.order_by("code", "-version"))
+
+
+def attach_versions(entries: Iterable[Entry]) -> list[Entry]:
+    """Give entries their versions from `list_all_versions`, which spares a query wherever that list is cached."""
+    rows = list(entries)
+    versions = {version.pk: version for version in list_all_versions()} if rows else {}
+    for entry in rows:
+        if entry.register_id in versions:  # Otherwise it has just been published, and is loaded when it is needed.
+            entry.register = versions[entry.register_id]
+    return rows

@@ -14,8 +14,8 @@ from django.db.models.lookups import In
 from taizhang.core.cache import cached
 from taizhang.domain.access.policy import Scope
 from taizhang.domain.orgs.kinds import TREE_TABLES
-from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.successions import find_mergers
+from taizhang.domain.orgs.whole_tree import map_last_places
 from taizhang.domain.registers.catalogue.versions import list_all_versions
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
@@ -58,10 +58,9 @@ def list_party_steps(definition: RegisterDefinition, field: FieldDefinition) -> 
 @cached(*TREE_TABLES)
 def locate_parties(on: date) -> Mapping[str, PartyPlace]:
     """Return who acts for each code on a day: the organisation itself, or the one into which it was merged."""
-    rows = Placement.objects.filter(starts_on__lte=on).order_by("starts_on")
     places = {
-        code: PartyPlace(key, code, path, is_closed=ends_on is not None and ends_on < on)
-        for key, code, path, ends_on in rows.values_list("organization_id", "organization__code", "path", "ends_on")
+        place.code: PartyPlace(place.organization_id, place.code, place.path, is_closed=place.has_ended(on))
+        for place in map_last_places(on).values()
     }
     mergers = find_mergers([place.organization_id for place in places.values() if place.is_closed])
     return {code: _follow_mergers(place, places, mergers) for code, place in places.items()}

@@ -153,9 +153,11 @@ def _load_facts(
         logs |= Q(entry__register_code=facts.register, log__in=facts.logs)
     counted = Q(entry__in=_find_ever_kept(organizations), confirmed=True, on__range=(first, last))
     by_organization: dict[UUID, list[Fact]] = defaultdict(list)
-    for rows in (StepTaken.objects.standing().filter(steps), LogRow.objects.standing().filter(logs)):
-        for key, entry, day, at in rows.filter(counted).values_list(select_row_keeper(), "entry", "on", "at"):
-            by_organization[key].append(Fact(entry, day, at))
+    columns = (select_row_keeper(), "entry", "on", "at")
+    step_rows = StepTaken.objects.standing().filter(steps, counted).order_by().values_list(*columns)
+    log_rows = LogRow.objects.standing().filter(logs, counted).order_by().values_list(*columns)
+    for key, entry, day, at in step_rows.union(log_rows, all=True):
+        by_organization[key].append(Fact(entry, day, at))
     return by_organization
 
 

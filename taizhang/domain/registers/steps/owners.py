@@ -9,11 +9,12 @@ from django.db.models import Case, F, When
 from django.utils.functional import cached_property
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kind_rules import BRANCHES
-from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING, Named, find_last_places
 from taizhang.domain.registers.calculation.states import EntryState
@@ -126,9 +127,7 @@ class Owners:
     @cached_property
     def _by_path(self) -> dict[str, Named]:
         paths = {path for place in self._last_places.values() for path in (place.path, *trees.above(place.path))}
-        places = Placement.objects.on(self._on).filter(path__in={*paths, *self._party_paths.values()})
-        rows = places.values_list("path", "kind", DISTINCT_NAME, "organization__code", "organization_id")
-        return {row[0]: Named(*row) for row in rows}
+        return _name_places(tuple(sorted({*paths, *self._party_paths.values()})), self._on)
 
     @cached_property
     def _party_paths(self) -> dict[str, str]:
@@ -154,6 +153,13 @@ def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool
     if for_workbook:
         review = pgettext("workbook", "Waiting for %(owner)s to confirm “%(step)s”")
     return sentences | _describe_confirmations(states, on, review)
+
+
+@cached(*TREE_TABLES)
+def _name_places(paths: tuple[str, ...], on: date) -> dict[str, Named]:
+    places = Placement.objects.on(on).filter(path__in=paths)
+    rows = places.values_list("path", "kind", DISTINCT_NAME, "organization__code", "organization_id")
+    return {row[0]: Named(*row) for row in rows}
 
 
 def _describe_confirmations(states: Sequence[EntryState], on: date, sentence: str) -> dict[UUID, str]:

@@ -4,25 +4,14 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 from difflib import get_close_matches
+from operator import attrgetter
 from typing import NamedTuple
 
 from taizhang.core.cache import cached
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import TREE_TABLES
-from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.spelling import plain_words
-
-COLUMNS = (
-    "organization_id",
-    "organization__code",
-    "parent_id",
-    "name",
-    "short_name",
-    "path",
-    "kind",
-    "search",
-    "ends_on",
-)
+from taizhang.domain.orgs.whole_tree import map_last_places
 
 
 class Listing(NamedTuple):
@@ -46,22 +35,20 @@ class Listing(NamedTuple):
 @cached(*TREE_TABLES)
 def load_directory(on: date) -> Mapping[str, Listing]:
     """Return all organisations that had been founded by a day, in the order of their codes."""
-    rows = Placement.objects.filter(starts_on__lte=on).order_by("starts_on")
-    places = {row["organization_id"]: row for row in rows.values(*COLUMNS)}
-    ended = {key for key, row in places.items() if row["ends_on"] and row["ends_on"] < on}
+    places = map_last_places(on)
     bearers = defaultdict[str, set[str]](set)
-    for key in places.keys() - ended:
-        for column in ("name", "short_name"):
-            bearers[places[key][column]].add(places[key]["organization__code"])
+    for place in places.values():
+        if not place.has_ended(on):
+            bearers[place.name].add(place.code)
+            bearers[place.short_name].add(place.code)
     directory = {}
-    for key, row in sorted(places.items(), key=lambda pair: pair[1]["organization__code"]):
-        code = row["organization__code"]
-        above = places[row["parent_id"]]["short_name"] if row["parent_id"] in places else ""
-        is_relative = row["kind"] in BRANCHES and row["name"] == above + row["short_name"]
-        names = [row["name"]] if is_relative else [row["short_name"], row["name"]]
-        unique = next((name for name in names if bearers[name] <= {code}), "")
-        directory[code] = Listing(
-            code, row["name"], row["short_name"], unique, row["path"], row["kind"], row["search"], key in ended
+    for place in sorted(places.values(), key=attrgetter("code")):
+        above = places[place.parent_id].short_name if place.parent_id in places else ""
+        is_relative = place.kind in BRANCHES and place.name == above + place.short_name
+        names = [place.name] if is_relative else [place.short_name, place.name]
+        unique = next((name for name in names if bearers[name] <= {place.code}), "")
+        directory[place.code] = Listing(
+            place.code, place.name, place.short_name, unique, place.path, place.kind, place.search, place.has_ended(on)
         )
     return directory
 

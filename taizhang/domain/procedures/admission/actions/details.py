@@ -7,6 +7,8 @@ from itertools import permutations
 from typing import Any
 from uuid import UUID
 
+from django.db.models import F
+
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import collect_doubts
 from taizhang.core.statements import bind_keys
@@ -20,6 +22,7 @@ from taizhang.domain.procedures.admission.person_fields import EMPTY, NUMBER, TY
 from taizhang.domain.procedures.changes import ActionChanges
 from taizhang.domain.registers.actions.entries.entries import record_corrections
 from taizhang.domain.registers.calculation.endings import DUPLICATE, is_open
+from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.entries.rights import Rights
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.signals import entries_corrected
@@ -49,14 +52,33 @@ class _Mirror:
         self._admitted = {note.subject.pk for note in changed.notes if note.verb == ADMIT and note.subject}
 
     def find_people(self) -> set[UUID | None]:
-        """Find the touched people who have applications."""
+        """Find the touched people who have applications, unless nothing can differ between the two."""
         keys = {*self._people, *self._members, *(UUID(row["person_id"]) for row in self._entries.values())}
         if not keys:
             return set()
         moved = Entry.objects.filter(pk__in=bind_keys(self._entries.keys())).order_by().values("person")
         people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(moved)
-        entries = Entry.objects.filter(person__in=people).only("person", "register").prefetch_related("register")
-        return {entry.person_id for entry in entries if is_about_applicants(entry.register.readable)}
+        entries = Entry.objects.filter(person__in=people).only("person", "register")
+        entries = entries.annotate(applicant_of=F("person__applicant_of"))
+        applicants = {entry.person_id for entry in entries if entry.applicant_of}
+        cases = [entry for entry in attach_versions(entries) if is_about_applicants(entry.register.readable)]
+        return {case.person_id for case in cases if case.person_id in applicants or self._may_differ(case)}
+
+    def _may_differ(self, case: Entry) -> bool:
+        """Check whether more has happened to somebody who is no applicant than that a membership has changed."""
+        key = case.person_id
+        if key is None or not self._members.get(key) or key in self._people or key in self._admitted:
+            return True
+        return self._has_other_person(case) or self._was_closed(case)
+
+    def _has_other_person(self, case: Entry) -> bool:
+        return case.pk in self._entries and self._entries[case.pk]["person_id"] != str(case.person_id)
+
+    def _was_closed(self, case: Entry) -> bool:
+        """Check whether the action has changed an application that a step or a user had closed."""
+        earlier = self._entries.get(case.pk, {})
+        step = case.register.definition.steps.get(earlier.get("step", ""))
+        return bool((step and step.closes) or earlier.get("ended_by_hand"))
 
     def update(self, keys: Collection[UUID | None]) -> None:
         """Update whose applicant each person is, and copy what has changed to the other side."""
@@ -88,10 +110,7 @@ class _Mirror:
             case for case in known.cases if is_open(case) or (case.ending == DUPLICATE and case.pk in self._entries)
         ]
         for case, other in permutations(rivals, 2):
-            earlier = self._entries.get(case.pk, {})
-            step = case.register.definition.steps.get(earlier.get("step", ""))
-            was_closed = (step and step.closes) or earlier.get("ended_by_hand")
-            if was_closed and case.register_code == other.register_code:
+            if self._was_closed(case) and case.register_code == other.register_code:
                 raise build_second_case_refusal(case, other)
 
     def _refuse_taken_away(self, people: Collection[Known]) -> None:
@@ -113,7 +132,7 @@ class _Mirror:
 
     def _list_changed(self, person: Person, case: Entry) -> Collection[str]:
         """List the details that have changed; all, if a merge or its undoing has given the entry another person."""
-        if case.pk in self._entries and self._entries[case.pk]["person_id"] != str(person.pk):
+        if self._has_other_person(case):
             return COLUMNS
         if (earlier := self._people.get(person.pk)) is None:
             return ()

@@ -21,7 +21,7 @@ from taizhang.domain.procedures.roster.itineraries import Whereabouts, plan_endi
 from taizhang.domain.registers.actions.effects.turns import update_turns
 from taizhang.domain.registers.calculation.operators import build_sql, is_true
 from taizhang.domain.registers.calculation.states import EntryState, load_states
-from taizhang.domain.registers.catalogue.versions import list_all_versions
+from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
 from taizhang.domain.registers.definitions.people import follows_person, list_naming_fields
 from taizhang.domain.registers.models import Entry, EntryMove, EntryQuerySet, MoveCause
 from taizhang.kernel.errors import N_, Refused
@@ -84,8 +84,8 @@ def _relocate_entries(entries: EntryQuerySet, by: Actor) -> None:
 
 def _lock_states(entries: EntryQuerySet, by: Actor) -> list[EntryState]:
     """Lock entries and load their states, which hold the locked rows and never copies of a past day."""
-    locked = entries.standing().select_for_update(no_key=True).order_by("pk").prefetch_related("register")
-    rows = [entry for entry in locked if entry.register.readable]
+    locked = entries.standing().select_for_update(no_key=True).order_by("pk")
+    rows = [entry for entry in attach_versions(locked) if entry.register.readable]
     if not rows:
         return []
     return [replace(state, entry=row) for state, row in zip(load_states(rows, by.on), rows, strict=True)]
@@ -105,7 +105,7 @@ def _relocate(states: Sequence[EntryState], where: Whereabouts, by: Actor) -> li
         relocation.move(entry, moves[entry.pk], plan_itinerary(state, moves[entry.pk], where).legs)
         if entry.pk in endings:
             relocation.end(entry, *endings[entry.pk])
-    return relocation.save()
+    return relocation.save(states)
 
 
 def _list_noted_people(notes: Sequence[Note]) -> set[UUID]:

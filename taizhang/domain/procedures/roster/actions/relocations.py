@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
@@ -72,8 +73,8 @@ class Relocation:
             self._changed[entry.pk] = entry
             note(Note("registers.close" if ground else "registers.resume", entry, self._by))
 
-    def save(self) -> list[Entry]:
-        """Write the collected changes, and return the entries that had any."""
+    def save(self, earlier: Sequence[EntryState]) -> list[Entry]:
+        """Write the collected changes, and return the entries that had any. `earlier` has the states from before."""
         entries = list(self._changed.values())
         if not entries:
             return []
@@ -83,7 +84,7 @@ class Relocation:
         insert_many(EntryMove, self._added)
         update_many(Entry, entries, COLUMNS)
         withdraw_waiting_steps([entry for entry in entries if entry.ending], in_site_language(ENDED_LABEL), self._by)
-        states = load_states(entries, self._by.on)
+        states = _renew_states([state for state in earlier if state.entry.pk in self._changed], self._by.on)
         follow_deadlines(states, self._by)
         entries_changed.send(sender=Entry, entries=entries, by=self._by)
         with log_rows():  # After undoing an import, reviews and notices follow by themselves.
@@ -96,6 +97,15 @@ class Relocation:
 def read_leg(move: EntryMove) -> Leg:
     """Return a stored move in the form in which moves are calculated."""
     return Leg(move.left_id, move.to_id, move.on, move.cause)
+
+
+def _renew_states(states: Sequence[EntryState], on: date) -> list[EntryState]:
+    """Return the states of entries after their changes. A mere move leaves the steps and log rows as they were."""
+    may_have_lost_steps = any(state.entry.ending for state in states)
+    fields = (field for state in states for field in state.definition.fields.values())
+    if may_have_lost_steps or any(field.known or field.sum_of for field in fields):  # These depend on the keeper.
+        return load_states([state.entry for state in states], on)
+    return [replace(state) for state in states]  # A copy has calculated nothing yet.
 
 
 def _pass_on_reviews(states: Sequence[EntryState], by: Actor) -> None:

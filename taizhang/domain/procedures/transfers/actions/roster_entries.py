@@ -150,7 +150,7 @@ def _add_entries(register: Register, moves: Sequence[Move], places: Places, by: 
         entry = Entry(
             register=register,
             register_code=register.code,
-            organization=places.by_id[cast(UUID, move.source_id or move.target_id)].organization,
+            organization_id=move.source_id or move.target_id,
             year=by.on.year,
             serial=serial,
             name=in_site_language(ON_ROSTER),
@@ -174,7 +174,7 @@ def _add_entries(register: Register, moves: Sequence[Move], places: Places, by: 
 def _build_values(shape: TransferShape, move: Move, places: Places, directory: Mapping[str, Listing]) -> dict[str, str]:
     values = {shape.member: str(move.person_id)}
     if move.target_id:
-        code = places.by_id[move.target_id].organization.code
+        code = places.by_id[move.target_id].code
         values |= {shape.branch: code, shape.destination: directory[code].label}
     if move.source_id is None and shape.takes_arrivals:
         values[shape.origin] = in_site_language(UNKNOWN_ORIGIN)

@@ -21,6 +21,7 @@ from taizhang.domain.procedures.transfers.registers import find_transfer_registe
 from taizhang.domain.procedures.transfers.roster import Move, find_changed_members, load_histories
 from taizhang.domain.procedures.transfers.shapes import TransferShape, is_about_transfers
 from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.models import Entry, Register
 
 TRANSFER = "people.transfer"
@@ -100,8 +101,8 @@ def _lock_transfers(people: Collection[UUID], shapes: Shapes, places: Places, by
         Q(In(Cast(KeyTextTransform(shape.member, "values"), TextField()), members), register=register)
         for register, shape in shapes.items()
     )
-    rows = Entry.objects.filter(reduce(or_, conditions)).prefetch_related("register", "organization", "moves")
-    entries = list(rows.select_for_update().order_by("pk"))
+    rows = Entry.objects.filter(reduce(or_, conditions)).prefetch_related("organization", "moves")
+    entries = attach_versions(rows.select_for_update().order_by("pk"))
     transfers: dict[UUID, list[Transfer]] = {key: [] for key in people}
     for entry, state in zip(entries, load_states(entries, by.on) if entries else (), strict=True):
         transfer = read_transfer(replace(state, entry=entry), shapes[entry.register], places)

@@ -6,6 +6,8 @@ from datetime import date
 from operator import attrgetter
 from uuid import UUID
 
+from django.db.models import Exists
+
 from taizhang.core.actions import Note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
@@ -14,6 +16,7 @@ from taizhang.core.tracking import Changes
 from taizhang.domain.orgs.waiting import READDRESS
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, follow_duties
 from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
+from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
 from taizhang.domain.registers.models import (
     Correction,
     Entry,
@@ -43,7 +46,7 @@ def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> None:
 
 def update_turns(entries: EntryQuerySet, by: Actor) -> int:
     """Update the turns of entries, and the duties of those whose turns were outdated; return how many these were."""
-    versions = [register.pk for register in Register.objects.all() if _can_ask(register)]
+    versions = [register.pk for register in list_all_versions() if _can_ask(register)]
     count = 0
     for batch in _split(entries.standing().filter(register__in=versions).values_list("pk", flat=True)):
         stored = _identify(Turn.objects.filter(entry__in=batch))
@@ -88,20 +91,27 @@ def _can_ask(register: Register) -> bool:
 
 
 def _load(keys: list[UUID], on: date) -> list[EntryState]:
-    entries = Entry.objects.filter(pk__in=keys, opened_on__lte=on).standing().order_by().prefetch_related("register")
-    asking = [entry for entry in entries if _can_ask(entry.register)]
-    if any(entry.opened_on.year < on.year for entry in asking) and Rollover.objects.exists():
+    entries = Entry.objects.filter(pk__in=keys, opened_on__lte=on).standing().order_by()
+    rows = entries.annotate(has_rollover=Exists(Rollover.objects.all()))
+    asking = [entry for entry in attach_versions(rows) if _can_ask(entry.register)]
+    if any(row.has_rollover and row.opened_on.year < on.year for row in rows):
         listed = set(entries.listed(on).values_list("pk", flat=True))
         asking = [entry for entry in asking if entry.pk in listed]
     return load_states(asking, on) if asking else []
 
 
 def _store(keys: list[UUID], states: Sequence[EntryState], on: date) -> None:
-    lacking = {_describe(turn): turn for turn in calculate_turns(states, on)}
+    unsettled = [state for state in states if not _is_settled(state)]
+    lacking = {_describe(turn): turn for turn in calculate_turns(unsettled, on)}
     outdated = [turn.pk for turn in Turn.objects.filter(entry__in=keys) if lacking.pop(_describe(turn), None) is None]
     if outdated:
         Turn.objects.filter(pk__in=outdated).delete()
     insert_many(Turn, list(lacking.values()))
+
+
+def _is_settled(state: EntryState) -> bool:
+    """Check whether an entry can have no turn, so that its owners need not be looked up."""
+    return state.closed and not (state.next_steps or state.waiting or state.correction or state.definition.logs)
 
 
 def _identify(turns: Iterable[Turn]) -> set[tuple[UUID, object]]:

@@ -1,0 +1,43 @@
+"""Read all places of all organisations at once, for code that looks up many of them."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import F
+
+from taizhang.core.cache import cached
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Placement
+
+
+class Place(NamedTuple):
+    """Some columns of a placement, and the code of its organisation."""
+
+    organization_id: UUID
+    code: str
+    parent_id: UUID | None
+    path: str
+    kind: str
+    name: str
+    short_name: str
+    search: str
+    starts_on: date
+    ends_on: date | None
+
+    def has_ended(self, on: date) -> bool:
+        """Check whether its last day lies before a day."""
+        return self.ends_on is not None and self.ends_on < on
+
+
+@cached(*TREE_TABLES)
+def list_all_places() -> Sequence[Place]:
+    """List the past, present and future places of all organisations, the earliest first."""
+    rows = Placement.objects.annotate(code=F("organization__code")).order_by("starts_on")
+    return [Place(*row) for row in rows.values_list(*Place._fields)]
+
+
+def map_last_places(on: date) -> dict[UUID, Place]:
+    """Return the place of each organisation that had been founded by a day; of one that has ended, its last."""
+    return {place.organization_id: place for place in list_all_places() if place.starts_on <= on}
