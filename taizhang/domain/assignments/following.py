@@ -5,7 +5,7 @@ therefore sees both. Nothing here may wait for another lock, because its holder 
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
@@ -18,7 +18,7 @@ from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, pr
 from taizhang.core.tracking import Changes
 from taizhang.core.verification.audit_trail import Probe
 from taizhang.domain.assignments.models import WatchedRow
-from taizhang.domain.assignments.watches import WATCHES, find_open_rows
+from taizhang.domain.assignments.watches import WATCHES, PlacedRow, find_open_rows_by_watch
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.seals import leave_out_sealed
@@ -45,7 +45,10 @@ def follow_rows(chosen: Statement, by: Actor) -> list[Note]:
     by_watch = defaultdict(list)
     for row in chosen.then(_select_current, bind_moment(by.at), by.on).fetch():
         by_watch[row.watch].append(row)
-    changed = [row for code, its_rows in by_watch.items() for row in _update_rows(code, its_rows, by.on)]
+    keys = {code: {row.row_id for row in rows} for code, rows in by_watch.items()}
+    changed = []
+    for code, open_rows in find_open_rows_by_watch(keys, by.on).items():
+        changed += _update_rows(by_watch[code], open_rows)
     return settle_duties({row.recipient_id for row in changed}, by) if changed else []
 
 
@@ -78,9 +81,8 @@ def _select_touched(organization_ids: Keys, codes: tuple[str, ...]) -> QuerySet[
     return WatchedRow.objects.filter(Q(organization__in=organization_ids) | Q(recipient__assignment__watch__in=codes))
 
 
-def _update_rows(code: str, rows: Sequence[WatchedRow], on: date) -> list[WatchedRow]:
+def _update_rows(rows: Sequence[WatchedRow], open_rows: Mapping[UUID, PlacedRow]) -> list[WatchedRow]:
     """Store and return the rows that have changed. One that has left its recipient's part of the tree is closed."""
-    open_rows = find_open_rows(code, {row.row_id for row in rows}, on)
     changed = []
     for row in rows:
         open_row = open_rows.get(row.row_id)

@@ -1,6 +1,6 @@
 """The kinds of row that a demand can be about, and when each is dealt with."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
@@ -56,20 +56,31 @@ def register_watch(watch: Watch) -> None:
 
 def find_open_rows(code: str, keys: Collection[UUID], on: date) -> dict[UUID, PlacedRow]:
     """Find those of some rows that an existing organisation has still to deal with."""
-    return _place_rows(list(WATCHES[code].select_open(keys, on)), on)
+    return find_open_rows_by_watch({code: keys}, on)[code]
+
+
+def find_open_rows_by_watch(keys: Mapping[str, Collection[UUID]], on: date) -> dict[str, dict[UUID, PlacedRow]]:
+    """Do what `find_open_rows` does for the rows of several watches, with one query for the places of all."""
+    return _place_rows({code: list(WATCHES[code].select_open(own, on)) for code, own in keys.items()}, on)
 
 
 def find_rows(code: str, keys: Collection[UUID], on: date) -> dict[UUID, PlacedRow]:
     """Find those of some rows that lie with an existing organisation, whether they are dealt with or not."""
     watch = WATCHES[code]
     rows = watch.model._default_manager.filter(pk__in=keys).order_by()
-    return _place_rows(list(rows.values_list("pk", "organization_id", F(watch.holder))), on)
+    return _place_rows({code: list(rows.values_list("pk", "organization_id", F(watch.holder)))}, on)[code]
 
 
-def _place_rows(rows: Collection[tuple[UUID, UUID, UUID]], on: date) -> dict[UUID, PlacedRow]:
-    places = prepare_places(on).filter(organization__in=bind_keys({holder_id for _key, _own, holder_id in rows}))
-    paths = dict(places.values_list("organization_id", "path").fetch_tuples())
-    return {key: PlacedRow(own_id, paths[holder_id]) for key, own_id, holder_id in rows if holder_id in paths}
+def _place_rows(
+    by_watch: Mapping[str, Collection[tuple[UUID, UUID, UUID]]], on: date
+) -> dict[str, dict[UUID, PlacedRow]]:
+    holders = {holder_id for rows in by_watch.values() for _key, _own_id, holder_id in rows}
+    places = prepare_places(on).filter(organization__in=bind_keys(holders))
+    paths = dict(places.values_list("organization_id", "path").fetch_tuples()) if holders else {}
+    placed = {}
+    for code, rows in by_watch.items():
+        placed[code] = {key: PlacedRow(own_id, paths[holder]) for key, own_id, holder in rows if holder in paths}
+    return placed
 
 
 def _find_to_do(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
