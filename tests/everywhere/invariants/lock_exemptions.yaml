@@ -91,9 +91,6 @@ exempt:
   duties.publish_pack:
     writes: duties.Pack duties.Standard
     because: Issued duties keep their version, and a pack that begins in a locked period is refused.
-  duties.reassign_decisions:
-    writes: duties.Duty
-    because: It leaves out the duties whose period is locked for the former or the new organisation.
   duties.redate_duties:
     writes: duties.Duty
     because: It moves no deadline into or out of a locked period.
@@ -118,6 +115,9 @@ exempt:
   duties.readdress_explanations:
     writes: duties.Explanation
     because: It changes only the office, and a locked day reads the former one from the audit entry.
+  duties.update_decisions:
+    writes: duties.Duty
+    because: It leaves out the duties whose period is locked for the former or the new organisation or day.
   duties.withdraw_explanation:
     writes: duties.Explanation
     because: The withdrawal is stored as an empty answer with its moment, as by answer_explanations.

@@ -1,12 +1,12 @@
 """Duties that follow from what a gathering decided."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import Any, cast
+from typing import Any
 from uuid import UUID
 
-from django.db.models import F
+from django.db.models import Exists, F, OuterRef
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -43,12 +43,14 @@ def from_decisions(*, decisions: Sequence[Decided], by: Actor) -> list[Duty]:
 
     A duty that lapsed when the approval was revoked is owed again.
     """
-    existing = list(Duty.objects.filter(source_id__in=[decision.decision_id for decision in decisions]))
-    decision_ids = {duty.source_id for duty in existing}
-    new = [decision for decision in decisions if decision.decision_id not in decision_ids]
-    duties = create_duties(decisions=new, by=by)
-    restore_duties(duties=existing, by=by)
-    return existing + duties
+    return _make_owed(load_duties(decision.decision_id for decision in decisions), decisions, by)
+
+
+def load_duties(decision_ids: Iterable[UUID]) -> list[Duty]:
+    """Load the duties of some decisions. `met` and `has_lapsed` say what has become of each."""
+    duties = Duty.objects.filter(source_id__in=list(decision_ids))
+    has_lapsed = Exists(Waiver.objects.filter(duty=OuterRef("pk"), lapsed=True))
+    return list(duties.annotate(met=F("fulfilment"), has_lapsed=has_lapsed))
 
 
 @action
@@ -63,34 +65,18 @@ def create_duties(*, decisions: Sequence[Decided], by: Actor) -> list[Duty]:
 @action
 def revise_decisions(*, decisions: Sequence[Decided], by: Actor) -> None:
     """Let the duties of decisions follow a new text and, unless they are met, a new day; not in a locked period."""
-    wanted = {decision.decision_id: _duty(decision, by) for decision in decisions}
-    changed = []
-    duties: list[Any] = list(Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")))
-    duties = leave_out_locked(duties, lambda duty: (duty.organization_id, duty.due_on))
-    duties = leave_out_locked(duties, lambda duty: (duty.organization_id, wanted[cast(UUID, duty.source_id)].due_on))
-    for duty in duties:
-        names = REVISED[:1] if duty.met else REVISED
-        values = {name: getattr(wanted[cast(UUID, duty.source_id)], name) for name in names}
-        if any(getattr(duty, name) != value for name, value in values.items()):
-            before = duty.due_on.isoformat()
-            vars(duty).update(values)
-            changed.append(duty)
-            note(_note("duties.revise", duty, by, before=before))
-    update_many(Duty, changed, REVISED)
+    _revise(load_duties(decision.decision_id for decision in decisions), decisions, by)
 
 
 @action
-def reassign_decisions(*, duties: Sequence[Duty], decisions: Sequence[Decided], by: Actor) -> None:
-    """Pass unmet duties to the organisations that now owe them, unless a period is locked for either."""
-    debtors: dict[UUID | None, UUID] = {decision.decision_id: decision.organization_id for decision in decisions}
-    keys = [duty.pk for duty in duties if duty.organization_id != debtors[duty.source_id]]
-    moved = list(Duty.objects.filter(pk__in=keys, fulfilment=None))
-    moved = leave_out_locked(moved, lambda duty: (duty.organization_id, duty.due_on))
-    moved = leave_out_locked(moved, lambda duty: (debtors[duty.source_id], duty.due_on))
-    for duty in moved:
-        duty.organization_id = debtors[duty.source_id]
-        note(_note("duties.reassign", duty, by))
-    update_many(Duty, moved, ("organization",))
+def update_decisions(*, duties: Sequence[Duty], owed: Sequence[Decided], revised: Sequence[Decided], by: Actor) -> None:
+    """Do what `from_decisions` does for `owed`, and `revise_decisions` for `revised`; `duties` are from `load_duties`.
+
+    An unmet duty that is `owed` passes to the organisation that now owes it, unless a period is locked for either.
+    """
+    _make_owed(duties, owed, by)
+    _reassign(duties, owed, by)
+    _revise(duties, revised, by)
 
 
 @action
@@ -157,6 +143,52 @@ def restore_duties(*, duties: Sequence[Duty], by: Actor) -> None:
     for duty in duties:
         if duty.pk in back:
             note(_note("duties.decide", duty, by))
+
+
+def _make_owed(duties: Sequence[Any], decisions: Sequence[Decided], by: Actor) -> list[Duty]:
+    """Create the duties that some decisions lack among the loaded `duties`, and restore those that have lapsed."""
+    missing = {decision.decision_id for decision in decisions}
+    existing = [duty for duty in duties if duty.source_id in missing]
+    missing.difference_update(duty.source_id for duty in existing)
+    created = create_duties(decisions=[decision for decision in decisions if decision.decision_id in missing], by=by)
+    restore_duties(duties=[duty for duty in existing if duty.has_lapsed], by=by)
+    return existing + created
+
+
+def _reassign(duties: Sequence[Any], decisions: Sequence[Decided], by: Actor) -> None:
+    debtors = {decision.decision_id: decision.organization_id for decision in decisions}
+    unmet = [duty for duty in duties if duty.source_id in debtors and not duty.met]
+    misplaced = [duty for duty in unmet if duty.organization_id != debtors[duty.source_id]]
+    moved = _keep_unlocked(misplaced, lambda duty: (debtors[duty.source_id], duty.due_on))
+    for duty in moved:
+        duty.organization_id = debtors[duty.source_id]
+        note(_note("duties.reassign", duty, by))
+    update_many(Duty, moved, ("organization",))
+
+
+def _revise(duties: Sequence[Any], decisions: Sequence[Decided], by: Actor) -> None:
+    wanted = {decision.decision_id: _duty(decision, by) for decision in decisions}
+    differences = {}
+    for duty in duties:
+        if duty.source_id not in wanted:
+            continue
+        names = REVISED[:1] if duty.met else REVISED
+        values = {name: getattr(wanted[duty.source_id], name) for name in names}
+        if any(getattr(duty, name) != value for name, value in values.items()):
+            differences[duty] = values
+    changed = _keep_unlocked(list(differences), lambda duty: (duty.organization_id, wanted[duty.source_id].due_on))
+    for duty in changed:
+        before = duty.due_on.isoformat()
+        vars(duty).update(differences[duty])
+        note(_note("duties.revise", duty, by, before=before))
+    update_many(Duty, changed, REVISED)
+
+
+def _keep_unlocked(duties: Sequence[Duty], locate_new: Callable[[Any], tuple[UUID, date]]) -> list[Duty]:
+    """Keep the duties that lie in no locked period, neither now nor with their new organisation and day."""
+    places = {duty: {(duty.organization_id, duty.due_on), locate_new(duty)} for duty in duties}
+    unlocked = set(leave_out_locked([place for both in places.values() for place in both], lambda place: place))
+    return [duty for duty in duties if places[duty] <= unlocked]
 
 
 def _duty(decided: Decided, by: Actor) -> Duty:

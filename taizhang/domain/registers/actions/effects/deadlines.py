@@ -1,6 +1,6 @@
 """Bring the deadlines of steps to the home pages and calendars, as duties."""
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Container, Sequence
 from datetime import date
 from uuid import UUID, uuid5
 
@@ -11,9 +11,8 @@ from taizhang.core.undo.row_log import watch
 from taizhang.domain.duties.actions.decisions import (
     Decided,
     drop_decisions,
-    from_decisions,
-    reassign_decisions,
-    revise_decisions,
+    load_duties,
+    update_decisions,
 )
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
@@ -29,29 +28,29 @@ from taizhang.domain.registers.steps.progress import name_step
 
 SUBJECT = "register_step"  # of submissions and fulfilments
 
+Dated = tuple[EntryState, str, date]  # The code of a step of an entry, and its last day.
 
-def _issue(states: Sequence[EntryState], owners: Owners, by: Actor) -> set[UUID]:
-    """Create the owner's duty for each step that is ahead and has a last day, once; return the deadlines.
 
-    Nobody owes a step of an organisation that has ended.
-    """
-    found = [
-        (state, step.code, due)
-        for state in states
-        for step in find_steps_ahead(state)
-        if (due := owners.find_charged_day(state, step))
-        and not _is_before_start(state, due)
-        and owners.find_path(state)
-    ]
+def _list_owed(states: Sequence[EntryState], owners: Owners) -> list[Dated]:
+    """List the steps that are ahead and have a last day. Nobody owes a step of an organisation that has ended."""
+    owed = []
+    for state in states:
+        for step in find_steps_ahead(state):
+            due = owners.find_charged_day(state, step)
+            if due and not _is_before_start(state, due) and owners.find_path(state):
+                owed.append((state, step.code, due))
+    return owed
+
+
+def _add_deadlines(owed: Sequence[Dated], stored: Container[UUID]) -> set[UUID]:
+    """Store the deadlines of owed steps, except those that are `stored`; return the identifiers of all."""
     rows = [
-        Deadline(id=find_deadline_key(state.entry, step), entry=state.entry, step=step) for state, step, _due in found
+        Deadline(id=find_deadline_key(state.entry, step), entry=state.entry, step=step) for state, step, _due in owed
     ]
-    if rows:
-        _watch_duties([row.pk for row in rows])
-        watch(Deadline.objects.filter(pk__in=[row.pk for row in rows]), new=True)
-        Deadline.objects.bulk_create(rows, ignore_conflicts=True, batch_size=1000)
-        decisions = _build_decisions(found, owners)
-        reassign_decisions(duties=from_decisions(decisions=decisions, by=by), decisions=decisions, by=by)
+    if new := [row for row in rows if row.pk not in stored]:
+        _watch_duties([row.pk for row in new])
+        watch(Deadline.objects.filter(pk__in=[row.pk for row in new]), new=True)
+        Deadline.objects.bulk_create(new, ignore_conflicts=True, batch_size=1000)
     return {row.pk for row in rows}
 
 
@@ -67,7 +66,10 @@ def issue_first_deadlines(entries: Sequence[Entry], by: Actor) -> None:
     ]
     if timed := list(filter(is_open, timed)):
         states = load_states(timed, by.on)
-        _issue(states, Owners(states, by.on), by)
+        owners = Owners(states, by.on)
+        owed = _list_owed(states, owners)
+        duties = load_duties(_add_deadlines(owed, ()))
+        update_decisions(duties=duties, owed=_build_decisions(owed, owners), revised=(), by=by)
 
 
 def _watch_duties(deadlines: Sequence[UUID]) -> None:
@@ -79,34 +81,39 @@ def _watch_duties(deadlines: Sequence[UUID]) -> None:
 
 def follow_deadlines(states: Sequence[EntryState], by: Actor) -> None:
     """Bring the duties of entries in line with their steps and values: new, renamed, moved, lapsed or fulfilled."""
-    follow_duties(states, by)
-    _fulfil(states, by)
+    duties = update_duties(states, by)
+    _fulfil(states, duties, by)
     follow_register_facts((state.entry for state in states), by)
 
 
-def follow_duties(states: Sequence[EntryState], by: Actor) -> None:
-    """Let the duties of steps have their present owners, titles and days, or lapse."""
+def update_duties(states: Sequence[EntryState], by: Actor) -> list[Duty]:
+    """Give the duties of steps their present owners, titles and days, or let them lapse.
+
+    Return the duties that existed already for the steps that are owed or taken.
+    """
     owners = Owners(states, by.on)
     by_entry = {state.entry.pk: state for state in states}
     rows = Deadline.objects.filter(entry__in=list(by_entry)).values_list("pk", "entry_id", "step")
     earlier = {key: (by_entry[entry], step) for key, entry, step in rows}
     _watch_duties(list(earlier))
-    ahead = _issue(states, owners, by)
-    kept = {key: each for key, each in earlier.items() if key in ahead or each[1] in each[0].taken}
-    dated = (
-        (state, code, owners.find_charged_day(state, state.definition.steps[code]))
-        for state, code in _defined(kept.values())
+    owed = _list_owed(states, owners)
+    ahead = _add_deadlines(owed, earlier)
+
+    revised = []
+    obsolete = []
+    for key, (state, code) in earlier.items():
+        if key not in ahead and code not in state.taken:
+            obsolete.append(key)
+        elif (step := state.definition.steps.get(code)) and (due := owners.find_charged_day(state, step)):
+            revised.append((state, code, due))
+
+    duties = load_duties([*ahead, *_map_taken(states)])
+    update_decisions(
+        duties=duties, owed=_build_decisions(owed, owners), revised=_build_decisions(revised, owners), by=by
     )
-    revise_decisions(
-        decisions=_build_decisions([(state, code, due) for state, code, due in dated if due], owners), by=by
-    )
-    owed = Duty.objects.filter(source_id__in=list(earlier.keys() - kept.keys()), waiver=None, fulfilment=None)
-    for key in owed.source_ids():
+    for key in Duty.objects.filter(source_id__in=obsolete, waiver=None, fulfilment=None).source_ids():
         drop_decisions(decision_ids=[key], because=label_openly(earlier[key][0].entry), by=by)
-
-
-def _defined(deadlines: Iterable[tuple[EntryState, str]]) -> Iterator[tuple[EntryState, str]]:
-    return ((state, code) for state, code in deadlines if code in state.definition.steps)
+    return duties
 
 
 def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
@@ -122,17 +129,19 @@ def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
     follow_register_facts(entries, by)
 
 
-def _fulfil(states: Sequence[EntryState], by: Actor) -> None:
-    """Fulfil the duties of the steps that were taken."""
-    taken = {
-        find_deadline_key(state.entry, step): (state, row) for state in states for step, row in state.taken.items()
-    }
-    duties = Duty.objects.filter(source_id__in=list(taken)).values_list("pk", "source_id")
-    steps = ((duty, *taken[source]) for duty, source in duties if source)
-    claims = [
-        Claimed(duty, 1, SUBJECT, step.pk, _find_done_day(state, step), by.at, localdate(step.at))
-        for duty, state, step in steps
-    ]
+def _map_taken(states: Sequence[EntryState]) -> dict[UUID, tuple[EntryState, StepTaken]]:
+    """Return the steps that were taken, by the identifiers that their deadlines would have."""
+    return {find_deadline_key(state.entry, step): (state, row) for state in states for step, row in state.taken.items()}
+
+
+def _fulfil(states: Sequence[EntryState], duties: Sequence[Duty], by: Actor) -> None:
+    """Fulfil those of some duties whose steps were taken."""
+    taken = _map_taken(states)
+    claims = []
+    for duty in duties:
+        if duty.source_id in taken:
+            state, step = taken[duty.source_id]
+            claims.append(Claimed(duty.pk, 1, SUBJECT, step.pk, _find_done_day(state, step), by.at, localdate(step.at)))
     fulfil(claims=claims, by=by)
 
 
@@ -142,7 +151,7 @@ def _find_done_day(state: EntryState, taken: StepTaken) -> date:
     return find_effective_day(state, step, taken.on) if step else taken.on
 
 
-def _build_decisions(deadlines: Sequence[tuple[EntryState, str, date]], owners: Owners) -> list[Decided]:
+def _build_decisions(deadlines: Sequence[Dated], owners: Owners) -> list[Decided]:
     sealed = find_sealed_versions() if deadlines else {}
     return [_build_decision(state, code, due, sealed, owners) for state, code, due in deadlines]
 

@@ -14,7 +14,7 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.statements import bind_keys
 from taizhang.core.tracking import Changes
 from taizhang.domain.orgs.waiting import READDRESS
-from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, follow_duties
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, update_duties
 from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
 from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
 from taizhang.domain.registers.models import (
@@ -57,7 +57,7 @@ def update_turns(entries: EntryQuerySet, by: Actor) -> int:
             keys = list(free.values_list("pk", flat=True))
             states = _load(keys, by.on)
             _store(keys, states, by.on)
-            follow_duties(states, by)
+            update_duties(states, by)
             count += len(keys)
     return count
 
