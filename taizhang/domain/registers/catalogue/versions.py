@@ -5,6 +5,7 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.core.cache import cached
+from taizhang.core.days import end_of_day
 from taizhang.domain.registers.models import Entry, Register
 
 
@@ -18,6 +19,16 @@ def find_live_versions(on: date) -> Mapping[UUID, Register]:
 def list_all_versions() -> list[Register]:
     """List the versions of all registers, the latest of each first."""
     return list(Register.objects.order_by("code", "-version"))
+
+
+def list_kept_codes(on: date) -> set[str]:
+    """List the registers that `Register.objects.on` finds for a day, but read them from `list_all_versions`."""
+    latest: dict[str, Register] = {}
+    for version in list_all_versions():
+        if version.starts_on <= on:
+            latest.setdefault(version.code, version)
+    running = (version for version in latest.values() if on <= version.ends_on)
+    return {version.code for version in running if not version.withdrawn_at or version.withdrawn_at >= end_of_day(on)}
 
 
 def attach_versions(entries: Iterable[Entry]) -> list[Entry]:

@@ -22,7 +22,10 @@ from taizhang.domain.registers.actions.effects.revocations import reopen_duty
 from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step, withdraw_waiting_steps
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
+from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.models import Correction, Entry, Register, StepTaken
+from taizhang.domain.registers.signals import entries_changed
+from taizhang.domain.registers.steps.duty_facts import follow_register_facts
 from taizhang.domain.registers.values.directory import Listing, load_directory
 from taizhang.domain.registers.values.written_texts import apply_changes
 from taizhang.kernel import trees
@@ -48,10 +51,13 @@ def record_roster_transfers(*, plan: Plan, register: Register | None, places: Pl
         _complete(transfer, places, by)
     changed = {*plan.undone, *plan.redated, *plan.restored, *plan.endings, *plan.completed}.difference(plan.removed)
     entries = sorted((transfer.entry for transfer in changed), key=lambda entry: entry.pk)
-    if register and plan.added:
-        entries += _add_entries(register, plan.added, places, by)
-    if entries:
-        follow_entries(entries, by)
+    added = _add_entries(register, plan.added, places, by) if register and plan.added else []
+    if entries or any(map(is_open, added)):
+        follow_entries([*entries, *added], by)
+    elif added:
+        # These were stored with the step that closes them, so they have neither deadlines nor receivers to notify.
+        follow_register_facts(added, by)
+        entries_changed.send(sender=Entry, entries=added, by=by)
 
 
 def _undo(transfer: Transfer, by: Actor) -> None:
@@ -162,6 +168,9 @@ def _add_entries(register: Register, moves: Sequence[Move], places: Places, by: 
             added_by_name=by.name,
         )
         code = shape.arrived if shape.origin in entry.values else shape.receipt.code
+        if move.on <= by.on:
+            entry.step = code
+            entry.step_on = move.on
         steps.append(_build_step(entry, code, move, places, by))
         note(Note("registers.add", entry, by, details={"count": 1}))
     entries = [taken.entry for taken in steps]
