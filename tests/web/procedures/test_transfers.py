@@ -150,6 +150,15 @@ def test_the_office_answers_for_a_branch_without_an_account_and_a_successor_for_
     accept_member(entry=letter, on=DAY, by=acting(town.other_secretary))
     assert find_branches(town.member.person) == [town.second]
 
+    # A letter whose sender is merged into its receiver asks nobody any more.
+    merged = orgs.branch(town.street)
+    own = entry(transfers, merged, DAY, name="9号", member=str(orgs.person(merged).pk), branch=town.second.code)
+    step_taken(own, "letter", DAY)
+    asking = Notice.objects.filter(kind="to-confirm", about_id=own.pk)
+    assert asking.exists()
+    merge_organizations(organization=merged, into=town.second, on=DAY, because="调整", by=SEED)
+    assert not asking.exists()
+
 
 def test_a_member_has_one_valid_letter(town, transfers):
     expired = issue(transfers, town, FEBRUARY, branch=town.second.code)

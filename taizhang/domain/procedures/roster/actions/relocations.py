@@ -23,7 +23,9 @@ from taizhang.domain.registers.actions.effects.submissions import withdraw_waiti
 from taizhang.domain.registers.calculation.endings import ENDED_LABEL
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, EntryMove
+from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.signals import entries_changed
 from taizhang.domain.registers.steps.closures import Reviewers
 from taizhang.domain.registers.turns.notifications import MOST_SINGLE, REGISTER, build_link, describe
@@ -86,6 +88,7 @@ class Relocation:
         withdraw_waiting_steps([entry for entry in entries if entry.ending], in_site_language(ENDED_LABEL), self._by)
         states = _renew_states([state for state in earlier if state.entry.pk in self._changed], self._by.on)
         follow_deadlines(states, self._by)
+        _announce(states, self._by)
         entries_changed.send(sender=Entry, entries=entries, by=self._by)
         with log_rows():  # After undoing an import, reviews and notices follow by themselves.
             _pass_on_reviews(states, self._by)
@@ -106,6 +109,15 @@ def _renew_states(states: Sequence[EntryState], on: date) -> list[EntryState]:
     if may_have_lost_steps or any(field.known or field.sum_of for field in fields):  # These depend on the keeper.
         return load_states([state.entry for state in states], on)
     return [replace(state) for state in states]  # A copy has calculated nothing yet.
+
+
+def _announce(states: Sequence[EntryState], by: Actor) -> None:
+    """Tell the procedures. A letter no longer waits for a branch into which its sender was merged."""
+    by_version = defaultdict[UUID, list[EntryState]](list)
+    for state in states:
+        by_version[state.entry.register_id].append(state)
+    for group in by_version.values():
+        find_part(group[0].definition, EntryRules).announce(group, by)
 
 
 def _pass_on_reviews(states: Sequence[EntryState], by: Actor) -> None:
