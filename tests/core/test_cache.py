@@ -116,3 +116,11 @@ def test_a_request_asks_once_and_the_next_one_again(django_assert_num_queries):
         assert count() == 2
     with django_assert_num_queries(2):
         assert [count(), count()] == [2, 2]
+
+
+def test_a_part_of_an_action_keeps_only_the_answers_of_the_tables_that_it_names():
+    with transaction.atomic(), request_cache(tables=("orgs_organization",)):
+        assert (codes(), acts(VERB)) == ([], 0)
+        act()
+        assert (codes(), acts(VERB)) == ([], 1)
+    assert made == ["codes", VERB, VERB]

@@ -91,8 +91,12 @@ def list_debtors(case):
     return set(owed.values_list("organization", flat=True))
 
 
-def test_a_transfer_takes_the_case_along_and_leaves_the_past(admitting):
-    transfer_member(person=find().person, to=admitting.second, on=MOVED, **NOW)
+def test_a_transfer_takes_the_case_along_and_leaves_the_past(admitting, django_assert_max_num_queries):
+    register("transfers")
+    probationer = find().person
+    with django_assert_max_num_queries(60):
+        transfer_member(person=probationer, to=admitting.second, on=MOVED, **NOW)
+    assert Entry.objects.of("transfers").get().step == "received"
     case = find()
     assert list_debtors(case) == set(case.turns.values_list("owner_id", flat=True)) == {admitting.second.pk}
     assert find_keeper(state(case, DAY), "admitted") == admitting.first.pk
