@@ -155,6 +155,11 @@ class EntryState:
         return next((step_taken for step_taken in self.steps if not step_taken.confirmed), None)
 
     @property
+    def has_outside_values(self) -> bool:
+        """Whether a field reads rows that are not the entry's own: facts about its organisation, or a sum."""
+        return any(field.known or field.sum_of for field in self.definition.fields.values())
+
+    @property
     def ending(self) -> str:
         """The ground on which it was closed without a step, as when its person moved away."""
         return self.entry.find_ending(self.on)

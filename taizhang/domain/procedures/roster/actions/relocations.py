@@ -75,8 +75,8 @@ class Relocation:
             self._changed[entry.pk] = entry
             note(Note("registers.close" if ground else "registers.resume", entry, self._by))
 
-    def save(self, earlier: Sequence[EntryState]) -> list[Entry]:
-        """Write the collected changes, and return the entries that had any. `earlier` has the states from before."""
+    def save(self, earlier: Sequence[EntryState] = ()) -> list[Entry]:
+        """Write the collected changes, and return the entries that had any. Their `earlier` states spare a load."""
         entries = list(self._changed.values())
         if not entries:
             return []
@@ -86,7 +86,7 @@ class Relocation:
         insert_many(EntryMove, self._added)
         update_many(Entry, entries, COLUMNS)
         withdraw_waiting_steps([entry for entry in entries if entry.ending], in_site_language(ENDED_LABEL), self._by)
-        states = _renew_states([state for state in earlier if state.entry.pk in self._changed], self._by.on)
+        states = self._renew_states(earlier)
         follow_deadlines(states, self._by)
         _announce(states, self._by)
         entries_changed.send(sender=Entry, entries=entries, by=self._by)
@@ -96,19 +96,18 @@ class Relocation:
             _notify([entry for entry in self._arrived if entry.pk not in closed], self._by)
         return entries
 
+    def _renew_states(self, earlier: Sequence[EntryState]) -> list[EntryState]:
+        """Return the states of the changed entries. A move leaves their steps alone, but an ending may withdraw one."""
+        states = [state for state in earlier if state.entry.pk in self._changed]
+        is_complete = len(states) == len(self._changed)
+        if is_complete and not any(state.entry.ending or state.has_outside_values for state in states):
+            return [replace(state) for state in states]  # A copy has calculated nothing yet.
+        return load_states(list(self._changed.values()), self._by.on)
+
 
 def read_leg(move: EntryMove) -> Leg:
     """Return a stored move in the form in which moves are calculated."""
     return Leg(move.left_id, move.to_id, move.on, move.cause)
-
-
-def _renew_states(states: Sequence[EntryState], on: date) -> list[EntryState]:
-    """Return the states of entries after their changes. A mere move leaves the steps and log rows as they were."""
-    may_have_lost_steps = any(state.entry.ending for state in states)
-    fields = (field for state in states for field in state.definition.fields.values())
-    if may_have_lost_steps or any(field.known or field.sum_of for field in fields):  # These depend on the keeper.
-        return load_states([state.entry for state in states], on)
-    return [replace(state) for state in states]  # A copy has calculated nothing yet.
 
 
 def _announce(states: Sequence[EntryState], by: Actor) -> None:
