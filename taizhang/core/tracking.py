@@ -63,6 +63,7 @@ class TableChanges:
     before: dict[str, str] = field(default_factory=dict)
     read_after: int | None = None
     earlier: dict[str, str] = field(default_factory=dict)  # the remembered columns as JSON, of rows that are not new
+    handed_over: object = None  # see `hand_over`
 
 
 Changes = defaultdict[str, TableChanges]  # by the name of the table
@@ -118,6 +119,22 @@ def track_changes(earlier: Changes | None = None) -> Iterator[Changes]:
         _current.reset(token)
 
 
+def hand_over(value: object, *sources: type[models.Model]) -> None:
+    """Pass what an action has read from the tracked tables of some models to the receivers of `action_finishing`.
+
+    It is dropped as soon as the action writes to one of these tables, or returns to a savepoint.
+    """
+    if (changes := _current.get()) is not None:
+        for model in sources:
+            changes[model._meta.db_table].handed_over = value
+
+
+def find_handed_over(changes: Changes, *sources: type[models.Model]) -> object:
+    """Return what was last given to `hand_over` with the same models; None if it may be outdated."""
+    first, *others = (changes.get(model._meta.db_table, TableChanges()).handed_over for model in sources)
+    return first if all(other is first for other in others) else None
+
+
 def track_copied(
     model: type[models.Model], columns: Sequence[str], rows: Iterable[Sequence[Any]]
 ) -> Iterator[Sequence[Any]]:
@@ -127,6 +144,7 @@ def track_copied(
     if changes is None or table is None:
         yield from rows
         return
+    changes[table.name].handed_over = None
     before = changes[table.name].before
     position = columns.index(table.key)
     for row in rows:
@@ -141,6 +159,9 @@ def _track_statement(execute: Callable[..., Any], sql: Any, params: Any, many: b
     text = (sql if isinstance(sql, str) else sql.as_string(cursor)).strip()
     if changes is None or _READ.match(text):
         return execute(sql, params, many, context)
+    if text.startswith("ROLLBACK"):
+        for table in changes.values():
+            table.handed_over = None
     writes = [write for write in _WRITE.finditer(text) if write["table"] in tracked_tables()]
     if not writes:
         return execute(sql, params, many, context)
@@ -170,6 +191,7 @@ def _collect(cursor: Any, changes: TableChanges) -> None:
     """Read the added columns, and leave the result to the caller as if they were not there."""
     cursor.row_factory = lambda _cursor: tuple
     rows = cursor.fetchall()
+    changes.handed_over = None
     for row in rows:
         if row[-4] and row[-3] not in changes.before:
             changes.earlier[row[-3]] = row[-4]

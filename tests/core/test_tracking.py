@@ -16,6 +16,7 @@ from taizhang.core.actions import Note, action, attempt, note
 from taizhang.core.bulk import SMALL_BATCH, insert_many
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.models import AuditDigest, AuditEntry
+from taizhang.core.tracking import find_handed_over, hand_over, track_changes
 from taizhang.core.verification import witness
 from taizhang.core.verification.acceptance import accept_rows
 from taizhang.core.verification.audit_trail import hash_entry, verify_audit_trail
@@ -81,6 +82,24 @@ def test_a_statement_returns_its_own_columns_only_and_so_does_the_next(db):
         assert cursor.fetchall() == [("新",)]
         assert cursor.execute("SELECT 1, 2, 3, 4").fetchall() == [(1, 2, 3, 4)]
     assert differences() == []
+
+
+def test_what_is_handed_over_is_dropped_by_a_write_to_its_tables_or_a_rollback(db):
+    def find_after(write) -> object:
+        with track_changes() as changes:
+            hand_over("read", CalendarDay, Person)
+            write()
+        return find_handed_over(changes, CalendarDay, Person)
+
+    def roll_back() -> None:
+        with attempt():
+            pass
+
+    many = [CalendarDay(day=date(2031, 2, n + 1), is_workday=False, name="春节") for n in range(SMALL_BATCH + 1)]
+    assert find_after(DAYS.count) == "read"
+    assert find_after(lambda: insert_many(CalendarDay, many)) is None
+    assert find_after(lambda: DAYS.update(name="新春")) is None
+    assert find_after(roll_back) is None
 
 
 def test_a_statement_that_cannot_be_followed_fails_at_once(db):

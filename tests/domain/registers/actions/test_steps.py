@@ -4,6 +4,7 @@ import pytest
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import rename_organization
+from taizhang.domain.registers.actions.effects import turns
 from taizhang.domain.registers.actions.effects.names import rename_entries
 from taizhang.domain.registers.actions.effects.submissions import get_submission
 from taizhang.domain.registers.actions.entries.entries import EntryInput, remove_entry
@@ -63,6 +64,12 @@ def test_an_undone_step_reopens_only_its_own_duty_and_its_successor_counts_from_
     with refused("registers.undone"):
         undo_step(step=mended, because="填错", by=SEED)
     assert (mended.since, step_taken(works.lamp, "mended").since) == (None, SEED.at)
+
+
+def test_a_step_gives_its_entry_the_next_turn_without_loading_it_again(works, monkeypatch):
+    monkeypatch.setattr(turns, "load_states", None)
+    step_taken(works.door, "visited")
+    assert works.door.turns.filter(kind="step").get().code == "mended"
 
 
 def test_a_return_confirms_only_the_step_that_it_brings_about(works):

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from operator import attrgetter
 from uuid import UUID
@@ -12,9 +13,10 @@ from taizhang.core.actions import Note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.statements import bind_keys
-from taizhang.core.tracking import Changes
+from taizhang.core.tracking import Changes, find_handed_over, hand_over
 from taizhang.domain.orgs.waiting import READDRESS
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, update_duties
+from taizhang.domain.registers.calculation.past_values import recall_entries
 from taizhang.domain.registers.calculation.states import BATCH, EntryState, load_states
 from taizhang.domain.registers.catalogue.versions import attach_versions, list_all_versions
 from taizhang.domain.registers.models import (
@@ -30,6 +32,7 @@ from taizhang.domain.registers.models import (
 from taizhang.domain.registers.turns.turns import calculate_turns
 from taizhang.domain.reviews.models import Submission
 
+STATE_SOURCES = (StepTaken, LogRow)  # the rows that a state holds beside its entry
 PARTS = (StepTaken, LogRow, Correction)  # the rows below an entry on which its turns depend
 CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if field.name not in ("id", "roles")))
 
@@ -40,8 +43,15 @@ def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> None:
     keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
     if Rollover._meta.db_table in changes:
         keys.update(map(str, Entry.objects.filter(opened_on__year__lt=on.year).values_list("pk", flat=True)))
+    known = find_handed_over(changes, *STATE_SOURCES)
     for batch in _split(map(UUID, keys)):
-        _store(batch, _load(batch, on), on)
+        _store(batch, _load(batch, on, known if isinstance(known, EntryState) else None), on)
+
+
+def hand_over_state(state: EntryState) -> None:
+    """Offer the state of a locked entry to `update_changed_turns`, which uses it unless a step or a log row changes."""
+    if not state.has_outside_values:
+        hand_over(state, *STATE_SOURCES)
 
 
 def update_turns(entries: EntryQuerySet, by: Actor) -> int:
@@ -90,13 +100,16 @@ def _can_ask(register: Register) -> bool:
     return bool(definition and (definition.steps or definition.logs))
 
 
-def _load(keys: list[UUID], on: date) -> list[EntryState]:
+def _load(keys: list[UUID], on: date, known: EntryState | None = None) -> list[EntryState]:
+    """Load the states of those of some entries that can have turns. A `known` state spares that for its entry alone."""
     entries = Entry.objects.filter(pk__in=keys, opened_on__lte=on).standing().order_by()
     rows = entries.annotate(has_rollover=Exists(Rollover.objects.all()))
     asking = [entry for entry in attach_versions(rows) if _can_ask(entry.register)]
     if any(row.has_rollover and row.opened_on.year < on.year for row in rows):
         listed = set(entries.listed(on).values_list("pk", flat=True))
         asking = [entry for entry in asking if entry.pk in listed]
+    if known and asking == [known.entry] and (known.definition, known.on) == (asking[0].register.definition, on):
+        return [replace(known, entry=recall_entries(asking, on)[0])]
     return load_states(asking, on) if asking else []
 
 

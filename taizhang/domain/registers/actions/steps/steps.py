@@ -23,6 +23,7 @@ from taizhang.domain.registers.actions.effects.progress import (
 from taizhang.domain.registers.actions.effects.proposals import has_second_person
 from taizhang.domain.registers.actions.effects.revocations import take_back, undo_last_step
 from taizhang.domain.registers.actions.effects.submissions import decide, get_submission, hand_in
+from taizhang.domain.registers.actions.effects.turns import hand_over_state
 from taizhang.domain.registers.actions.entries.entries import lock_entry, refuse_entries
 from taizhang.domain.registers.actions.steps.occasions import find_meeting_doubts, refuse_false_meetings, store_occasion
 from taizhang.domain.registers.actions.steps.proposal_reviews import (
@@ -93,6 +94,7 @@ def take_step(
     keep_paper = partial(keep, organization=found.organization, draft_id=None, label=str(found), by=by)
     taken.files.set([keep_paper(upload=file) for file in files] or earlier_papers)
     if not taken.confirmed:
+        hand_over_state(state.with_step(taken))
         hand_in(state, taken, Reviewers([state], by.on).find(state, definition), by)
     else:
         complete_step(state, taken, by)
@@ -265,6 +267,7 @@ def _lock_step(step: StepTaken, by: Actor) -> tuple[EntryState, StepTaken]:
 def complete_step(state: EntryState, taken: StepTaken, by: Actor) -> None:
     """Let a step that was just stored or confirmed count from now on; `state` is that of its entry before."""
     state = state.with_step(taken)
+    hand_over_state(state)
     require_state_checks(state, {taken.step})
     step = state.definition.steps[taken.step]
     find_procedure(state.definition).apply_step(state, step, by)
