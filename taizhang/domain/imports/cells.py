@@ -14,7 +14,6 @@ from taizhang.core.import_questions import LEAVE_EMPTY, Question
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS
 from taizhang.domain.orgs.fields import require_past
 from taizhang.domain.orgs.inputs import ADDRESS, FULL_NAME, GROUP_NAME
-from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.plain_detail import PlainDetail
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, MaskedNumber, check_phone, mask_numbers
@@ -26,50 +25,13 @@ from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
 from taizhang.kernel.text.characters import normalize_code, refuse_hidden_characters
 from taizhang.kernel.text.names import normal_name
 
-# Of organisations that are not in the register.
-ARE_NEW = "new"
-FOUND = "found"
-MISSPELT = "misspelt"
 VARIES = "varies"  # the answer that no month holds for all rows
 NAMED_EXAMPLES = 10  # people or organisations that a question names
-OF_COLUMN = "column:"
 SHOWN_CHARACTERS = 20  # characters
 MASKED_PHONE = re.compile(r"[0-9][*＊]{3,}[0-9]")  # 138****1234, as lists show it
 AS_NUMBER = re.compile(r"[0-9]\.[0-9]{1,16}[Ee]\+?17")  # 18 digits of which some are lost
 SEVERAL = re.compile(r"[/、,，;；\n]|\s{2,}")  # between two telephone numbers of one cell
 MOST_SPANS = 12  # stretches of rows that a sentence names
-
-
-def ask_branch(named: str, people: Sequence[str], options: Iterable[tuple[str, str]]) -> Question:
-    """Ask which branch people belong to; `named` is how the file calls it, if it does."""
-    if named:
-        text = gettext("Which branch is “%(name)s”? %(count)s people belong to it.")
-    else:
-        text = gettext("Which branch do these %(count)s people belong to?")
-    text %= {"name": named, "count": len(people)}
-    return Question(branch_key(named), text, len(people), tuple(options), example=name_some(people))
-
-
-def branch_key(named: str) -> str:
-    """Return the key of the question which branch is meant."""
-    return f"branch:{mask_numbers(named)}" if named else "branch"
-
-
-def column_option(title: str) -> tuple[str, str]:
-    """Return the answer that a column names the branches, with its label."""
-    return f"{OF_COLUMN}{title}", gettext("It varies by row: see the column “%(title)s”") % {"title": title}
-
-
-def parse_column_option(answer: str) -> str:
-    """Return the heading of the column that an answer names, if it names one."""
-    return answer.removeprefix(OF_COLUMN) if answer.startswith(OF_COLUMN) else ""
-
-
-def ask_standing(people: Sequence[str]) -> Question:
-    """Ask whether people are formal members, where no column says so."""
-    text = gettext("Are these %(count)s people formal or probationary members? The file does not say.")
-    options = tuple((standing.value, str(standing.label)) for standing in Standing)
-    return Question("standing", text % {"count": len(people)}, len(people), options, example=name_some(people))
 
 
 def name_some(names: Sequence[str], most: int = NAMED_EXAMPLES) -> str:
@@ -117,23 +79,6 @@ def ask_october(item: str, title: str, example: str, rows: int) -> Question:
 def october_key(item: str) -> str:
     """Return the key of the question whether 1998.1 in a column is January or October."""
     return f"october:{item}"
-
-
-def ask_sheets(names: Iterable[str], rows: int) -> Question:
-    """Ask which of several sheets hold the members of today."""
-    names = list(names)
-    text = gettext("Several sheets list people: %(names)s. Which do you want to read?") % {"names": "、".join(names)}
-    return Question("sheets", text, rows, (("all", gettext("All of them")), *((name, name) for name in names)))
-
-
-def ask_new_organizations(names: Sequence[str]) -> Question:
-    """Ask whether organisations that only a list of posts names are new."""
-    text = gettext("%(count)s organisations in this list are not in the register: %(names)s. Are they new?")
-    options = (
-        (FOUND, gettext("Yes, create them")),
-        (MISSPELT, gettext("No, the register uses other names")),
-    )
-    return Question(ARE_NEW, text % {"count": len(names), "names": name_some(names)}, len(names), options)
 
 
 @dataclass(frozen=True, slots=True)
@@ -373,10 +318,3 @@ def format_row_numbers(numbers: Iterable[int]) -> str:
     runs = [[number for _place, number in group] for _key, group in groups]
     short = [str(run[0]) if len(run) == 1 else f"{run[0]}–{run[-1]}" for run in runs]
     return "、".join(short[:MOST_SPANS]) + (" …" if len(short) > MOST_SPANS else "")
-
-
-def note_branch_in_title(names: Iterable[str]) -> str:
-    """Return the sentence that a title, not a column, names the branch."""
-    return gettext("The list has no branch column. According to the titles, these people belong to %(names)s.") % {
-        "names": "、".join(names)
-    }

@@ -9,8 +9,8 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.core.import_questions import answers_of, file_key
-from taizhang.domain.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
+from taizhang.core.import_questions import Question, answers_of, file_key
+from taizhang.domain.imports.cells import ImportScope, name_some
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.kinds import ImportSummary, Step
 from taizhang.domain.imports.organizations.division_plan import TreePlan, plan_divisions, write_divisions
@@ -43,6 +43,10 @@ from taizhang.domain.orgs.actions.posts import open_missing_offices
 from taizhang.domain.orgs.signals import posts_listed
 from taizhang.kernel.errors import N_, Refused
 
+# The key of the question about organisations that are not in the register, and its answers.
+ARE_NEW = "new"
+FOUND = "found"
+MISSPELT = "misspelt"
 SHOWN_NAMES = 20  # strangers whom a note names
 
 
@@ -180,13 +184,23 @@ def _create_unlisted(planned: DistrictPlan, directory: Directory, by: Actor) -> 
         key = file_key(each.label if len(lists) > 1 else "", ARE_NEW)
         answer = files.answers.get(key, "")
         if not answer:
-            question = ask_new_organizations([row.said["name"] for row in each.rows])
+            question = _ask_new_organizations([row.said["name"] for row in each.rows])
             files.asked.append(replace(question, key=key, file=each.label))
         elif answer == FOUND:
             files.unlisted.append(each)
     planned.organizations.add(create_listed_organizations(files.unlisted, directory, by))
     if files.unlisted:
         settle_places(files.posts, directory)
+
+
+def _ask_new_organizations(names: Sequence[str]) -> Question:
+    """Ask whether organisations that only a list of posts names are new."""
+    text = gettext("%(count)s organisations in this list are not in the register: %(names)s. Are they new?")
+    options = (
+        (FOUND, gettext("Yes, create them")),
+        (MISSPELT, gettext("No, the register uses other names")),
+    )
+    return Question(ARE_NEW, text % {"count": len(names), "names": name_some(names)}, len(names), options)
 
 
 def _summary(planned: DistrictPlan) -> Iterator[str]:

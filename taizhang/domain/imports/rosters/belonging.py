@@ -4,13 +4,6 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from taizhang.core.import_questions import Answers
-from taizhang.domain.imports.cells import (
-    ask_branch,
-    branch_key,
-    column_option,
-    note_branch_in_title,
-    parse_column_option,
-)
 from taizhang.domain.imports.finder.directory import Found, KnownOrganization
 from taizhang.domain.imports.finder.finder import Naming, list_options
 from taizhang.domain.imports.finder.names import names_committee
@@ -22,6 +15,13 @@ from taizhang.domain.imports.finder.places import (
     unread_columns,
 )
 from taizhang.domain.imports.rosters.branches import Branches, unknown_branch_error
+from taizhang.domain.imports.rosters.questions import (
+    ask_branch,
+    branch_key,
+    column_option,
+    note_branch_in_title,
+    parse_column_option,
+)
 from taizhang.domain.imports.rosters.roster import Roster
 from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.kernel.errors import N_, Refused

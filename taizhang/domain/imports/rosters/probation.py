@@ -4,7 +4,7 @@ from datetime import date
 
 from django.utils.translation import gettext
 
-from taizhang.domain.imports.cells import ask_standing
+from taizhang.domain.imports.rosters.questions import ask_standing
 from taizhang.domain.imports.rosters.roster import Roster
 from taizhang.domain.imports.rosters.row_checks import RosterRow
 from taizhang.domain.orgs.models.person import Standing

@@ -16,7 +16,6 @@ from taizhang.domain.imports.cells import (
     CellParser,
     ask_date_order,
     ask_october,
-    ask_sheets,
     ask_word,
     describe_reading,
     first_labels,
@@ -28,6 +27,7 @@ from taizhang.domain.imports.date_orders import complete_octobers, find_date_ord
 from taizhang.domain.imports.files.sheets import load_sheets
 from taizhang.domain.imports.finder.places import column_texts, unread_columns
 from taizhang.domain.imports.rosters.coded_items import ask_occupations, ask_schooling, choose_highest_schooling
+from taizhang.domain.imports.rosters.questions import ask_sheets
 from taizhang.domain.imports.rosters.row_checks import RosterRow, check_row, find_repeated_identities
 from taizhang.domain.imports.rosters.row_parser import DAY_COLUMNS, RowParser
 from taizhang.domain.imports.rosters.ticks import read_ticks
