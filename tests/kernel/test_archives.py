@@ -44,7 +44,7 @@ UNPACKERS = {
     "zipfile": {
         "kernel/file_formats/archives.py",
         "kernel/filling/workbooks/package.py",  # writes
-        "domain.imports.files.storage.py",  # writes
+        "domain/imports/files/storage.py",  # writes
         "web/assignments/files.py",  # writes
         *(f"domain/archives/{name}.py" for name in ("building", "packing")),  # write
         "domain/archives/verification.py",  # only a command reads the operator's own file, of any size, as a stream
@@ -250,6 +250,6 @@ def test_archives_are_opened_by_one_function():
         "use kernel.file_formats.archives"
     )
     calls = [
-        node for node in ast.walk(ast.parse(sources["domain.imports.files.storage.py"])) if isinstance(node, ast.Call)
+        node for node in ast.walk(ast.parse(sources["domain/imports/files/storage.py"])) if isinstance(node, ast.Call)
     ]
     assert all("'w'" in ast.unparse(call) for call in calls if ast.unparse(call.func).endswith("ZipFile"))
