@@ -255,6 +255,12 @@ def test_a_meeting_belongs_to_the_branch_that_had_the_name_on_its_day(cast):
     owners = take(cast, IMPORTERS["meetings"], workbook(*rows), {"branch:石桥村党支部": "DA2"})
     assert owners == ["DA3", "XQ3", "DA2", "XQ4"]
 
+    # A meeting before a village's founding is not one of its older namesake in another township.
+    orgs.branch(Organization.objects.get(code="DA"), name="竹溪村党支部", founded_on=APRIL)
+    early = workbook(大安镇=[rows[0], ["竹溪", "学习党章", "2018-02-06", "主题党日"]])
+    run = preview(cast, IMPORTERS["meetings"], early)
+    assert (run.added, len(run.refused)) == (0, 1)
+
 
 def test_a_field_of_a_register_reads_the_same_names(cast):
     partners = Entry.objects.values_list("name", "values__partner")

@@ -202,7 +202,7 @@ class Directory:
         if mentioned := self.mentioned(text, with_former=True):
             return mentioned
         # As a place, 枫坪 is the township and not only the village in it.
-        return _topmost(self._find_short(plain_word(text)))
+        return _topmost([one for one in self._find_short(plain_word(text)) if one is not self.top])
 
     def mentioned(self, title: str, *, with_former: bool = False) -> Found:
         """Return what a title names, by the longest name in it; nothing for the organisation at the top."""

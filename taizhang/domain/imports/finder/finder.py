@@ -91,7 +91,8 @@ class Finder:
         """Return the owner of a row about a past day on which no present bearer of the name existed."""
         if any(one.existed_on(on) and not one.has_ended for one in self.find(naming)):
             return None
-        found = self.find(naming, on)
+        # Titles count as places here, so that a younger village's rows do not go to its namesake in another township.
+        found = self.find(naming._replace(places=naming.around, titles=()), on)
         return found[0] if len(found) == 1 and self.has_kind(found[0]) else None
 
     def search(self, text: str, near: Sequence[KnownOrganization] = (), on: date | None = None) -> Found:
