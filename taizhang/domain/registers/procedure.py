@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import TypeVar
 
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.calculation.states import EntryState
@@ -19,7 +19,6 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken, Turn
 from taizhang.domain.registers.models.turns import TurnKind
-from taizhang.kernel.tables.values import KnownDay
 
 Part = TypeVar("Part")
 
@@ -69,13 +68,6 @@ class Procedure:
     def address_turns(self, turns: list[Turn], states: Sequence[EntryState], on: date) -> list[Turn]:
         """Return the turns for owed steps, replacing those that somebody other than the step's owner must take."""
         return turns
-
-    def find_partial_day(self, field: FieldDefinition, values: Mapping[str, Any]) -> KnownDay | None:
-        """Return the month that a field of days holds, if the procedure accepts that its day is unknown.
-
-        `values` are the stored values of an entry. Pages, workbooks and papers show the month instead of its first day.
-        """
-        return None
 
 
 _procedures: list[Procedure] = [Procedure()]

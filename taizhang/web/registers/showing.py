@@ -16,12 +16,11 @@ from taizhang.domain.registers.calculation.explanations import find_missing
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
-from taizhang.domain.registers.procedure import Procedure, find_procedure
 from taizhang.domain.registers.steps.progress import find_unreached_fields
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
 from taizhang.domain.registers.values.queries import find_all_names
 from taizhang.domain.registers.values.units import Quantity, as_share, find_own_size, find_quantity, label_without_unit
-from taizhang.domain.registers.values.written_texts import find_misfit, find_written
+from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_written
 from taizhang.kernel.identity import mask_numbers
 from taizhang.web.registers.lists.filters import YEAR_PREFIX
 from taizhang.web.registers.numbers import write_value
@@ -79,7 +78,7 @@ def list_proposed(state: EntryState, show: Show) -> list[tuple[FieldDefinition, 
         return []
 
     def say(field: FieldDefinition, values: Mapping[str, Any]) -> str | None:
-        return show_written(field, values, find_procedure(state.definition)) or show(field, values.get(field.code))
+        return show_written(field, values) or show(field, values.get(field.code))
 
     codes = state.correction.proposed_fields or ()
     after = state.correction.proposed_values or {}
@@ -107,7 +106,7 @@ def _link_sum(state: EntryState, field: FieldDefinition, fact: dict[str, Any]) -
 def _build_fact(state: EntryState, field: FieldDefinition, shown: str | None) -> dict[str, Any]:
     quantity = find_quantity(field, state.definition)
     number = state.value(field.code)
-    written = show_written(field, state.entry.values, find_procedure(state.definition))
+    written = show_written(field, state.entry.values)
     fact = {"name": in_words(field.label), "value": written or shown or explain_missing(state, field)}
     if find_misfit(state.entry.values, field.code) is not None:
         return {**fact, "note": MISFIT}
@@ -140,17 +139,14 @@ def find_telling_text(field: FieldDefinition, values: Mapping[str, Any]) -> str 
     return text if field.type is FieldType.PHONE and any(map(str.isalpha, text)) else None
 
 
-def show_written(
-    field: FieldDefinition, values: Mapping[str, Any], procedure: Procedure | None = None, *, bare: bool = False
-) -> str | None:
+def show_written(field: FieldDefinition, values: Mapping[str, Any], *, bare: bool = False) -> str | None:
     """Return a cell as its office wrote it, if that says more than its value, or marked if it has no value.
 
-    A number has its sign of percent and, unless it stands `bare` below a heading, its unit. The values of an
-    entry need its `procedure`, which may know only the month of a day; those of a log have none.
+    A number has its sign of percent and, unless it stands `bare` below a heading, its unit.
     """
     if (misfit := find_misfit(values, field.code)) is not None:
         return format_html('<mark class="tz-misfit" title="{}">{}</mark>', MISFIT, misfit)
-    if procedure and (month := procedure.find_partial_day(field, values)):
+    if month := find_birth_month(field, values):
         return format_day(month)
     text = find_telling_text(field, values)
     if text is None or field.type not in NUMBERS or not text[-1].isdigit():

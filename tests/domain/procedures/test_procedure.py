@@ -1,6 +1,5 @@
 """The engine finds the procedure of a register from its steps, and calls nothing else."""
 
-
 import pytest
 
 from taizhang.domain.procedures.admission.procedure import AdmissionWithTransfer, ApplicantEntryRules

@@ -16,10 +16,9 @@ from taizhang.domain.registers.definitions.fields import PROTECTED, FieldDefinit
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.values.cells import print_value
 from taizhang.domain.registers.values.protected_numbers import JOINT, LOCAL, open_protected, read_protected
-from taizhang.domain.registers.values.written_texts import find_written, is_given, is_same, written_key
+from taizhang.domain.registers.values.written_texts import find_written, is_given, is_month, is_same, written_key
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, mask_numbers
-from taizhang.kernel.tables.values import KnownDay, read_day
 from taizhang.kernel.text.names import normal_name
 
 NUMBER = "id_number"
@@ -57,7 +56,7 @@ def read_details(definition: RegisterDefinition, values: Values, names: Collecti
     given = {name: field for name, field in fields if name in names and values.get(field.code) is not None}
     details = {name: _read_detail(name, field, values[field.code]) for name, field in given.items()}
     if BIRTH in details:
-        details[BIRTH_MONTH] = _is_month(find_written(values, BIRTH))
+        details[BIRTH_MONTH] = is_month(find_written(values, BIRTH))
     return details
 
 
@@ -86,21 +85,6 @@ def _read_code(choice: Choice, field: FieldDefinition, text: str) -> str:
         field=field.label,
         known=list(choice.options.values()),
     )
-
-
-def find_birth_month(field: FieldDefinition, values: Values) -> KnownDay | None:
-    """Return the month that a field of birth holds, if its day is unknown."""
-    is_birth = field.code == BIRTH and field.type is FieldType.DAY and values.get(BIRTH)
-    with suppress(ValueError, Refused):
-        if is_birth and _is_month(find_written(values, BIRTH)):
-            return KnownDay(date.fromisoformat(str(values[BIRTH])), month_only=True)
-    return None
-
-
-def _is_month(text: str | None) -> bool:
-    with suppress(ValueError):
-        return text is not None and read_day(text, date.max).month_only
-    return False
 
 
 def get_detail(person: Person, name: str) -> Any:

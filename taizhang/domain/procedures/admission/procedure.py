@@ -18,7 +18,6 @@ from taizhang.domain.procedures.admission.milestones import list_reached, list_s
 from taizhang.domain.procedures.admission.person_fields import (
     Values,
     complete_from_number,
-    find_birth_month,
     map_person_fields,
 )
 from taizhang.domain.procedures.roster.actions.memberships import require_admitted
@@ -27,13 +26,11 @@ from taizhang.domain.procedures.transfers.procedure import TransferEntryRules, T
 from taizhang.domain.procedures.transfers.registers import find_transfer_versions
 from taizhang.domain.procedures.transfers.shapes import is_about_transfers
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.people import find_changing_step
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.registers.models import Correction, Entry, Register, StepTaken
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.tables.values import KnownDay
 
 
 class AdmissionProcedure(RosterProcedure):
@@ -66,10 +63,6 @@ class ApplicantProcedure(AdmissionProcedure):
             link_applicants([entry], by)
             entry.save(update_fields=["person", "values", "name"])
         super().apply_step(state, step, by)
-
-    def find_partial_day(self, field: FieldDefinition, values: Values) -> KnownDay | None:
-        """Return the month of an applicant's birth, if a list gave no day."""
-        return find_birth_month(field, values)
 
 
 class AdmissionWithTransfer(TransferProcedure, ApplicantProcedure):

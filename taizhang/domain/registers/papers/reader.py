@@ -32,10 +32,9 @@ from taizhang.domain.registers.papers.values import (
     mask_if_sealed,
     print_field,
 )
-from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.values.links import name_links, read_uuids
 from taizhang.domain.registers.values.queries import flatten
-from taizhang.domain.registers.values.written_texts import find_misfit, find_protected
+from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_protected
 from taizhang.domain.reports.fields.entries import read_person
 from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel import trees
@@ -130,7 +129,7 @@ class ValueReader:
         field = state.definition.fields.get(source.code)
         if field is None:
             return Value(reason=Reason.NO_FIELD)
-        if month := find_procedure(state.definition).find_partial_day(field, state.entry.values):
+        if month := find_birth_month(field, state.entry.values):
             return Value(format_day(month))
         is_stored_text = field.typed and field.type not in (*NUMBERS, FieldType.DAY)
         value = state.entry.values.get(field.code) if is_stored_text else state.value(field.code)

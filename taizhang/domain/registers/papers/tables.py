@@ -23,7 +23,6 @@ from taizhang.domain.registers.papers.places import find_recorded
 from taizhang.domain.registers.papers.reader import ValueReader
 from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.registers.papers.values import PERCENT_PLACES, FieldRow, mask_if_sealed, print_field
-from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
@@ -36,7 +35,7 @@ from taizhang.domain.registers.values.units import (
     label_with_unit,
     label_without_unit,
 )
-from taizhang.domain.registers.values.written_texts import find_misfit, find_protected, is_given
+from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_protected, is_given
 from taizhang.domain.reports.typesetting.document import Table, format_day
 from taizhang.domain.reports.typesetting.page import title_width
 from taizhang.kernel.rules.formulas import Formula
@@ -73,7 +72,7 @@ class EntryPrinter:
         """Print a stored value of the entry or of one of its rows."""
         if number := self.whole.get(find_protected(field, values) or ""):
             return number
-        if month := find_procedure(self.state.definition).find_partial_day(field, values):
+        if month := find_birth_month(field, values):
             return format_day(month)
         value = values.get(field.code)
         if misfit := find_misfit(values, field.code):

@@ -5,7 +5,9 @@ print back the same. A cell that does not fit its field, a misfit, has the text 
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from django.db.models import Q
@@ -29,7 +31,9 @@ from taizhang.domain.registers.values.validation import Place
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import NO_VALUE, CellError, identify_cell, is_empty
+from taizhang.kernel.tables.values import KnownDay, read_day
 
+_BIRTH = "born_on"  # Lists often give only the month of a birth.
 SUFFIX = ":written"
 # The members of what is stored: the text as pages may show it, all digits of the cell, and the encrypted whole text.
 TEXT = "text"
@@ -284,3 +288,19 @@ def has_written(code: str, column: Any = "values") -> Q:
 def is_misfit(code: str, column: Any = "values") -> Q:
     """Return the condition that a field has a text and no value."""
     return has_written(code, column) & Q(IsNull(KeyTextTransform(code, column), True))
+
+
+def find_birth_month(field: FieldDefinition, values: Values) -> KnownDay | None:
+    """Return the month that a field of birth holds, if its day is unknown."""
+    is_birth = field.code == _BIRTH and field.type is FieldType.DAY and values.get(_BIRTH)
+    with suppress(ValueError, Refused):
+        if is_birth and is_month(find_written(values, _BIRTH)):
+            return KnownDay(date.fromisoformat(str(values[_BIRTH])), month_only=True)
+    return None
+
+
+def is_month(text: str | None) -> bool:
+    """Check whether the text of a cell names a month without a day."""
+    with suppress(ValueError):
+        return text is not None and read_day(text, date.max).month_only
+    return False

@@ -11,7 +11,6 @@ from taizhang.core.language import active_language
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.reader.values import MEASURED
-from taizhang.domain.registers.procedure import Procedure
 from taizhang.domain.registers.values.units import find_own_size, groups_thousands, label_with_unit
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.moments import write_hours
@@ -31,7 +30,6 @@ class Cell(NamedTuple):
     names: Mapping[str, str]
     is_sensitive: bool = False
     is_too_large: bool = False
-    procedure: Procedure | None = None  # The row of a log has none.
 
 
 def build_field_column(key: str, field: FieldDefinition, find: Callable[[Any], Cell], output_format: str) -> Column:
@@ -50,7 +48,7 @@ def build_field_column(key: str, field: FieldDefinition, find: Callable[[Any], C
 
 def _read_for_page(field: FieldDefinition, cell: Cell) -> Any:
     """Return a cell of the screen or of paper: as its office wrote it, if that says more than its value."""
-    if written := show_written(field, cell.values, cell.procedure, bare=True):
+    if written := show_written(field, cell.values, bare=True):
         return written
     value = _read_value(field, cell)
     if field.type in (FieldType.MONTH, FieldType.MOMENT):
@@ -77,7 +75,7 @@ def _read_for_workbook(field: FieldDefinition, cell: Cell) -> Any:
     if value == "":
         return write_marked(field, cell.values, {})
     factor = find_own_size(field) if field.type is FieldType.MONEY else Decimal(1)
-    written = write_cell(field, value, cell.values, factor, cell.procedure)
+    written = write_cell(field, value, cell.values, factor)
     return value if written is None else written
 
 

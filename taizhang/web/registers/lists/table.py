@@ -18,7 +18,6 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.tables.exports import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.procedure import find_procedure
 from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.units import (
@@ -232,8 +231,7 @@ def _build_column(field: FieldDefinition, definition: RegisterDefinition, output
         state = row.state
         is_too_large = state.is_too_large(field.code)
         value = state.value(field.code)
-        procedure = find_procedure(state.definition)
-        return Cell(value, state.entry.values, row.names, state.definition.sensitive, is_too_large, procedure)
+        return Cell(value, state.entry.values, row.names, state.definition.sensitive, is_too_large)
 
     shown = ALWAYS if field.code in (definition.key, *definition.keys, *definition.columns) else ASKED
     shown = FILE if shown == ASKED and definition.journal and field.typed else shown  # its rows are known as a whole

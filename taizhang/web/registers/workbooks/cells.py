@@ -10,9 +10,8 @@ from taizhang.core.workbooks import FORMATS, HOURS, SECONDS, Formatted, MarkedTe
 from taizhang.domain.registers.calculation.states import UNREADABLE, typed_value
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
-from taizhang.domain.registers.procedure import Procedure
 from taizhang.domain.registers.values.units import find_own_size
-from taizhang.domain.registers.values.written_texts import find_misfit, find_sealed
+from taizhang.domain.registers.values.written_texts import find_birth_month, find_misfit, find_sealed
 from taizhang.kernel.tables.moments import HOUR, write_hours
 from taizhang.web.registers.showing import find_telling_text
 
@@ -29,7 +28,7 @@ def write_marked(field: FieldDefinition, values: Values, whole: Mapping[str, str
     return None if misfit is None else MarkedText(whole.get(find_sealed(values, field.code) or "", misfit))
 
 
-def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decimal, procedure: Procedure | None) -> Any:
+def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decimal) -> Any:
     """Return the cell of a number, a time or a day, in a column that counts `factor` yuan; None for other values."""
     try:
         if field.type is FieldType.MOMENT:
@@ -38,8 +37,7 @@ def write_cell(field: FieldDefinition, value: Any, values: Values, factor: Decim
             return _write_duration(value if isinstance(value, Decimal) else typed_value(field, value))
     except UNREADABLE:  # of an entry that keeps a version in which the field has another type
         return values.get(field.code)
-    month = procedure.find_partial_day(field, values) if procedure else None
-    text = str(month or find_telling_text(field, values) or "")
+    text = str(find_birth_month(field, values) or find_telling_text(field, values) or "")
     if field.type in NUMBERS and text and value == 0 and not any(map(str.isdigit, text)):  # a dash
         return text
     if field.type in NUMBERS:

@@ -16,7 +16,6 @@ from taizhang.domain.registers.imports.rows import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.imports.tables.columns import list_columns
 from taizhang.domain.registers.imports.tables.months import MONTH, MonthColumns, split_key
 from taizhang.domain.registers.models import Layout
-from taizhang.domain.registers.procedure import Procedure, find_procedure
 from taizhang.domain.registers.values.queries import ZH, Names, name_organizations, write_names
 from taizhang.domain.registers.values.units import find_factor, find_own_size, label_with_unit
 from taizhang.kernel.tables import units
@@ -155,8 +154,7 @@ def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
         return _write_value(field, typed_value(field, values.get(field.code)), values, column.factor, names)
     if state.is_too_large(field.code):
         return gettext("Too large to calculate")
-    procedure = find_procedure(state.definition)
-    return _write_value(field, state.value(field.code), state.entry.values, column.factor, names, procedure)
+    return _write_value(field, state.value(field.code), state.entry.values, column.factor, names)
 
 
 def _write_value(
@@ -165,11 +163,10 @@ def _write_value(
     values: Values,
     factor: Decimal,
     names: Names,
-    procedure: Procedure | None = None,
 ) -> Any:
     if value in (None, "", []):
         return write_marked(field, values, names)
-    if (cell := write_cell(field, value, values, factor, procedure)) is not None:
+    if (cell := write_cell(field, value, values, factor)) is not None:
         return cell
     if isinstance(value, bool):
         return cell_text(value)
