@@ -2,7 +2,8 @@
 
 import pytest
 
-from taizhang.domain.procedures.admission.procedure import AdmissionWithTransfer, ApplicantEntryRules
+from taizhang.domain.procedures.admission.procedure import ApplicantEntryRules
+from taizhang.domain.procedures.admission.with_transfer import AdmissionWithTransfer
 from taizhang.domain.procedures.transfers.procedure import TransferEntryRules
 from taizhang.domain.registers import procedure
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step

@@ -6,7 +6,6 @@ from uuid import UUID
 
 from taizhang.core.language import in_site_language
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.procedures.transfers.papers import TransferPaperRules
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.papers import PaperDefinition
 from taizhang.domain.registers.entries.keepers import find_keeper
@@ -43,10 +42,6 @@ class ApplicantPaperRules(AdmissionPaperRules):
         """Leave out the papers of the steps from before the entry, or from before its member arrived."""
         earlier = {taken.step for taken in _list_earlier_steps(state)}
         return [paper for paper in reached if paper.step not in earlier]
-
-
-class AdmissionWithTransferPaperRules(TransferPaperRules, ApplicantPaperRules):
-    """The rules of both procedures."""
 
 
 def _list_earlier_steps(state: EntryState) -> list[StepTaken]:

@@ -22,9 +22,7 @@ from taizhang.domain.procedures.admission.person_fields import (
 )
 from taizhang.domain.procedures.roster.actions.memberships import require_admitted
 from taizhang.domain.procedures.roster.procedure import RosterEntryRules, RosterHistoryRules, RosterProcedure
-from taizhang.domain.procedures.transfers.procedure import TransferEntryRules, TransferProcedure
 from taizhang.domain.procedures.transfers.registers import find_transfer_versions
-from taizhang.domain.procedures.transfers.shapes import is_about_transfers
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.people import find_changing_step
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -65,14 +63,6 @@ class ApplicantProcedure(AdmissionProcedure):
         super().apply_step(state, step, by)
 
 
-class AdmissionWithTransfer(TransferProcedure, ApplicantProcedure):
-    """Serves an office's own register that both admits its applicants and moves a member."""
-
-    def serves(self, definition: RegisterDefinition) -> bool:
-        """Serve a register that needs both procedures."""
-        return is_about_applicants(definition) and is_about_transfers(definition)
-
-
 class ApplicantEntryRules(RosterEntryRules):
     """Gives each entry its applicant as a person, and keeps the details of both equal."""
 
@@ -108,10 +98,6 @@ class ApplicantEntryRules(RosterEntryRules):
         """Give their people to the applications that an earlier release stored without one."""
         if register.entries.filter(person=None).exists():
             link_stored_applicants(by=by)
-
-
-class AdmissionWithTransferEntryRules(TransferEntryRules, ApplicantEntryRules):
-    """The rules of both procedures."""
 
 
 class AdmissionHistoryRules(RosterHistoryRules):
