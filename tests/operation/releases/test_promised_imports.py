@@ -88,6 +88,10 @@ PROMISED = {
     "taizhang.web.api.parameters": "asked",
     "taizhang.web.api.responses": "Created Page paginate",
     "taizhang.web.api.schemas": "Sent",
+    # extension-points.md
+    "taizhang.core.editions": "register_supplied_rules",
+    "taizhang.domain.registers.turns": "register_scheduled_step",
+    "taizhang.domain.registers.word_forms.letters": "register_paid_months",
     # insights.md
     "taizhang.domain.insights.cells": "Cell",
     "taizhang.domain.insights.insight": "Insight Request Section",

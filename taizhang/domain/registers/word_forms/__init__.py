@@ -1,0 +1,1 @@
+"""Earlier import path of taizhang.domain.registers.papers."""
