@@ -1,1 +1,5 @@
-"""The registers that are being kept: their current versions, which of them end with a year, and which are sealed."""
+"""The registers that are being kept.
+
+`versions.py` finds their versions, `year_end.py` those that end with a year, and `sealing.py` those that hold personal
+details.
+"""
