@@ -156,7 +156,7 @@ def _make_owed(duties: Sequence[Any], decisions: Sequence[Decided], by: Actor) -
 
 
 def _reassign(duties: Sequence[Any], decisions: Sequence[Decided], by: Actor) -> None:
-    debtors = {decision.decision_id: decision.organization_id for decision in decisions}
+    debtors: dict[UUID | None, UUID] = {decision.decision_id: decision.organization_id for decision in decisions}
     unmet = [duty for duty in duties if duty.source_id in debtors and not duty.met]
     misplaced = [duty for duty in unmet if duty.organization_id != debtors[duty.source_id]]
     moved = _keep_unlocked(misplaced, lambda duty: (debtors[duty.source_id], duty.due_on))

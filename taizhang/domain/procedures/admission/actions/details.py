@@ -58,8 +58,8 @@ class _Mirror:
             return set()
         moved = Entry.objects.filter(pk__in=bind_keys(self._entries.keys())).order_by().values("person")
         people = Person.objects.filter(pk__in=bind_keys(keys)).order_by().values("pk").union(moved)
-        entries = Entry.objects.filter(person__in=people).only("person", "register")
-        entries = entries.annotate(applicant_of=F("person__applicant_of"))
+        rows = Entry.objects.filter(person__in=people).only("person", "register")
+        entries = rows.annotate(applicant_of=F("person__applicant_of"))
         applicants = {entry.person_id for entry in entries if entry.applicant_of}
         cases = [entry for entry in attach_versions(entries) if is_about_applicants(entry.register.readable)]
         return {case.person_id for case in cases if case.person_id in applicants or self._may_differ(case)}

@@ -144,8 +144,8 @@ def _update_naming_turns(people: Collection[UUID], relocated: Collection[Entry],
         )
         names |= Q(is_true(is_named) | Q(successors__has_key=code), register__in=keys)
     naming = set(Entry.objects.standing().filter(names).values_list("pk", flat=True))
-    if keys := naming.difference(entry.pk for entry in relocated):
-        update_turns(Entry.objects.filter(pk__in=keys), by)
+    if others := naming.difference(entry.pk for entry in relocated):
+        update_turns(Entry.objects.filter(pk__in=others), by)
 
 
 def _refuse_lost_changes(states: Sequence[EntryState], earlier: Sequence[Membership], where: Whereabouts) -> None:

@@ -156,7 +156,7 @@ def _add_entries(register: Register, moves: Sequence[Move], places: Places, by: 
         entry = Entry(
             register=register,
             register_code=register.code,
-            organization_id=move.source_id or move.target_id,
+            organization_id=cast(UUID, move.source_id or move.target_id),
             year=by.on.year,
             serial=serial,
             name=in_site_language(ON_ROSTER),
