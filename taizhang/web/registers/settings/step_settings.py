@@ -188,7 +188,7 @@ def _choose_taker(definition: RegisterDefinition, step: StepDefinition, names: M
 
 def _choose_reviewer(step: StepDefinition, names: Mapping[str, str]) -> forms.Field:
     levels = dict.fromkeys((NEAREST, Kind.DISTRICT.value, step.review or NEAREST))
-    is_needed = step.if_returned or (step.membership and not step.membership.change.is_floating)
+    is_needed = step.if_returned or step.changes_roster
     nobody = [] if is_needed and step.review else [("", gettext("It needs no review"))]
     return choose(_("Who reviews it"), [*nobody, *((level, names[level]) for level in levels)], step.review)
 

@@ -81,7 +81,7 @@ def find_new_steps(
 
 
 def _changes_roster(step: StepDefinition) -> bool:
-    return step.membership is not None and not step.membership.change.is_floating
+    return step.changes_roster
 
 
 def _agree(said: date, taken: date) -> bool:
