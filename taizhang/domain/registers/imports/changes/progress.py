@@ -63,7 +63,7 @@ def find_new_steps(
         entry = matches.get(typed)
         keeper = entry.organization_id if entry else typed.place.organization.pk
         unvouched = (definition.steps[code] for code in {*typed.steps, *typed.undated} - typed.vouched)
-        barred = {step.code for step in unvouched if _changes_roster(step) or not reach.reviews(step, keeper)}
+        barred = {step.code for step in unvouched if step.changes_roster or not reach.reviews(step, keeper)}
         faults += [
             typed.row.refuse(definition.key, not_importable(definition.steps[code]))
             for code in sorted(barred & typed.undated)
@@ -78,10 +78,6 @@ def find_new_steps(
                 )
                 faults.append(typed.row.refuse(f"{STEP}{code}", refused))
     return new, faults
-
-
-def _changes_roster(step: StepDefinition) -> bool:
-    return step.changes_roster
 
 
 def _agree(said: date, taken: date) -> bool:
