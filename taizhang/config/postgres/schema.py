@@ -52,7 +52,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     from taizhang.domain.records.actions.points import reverse_doubted_points
     from taizhang.domain.records.evidence.originals import erase_originals
     from taizhang.domain.registers.actions.effects.names import rename_entries
-    from taizhang.domain.registers.actions.upkeep import follow_all_turns
+    from taizhang.domain.registers.actions.upkeep import update_all_turns
     from taizhang.web.ui.clock import now
 
     with connection.cursor() as cursor:
@@ -70,7 +70,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     mark_unshown_records(by=system_actor(now()))
     rename_entries(by=system_actor(now()))
     link_stored_applicants(by=system_actor(now()))
-    follow_all_turns(by=system_actor(now()))
+    update_all_turns(by=system_actor(now()))
     merge_demands(by=system_actor(now()))
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")

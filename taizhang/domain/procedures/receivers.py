@@ -20,11 +20,11 @@ from taizhang.domain.procedures.roster.actions.entries import (
 )
 from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
-from taizhang.domain.registers.actions.steps.meetings import follow_records
-from taizhang.domain.registers.actions.upkeep import follow_all_turns, follow_day, follow_tree
+from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
+from taizhang.domain.registers.actions.upkeep import update_all_turns, update_turns_for_day, update_turns_for_tree
 from taizhang.domain.registers.imports.kind import get_register_import
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.steps.duty_facts import follow_all_register_facts
+from taizhang.domain.registers.steps.duty_facts import update_all_fact_duties
 
 # After these, a record may no longer support the step that names it as its meeting.
 RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
@@ -46,24 +46,24 @@ def update_after_action(changes: Changes, notes: list[Note], **_signal: Any) -> 
 def update_after_tree_change(by: Actor, **_signal: Any) -> None:
     """Pass the entries of merged organisations on, and then turns and deadlines to their new owners."""
     pass_entries_to_successors(by)
-    follow_tree(by)
+    update_turns_for_tree(by)
 
 
 @receiver(day_begun, dispatch_uid="taizhang.turns-of-a-new-day")
 def update_for_new_day(by: Actor, **_signal: Any) -> None:
     """Move the entries whose day to move has come, and then store the turns that time alone has made necessary."""
     relocate_all_entries(by)
-    follow_day(by)
+    update_turns_for_day(by)
 
 
 @receiver(import_undone, dispatch_uid="taizhang.duties-of-undone-registers")
 def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> None:
     """Reopen the duties that the rows of a register's import had met. Any other import may have changed the tree."""
     if run.kind == get_register_import().key:
-        follow_all_register_facts(by)
+        update_all_fact_duties(by)
     else:
         pass_entries_to_successors(by)
-        follow_all_turns(by=by)
+        update_all_turns(by=by)
 
 
 def _update_in_order(changes: Changes, notes: list[Note]) -> None:
@@ -87,4 +87,4 @@ def _update_in_order(changes: Changes, notes: list[Note]) -> None:
 
     # Meetings only send notices, which go to those who keep the entries in the end.
     if records := {note.subject.pk for note in changed.notes if note.subject and note.verb in RECORD_VERBS}:
-        follow_records(records, changed.by)
+        compare_steps_with_records(records, changed.by)

@@ -10,7 +10,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.signals import duty_closing
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.signals import false_records_changed
-from taizhang.domain.registers.actions.steps.meetings import follow_records
+from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
 from taizhang.domain.registers.models import Deadline
 from taizhang.kernel.errors import N_, Refused
 
@@ -27,4 +27,4 @@ def refuse_closing_deadline(duty: Duty, **more: Any) -> None:
 @receiver(false_records_changed, dispatch_uid="taizhang.false-meetings-of-steps")
 def compare_named_records(records: Sequence[Activity], by: Actor, **more: Any) -> None:
     """Compare steps with the records that a finding has named or cleared."""
-    follow_records({record.pk for record in records}, by)
+    compare_steps_with_records({record.pk for record in records}, by)

@@ -68,7 +68,7 @@ def _find_misaddressed(on: date) -> list[Submission]:
 
 
 @receiver(import_undone)
-def follow_undone_rows(by: Actor, **_signal: Any) -> None:
+def restore_reviews_and_notices(by: Actor, **_signal: Any) -> None:
     """Let reviews and notices follow the rows that undoing an import has deleted or restored."""
     submissions = Submission.objects.filter(subject_kind=SUBJECT)
     orphans = submissions.waiting().filter(~Exists(StepTaken.objects.filter(pk=OuterRef("subject_id"))))

@@ -13,7 +13,7 @@ from taizhang.domain.procedures.waiting import end_overtaken_steps
 from taizhang.domain.registers.actions.effects.deadlines import SUBJECT
 from taizhang.domain.registers.definitions.reader.files import parse_definition
 from taizhang.domain.registers.models import Register, StepTaken, Turn, TurnKind
-from taizhang.domain.registers.waiting import follow_undone_rows, pass_on_steps
+from taizhang.domain.registers.waiting import pass_on_steps, restore_reviews_and_notices
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
@@ -103,7 +103,7 @@ def test_undoing_an_import_withdraws_the_reviews_of_deleted_steps_and_renews_tho
     Submission.objects.filter(pk=of_a_record.pk).update(subject_kind="activity")
     deleted.delete()
 
-    run_action(follow_undone_rows, by=SEED)
+    run_action(restore_reviews_and_notices, by=SEED)
     assert dict(Submission.objects.values_list("pk", "state")) == {
         of_deleted.pk: State.WITHDRAWN,
         of_restored.pk: State.SUBMITTED,
@@ -122,7 +122,7 @@ def test_undoing_an_import_deletes_its_notices_about_rows_that_are_gone_or_back(
     tell(cast, "of another kind", Kind.STEP_RETURNED, uuid7())
     tell(cast, "of another module", Kind.TO_CONFIRM, uuid7(), link="/dues/")
 
-    run_action(follow_undone_rows, by=SEED)
+    run_action(restore_reviews_and_notices, by=SEED)
     kept = set(Notice.objects.values_list("about_label", flat=True))
     assert kept == {"recorded", "removed", "of another kind", "of another module"}
 

@@ -17,6 +17,6 @@ An action that it calls leaves the entry, and its own rows only accompany that a
   registers.convert_workbook reports.issue_numbered_letter surveys.file_wish
 Its rows are notices, or are calculated from facts that have their own entries: >
   notices.end_lapsed_grants notices.follow_ended_tenures notices.notify notices.notify_many notices.withdraw_notices
-  anomalies.detect_anomalies records.mark_unshown_records registers.follow_all_turns
+  anomalies.detect_anomalies records.mark_unshown_records registers.update_all_turns
 It ends an upload from which nothing was stored: >
   imports.cancel imports.settle

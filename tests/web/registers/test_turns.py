@@ -18,7 +18,7 @@ from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.logs.reviews import return_log_row
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import return_step, take_step
-from taizhang.domain.registers.actions.upkeep import follow_all_turns
+from taizhang.domain.registers.actions.upkeep import update_all_turns
 from taizhang.domain.registers.models import Entry, Turn
 from tests.domain.registers.offices import acting
 from tests.support.factories import committees, learning
@@ -129,7 +129,7 @@ def test_an_upgrade_gives_stored_entries_their_owners_and_leaves_locked_periods_
     Turn.objects.all().delete()
     Duty.objects.filter(standard=None).update(organization=town.street)
     seal(placement(town.district, DAY))
-    follow_all_turns(by=SEED)
+    update_all_turns(by=SEED)
     assert list(Turn.objects.values_list("owner_id", flat=True)) == [town.district.pk] * 2
     assert list_debtors() == [town.street, town.district]
 

@@ -6,7 +6,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.waiting import find_ended
-from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
+from taizhang.domain.registers.actions.effects.deadlines import update_deadlines
 from taizhang.domain.registers.actions.effects.names import rename_entries
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.effects.turns import update_turns
@@ -17,7 +17,7 @@ from taizhang.domain.registers.procedure import find_part
 
 
 @action
-def follow_registers(*, by: Actor) -> None:
+def update_registers(*, by: Actor) -> None:
     """Bring every register up to date; it is safe to repeat."""
     rename_entries(by=by)
     replace_sealed_names(by=by)
@@ -26,23 +26,23 @@ def follow_registers(*, by: Actor) -> None:
         if definition is None:
             continue
         if any(step.within and step.within.working_days for step in definition.steps.values()):
-            follow_deadlines(load_states(list(select_open_entries(register)), by.on), by)
+            update_deadlines(load_states(list(select_open_entries(register)), by.on), by)
         find_part(definition, EntryRules).add_missing_entries(register, by)
 
 
 @action
-def follow_all_turns(*, by: Actor) -> None:
+def update_all_turns(*, by: Actor) -> None:
     """Calculate the turns of all entries, as after an upgrade; it is safe to repeat."""
     update_turns(Entry.objects.all(), by)
 
 
-def follow_day(by: Actor) -> None:
+def update_turns_for_day(by: Actor) -> None:
     """Let turns follow a new day. The audit entry makes cached lists expire."""
     if count := update_turns(Entry.objects.all(), by):
         note(Note("registers.turns", None, by, details={"count": count}))
 
 
-def follow_tree(by: Actor) -> None:
+def update_turns_for_tree(by: Actor) -> None:
     """Let turns follow the organisations that have moved, ended or come back, and their parties."""
     places = Placement.objects.on(by.on)
     has_moved = ~Q(path__in=places.values("path")) | Q(owner_id__in=find_ended(by.on))

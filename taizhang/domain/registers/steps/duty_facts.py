@@ -91,7 +91,7 @@ def build_sources() -> list[FactSource]:
     ]
 
 
-def follow_register_facts(entries: Iterable[Entry], by: Actor) -> None:
+def update_fact_duties(entries: Iterable[Entry], by: Actor) -> None:
     """Meet or reopen the duties that depend on some changed entries."""
     organizations: dict[str, set[UUID]] = defaultdict(set)
     evidence_of = {facts.register: facts.evidence for facts in load_table()}
@@ -104,7 +104,7 @@ def follow_register_facts(entries: Iterable[Entry], by: Actor) -> None:
         follow_facts(evidence=evidence, organizations=keys, by=by)
 
 
-def follow_all_register_facts(by: Actor) -> None:
+def update_all_fact_duties(by: Actor) -> None:
     """Meet or reopen duties after entries have changed of which it is no longer known who kept them."""
     organizations = list(Organization.objects.values_list("pk", flat=True))
     for evidence in RULES:

@@ -15,7 +15,7 @@ from taizhang.domain.procedures.roster.actions.relocations import Relocation, re
 from taizhang.domain.procedures.roster.disagreements import find_overtaken_step
 from taizhang.domain.procedures.roster.itineraries import Leg, Whereabouts, list_own_memberships
 from taizhang.domain.procedures.roster.vacancies import list_successors, list_vacancies, load_whereabouts
-from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
 from taizhang.domain.registers.actions.entries.entries import apply_corrections, lock_entry
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_last_day, find_steps_ahead
@@ -163,7 +163,7 @@ def catch_up_entry(*, entry: Entry, by: Actor) -> None:
         StepTaken, [_build_step(state, step.code, days.get(step.code), by) for step in line[: line.index(last) + 1]]
     )
     note(Note("registers.step", entry, by, details={"step": last.code}))
-    follow_steps(entry, by)
+    update_progress(entry, by)
 
 
 def _build_step(state: EntryState, code: str, day: date | None, by: Actor) -> StepTaken:

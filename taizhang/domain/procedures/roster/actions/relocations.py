@@ -18,7 +18,7 @@ from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.waiting import readdress
 from taizhang.domain.procedures.roster.itineraries import Leg
-from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, follow_deadlines
+from taizhang.domain.registers.actions.effects.deadlines import SUBJECT, update_deadlines
 from taizhang.domain.registers.actions.effects.submissions import withdraw_waiting_steps
 from taizhang.domain.registers.calculation.endings import ENDED_LABEL
 from taizhang.domain.registers.calculation.states import EntryState, load_states
@@ -87,7 +87,7 @@ class Relocation:
         update_many(Entry, entries, COLUMNS)
         withdraw_waiting_steps([entry for entry in entries if entry.ending], in_site_language(ENDED_LABEL), self._by)
         states = self._renew_states(earlier)
-        follow_deadlines(states, self._by)
+        update_deadlines(states, self._by)
         _announce(states, self._by)
         entries_changed.send(sender=Entry, entries=entries, by=self._by)
         with log_rows():  # After undoing an import, reviews and notices follow by themselves.

@@ -17,7 +17,7 @@ from taizhang.domain.procedures.transfers.agreement import Places, Plan, Transfe
 from taizhang.domain.procedures.transfers.roster import Move
 from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shape
 from taizhang.domain.registers.actions.effects.events import StepState, report_steps
-from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.actions.effects.progress import update_progress_of_all
 from taizhang.domain.registers.actions.effects.revocations import reopen_duty
 from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step, withdraw_waiting_steps
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
@@ -25,7 +25,7 @@ from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.models import Correction, Entry, Register, StepTaken
 from taizhang.domain.registers.signals import entries_changed
-from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.values.directory import Listing, load_directory
 from taizhang.domain.registers.values.written_texts import apply_changes
 from taizhang.kernel import trees
@@ -53,10 +53,10 @@ def record_roster_transfers(*, plan: Plan, register: Register | None, places: Pl
     entries = sorted((transfer.entry for transfer in changed), key=lambda entry: entry.pk)
     added = _add_entries(register, plan.added, places, by) if register and plan.added else []
     if entries or any(map(is_open, added)):
-        follow_entries([*entries, *added], by)
+        update_progress_of_all([*entries, *added], by)
     elif added:
         # These were stored with the step that closes them, so they have neither deadlines nor receivers to notify.
-        follow_register_facts(added, by)
+        update_fact_duties(added, by)
         entries_changed.send(sender=Entry, entries=added, by=by)
 
 

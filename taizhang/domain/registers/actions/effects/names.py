@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
-from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
+from taizhang.domain.registers.actions.effects.deadlines import update_deadlines
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
@@ -31,7 +31,7 @@ def _rename(register: Register, by: Actor) -> None:
         entry.name = name
         entry.register = register
     update_many(Entry, list(names), ("name",))
-    follow_deadlines(load_states(list(names), by.on), by)
+    update_deadlines(load_states(list(names), by.on), by)
     note(Note("registers.rename", register, by, details={"count": len(names)}))
 
 

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
-from taizhang.domain.registers.actions.effects.deadlines import follow_deadlines
+from taizhang.domain.registers.actions.effects.deadlines import update_deadlines
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry
@@ -21,19 +21,19 @@ def load_state(entry: Entry, by: Actor) -> EntryState:
     return replace(load_states([entry], by.on)[0], entry=entry)
 
 
-def follow_steps(entry: Entry, by: Actor) -> None:
+def update_progress(entry: Entry, by: Actor) -> None:
     """Store the last step with the entry, and bring the duties of deadlines in line with the steps."""
-    follow_entries([entry], by)
+    update_progress_of_all([entry], by)
 
 
-def follow_entries(entries: Sequence[Entry], by: Actor) -> None:
+def update_progress_of_all(entries: Sequence[Entry], by: Actor) -> None:
     """Store the last step of each entry, and update its deadlines; the number of queries does not grow with them."""
     states = load_states(entries, by.on)
     store_progress([replace(state, entry=entry) for entry, state in zip(entries, states, strict=True)], by)
 
 
 def store_progress(states: Sequence[EntryState], by: Actor) -> None:
-    """Do what `follow_entries` does, for locked entries whose states after the change are at hand."""
+    """Do what `update_progress_of_all` does, for locked entries whose states after the change are at hand."""
     by_version = defaultdict[UUID, list[EntryState]](list)
     for state in states:
         last = find_last_step(state.definition, state.taken.values())
@@ -42,7 +42,7 @@ def store_progress(states: Sequence[EntryState], by: Actor) -> None:
         by_version[state.entry.register_id].append(state)
     entries = [state.entry for state in states]
     update_many(Entry, entries, ("step", "step_on"))
-    follow_deadlines(states, by)
+    update_deadlines(states, by)
     for group in by_version.values():
         definition = group[0].definition
         rules = find_part(definition, EntryRules)

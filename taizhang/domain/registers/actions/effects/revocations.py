@@ -13,7 +13,7 @@ from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
 from taizhang.domain.registers.actions.effects.submissions import decide, remove_step
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.catalogue.sealing import label_openly
@@ -34,7 +34,7 @@ def undo_last_step(state: EntryState, taken: StepTaken, because: str, by: Actor)
     """Take a step back, unless a check of the register needs it."""
     _revoke(state, taken, because, by)
     require_checks(state.entry.register, [state.entry], by, {taken.step})
-    follow_steps(state.entry, by)
+    update_progress(state.entry, by)
 
 
 def _revoke(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
@@ -81,7 +81,7 @@ def reopen_unfounded(changes: Mapping[Entry, Touched], by: Actor, *, asks: bool 
                 because = in_site_language(N_("After a correction, a condition is no longer met."))
                 _revoke(load_state(entry, by), taken, because, by)
             require_checks(entry.register, [entry], by, {taken.step for taken in steps})
-            follow_steps(entry, by)
+            update_progress(entry, by)
             report_doubts([_build_doubt(state, steps)] if asks else [])
 
 

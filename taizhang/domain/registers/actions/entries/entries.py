@@ -24,7 +24,7 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import protect_entries, protect_values, require_unpaid
-from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, follow_deadlines, issue_first_deadlines
+from taizhang.domain.registers.actions.effects.deadlines import end_deadlines, issue_first_deadlines, update_deadlines
 from taizhang.domain.registers.actions.effects.presence import recount_people
 from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose, propose_values, read_changes
 from taizhang.domain.registers.actions.effects.revocations import reopen_unfounded
@@ -352,7 +352,7 @@ def _write_values(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any
         rules.correct([row for row in corrections if row.entry.register_id == register.pk], by)
         require_checks(register, entries, by, touched)
         if any(step.within or step.due for step in register.definition.steps.values()):
-            follow_deadlines(load_states(entries, by.on), by)
+            update_deadlines(load_states(entries, by.on), by)
         rules.apply(register.definition, defer_states(entries, by.on), by)
         rules.announce(defer_states(entries, by.on), by)
     entries_corrected.send(sender=Entry, corrections=corrections, by=by)
@@ -437,7 +437,7 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     recount_people(found)
     withdraw_notices(kind=Kind.ENTRY_REMOVED, about_ids=[found.pk])
     states = load_states([found], by.on)
-    follow_deadlines(states, by)
+    update_deadlines(states, by)
     rules.apply(found.register.definition, states, by)
     note(Note("registers.restore", found, by))
     entry_restored.send(sender=Entry, entry=found, removed_at=removed_at, by=by)

@@ -9,7 +9,7 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.closures import protect_rows
 from taizhang.domain.registers.actions.logs.rows import lock_row
 from taizhang.domain.registers.actions.logs.storage import (
-    follow_log_rules,
+    enforce_log_rules,
     note_row,
     take_effect,
 )
@@ -32,7 +32,7 @@ def confirm_log_row(*, row: LogRow, by: Actor) -> None:
     else:
         waiting.confirmed = True
         waiting.since = by.at if waiting.since else None
-    with follow_log_rules([waiting], by, asks=False):
+    with enforce_log_rules([waiting], by, asks=False):
         update_many(LogRow, [waiting], ("confirmed", "confirmed_by_name", "since", "removed_at", "removed_because"))
         take_effect([waiting], by)
     notify_confirmed(waiting, by)

@@ -22,7 +22,7 @@ from taizhang.domain.registers.entries.magnitudes import find_row_doubts
 from taizhang.domain.registers.logs.changes import RowChange, build_log_rows
 from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, LogRow, Participation
-from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.turns.notifications import build_link, describe, notify_recorded, notify_removed
 
 REPLACED = "replaced"  # by a later row of the same period
@@ -35,7 +35,7 @@ def write_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
         row.confirmed = False
         row.reviewer_id = office_id
     effective = [row for row in rows if row.confirmed]
-    with follow_log_rules(effective, by):
+    with enforce_log_rules(effective, by):
         _store(rows, by)
     for log in dict.fromkeys(row.log for row in rows):
         report_doubts(find_row_doubts([row for row in rows if row.log == log]))
@@ -76,11 +76,11 @@ def take_effect(rows: Sequence[LogRow], by: Actor) -> None:
         counted.delete()
         update_many(LogRow, replaced, ("removed_at", "removed_because"))
     count_people([row for row in rows if not row.removes])
-    follow_register_facts((row.entry for row in rows), by)
+    update_fact_duties((row.entry for row in rows), by)
 
 
 @contextmanager
-def follow_log_rules(rows: Sequence[LogRow], by: Actor, *, asks: bool = True) -> Iterator[None]:
+def enforce_log_rules(rows: Sequence[LogRow], by: Actor, *, asks: bool = True) -> Iterator[None]:
     """Refuse rows that take effect meanwhile if a check no longer holds, and reopen the steps that they contradict."""
     days: defaultdict[Entry, dict[str, date]] = defaultdict(dict)
     for row in rows:
@@ -95,7 +95,7 @@ def _try_waiting(rows: Sequence[LogRow], by: Actor) -> None:
     """Refuse now what could not be confirmed now; nothing of the trial stays."""
     keys = [row.pk for row in rows]
     stored = list(LogRow.objects.filter(pk__in=keys).select_related("replaces", "entry__register"))
-    with attempt(), log_rows(), follow_log_rules(stored, by):
+    with attempt(), log_rows(), enforce_log_rules(stored, by):
         LogRow.objects.filter(pk__in=keys, removes=False).update(confirmed=True)
         take_effect(stored, by)
 

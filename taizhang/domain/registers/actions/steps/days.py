@@ -9,7 +9,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import follow_steps
+from taizhang.domain.registers.actions.effects.progress import update_progress
 from taizhang.domain.registers.actions.effects.proposals import propose
 from taizhang.domain.registers.actions.entries.entries import lock_entry
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
@@ -52,7 +52,7 @@ def correct_step_day(*, step: StepTaken, on: date, by: Actor) -> StepTaken | Non
     require_checks(entry.register, [entry], by, {taken.step})
     note(Note("registers.step", entry, by, details={"step": taken.step, "on": on.isoformat()}))
     report_step(entry, corrected, StepState.TAKEN, by)
-    follow_steps(entry, by)
+    update_progress(entry, by)
     return None
 
 

@@ -14,7 +14,7 @@ from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import follow_steps
+from taizhang.domain.registers.actions.effects.progress import update_progress
 from taizhang.domain.registers.actions.effects.proposals import has_second_person, propose
 from taizhang.domain.registers.actions.effects.submissions import decide, get_submission, hand_in
 from taizhang.domain.registers.actions.entries.entries import lock_entry
@@ -57,7 +57,7 @@ def correct_meeting(*, step: StepTaken, choice: MeetingChoice, on: date | None =
     return _correct_at_once(state, taken, columns, by)
 
 
-def follow_records(record_ids: Collection[UUID], by: Actor) -> None:
+def compare_steps_with_records(record_ids: Collection[UUID], by: Actor) -> None:
     """Notify the keepers of the steps that some records no longer support, and withdraw notices that are outdated."""
     steps = StepTaken.objects.standing().filter(meeting__record_id__in=record_ids)
     entries = list(Entry.objects.standing().filter(pk__in=steps.values("entry")).select_related("register"))
@@ -124,5 +124,5 @@ def _correct_at_once(state: EntryState, taken: StepTaken, columns: dict[str, obj
         decide(taken, Move.WITHDRAW, by)
         hand_in(state, corrected, get_submission(taken).reviewer_id, by)
     report_step(state.entry, corrected, StepState.TAKEN if taken.confirmed else StepState.WAITING, by)
-    follow_steps(state.entry, by)
+    update_progress(state.entry, by)
     return corrected

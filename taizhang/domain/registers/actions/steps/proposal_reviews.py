@@ -11,7 +11,7 @@ from taizhang.core.undo.row_log import log_rows
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.closures import require_open_fields, require_unpaid, require_unsettled
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
-from taizhang.domain.registers.actions.effects.progress import follow_steps
+from taizhang.domain.registers.actions.effects.progress import update_progress
 from taizhang.domain.registers.actions.effects.proposals import note_proposal, propose, read_changes, read_columns
 from taizhang.domain.registers.actions.effects.revocations import reopen_duty, undo_last_step
 from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step
@@ -62,7 +62,7 @@ def _correct(state: EntryState, proposal: StepTaken, by: Actor) -> None:
         require_checks(entry.register, [entry], by, {proposal.step})
     report_step(entry, proposal, StepState.CONFIRMED, by)
     apply_corrections([entry], {entry.pk: read_changes(proposal)}, by, proposal)
-    follow_steps(entry, by)
+    update_progress(entry, by)
 
 
 def replace_step(taken: StepTaken, by: Actor, **columns: object) -> StepTaken:

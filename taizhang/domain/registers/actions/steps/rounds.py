@@ -7,7 +7,7 @@ from typing import Any
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, update_many
-from taizhang.domain.registers.actions.effects.progress import follow_steps, load_state
+from taizhang.domain.registers.actions.effects.progress import load_state, update_progress
 from taizhang.domain.registers.actions.effects.submissions import remove_step
 from taizhang.domain.registers.actions.entries.entries import apply_corrections
 from taizhang.domain.registers.actions.logs.storage import note_log_rows
@@ -34,7 +34,7 @@ def finish_round(state: EntryState, step: StepDefinition, on: date, by: Actor) -
     note_log_rows([row], by)
     _end_steps(entry, step.again.steps, by)
     apply_corrections([entry], {entry.pk: restore_cells({}, list_round_fields(state.definition, step.again))}, by)
-    follow_steps(entry, by)
+    update_progress(entry, by)
     return load_state(entry, by)
 
 

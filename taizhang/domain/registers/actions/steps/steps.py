@@ -16,9 +16,9 @@ from taizhang.domain.records.evidence import Upload, keep
 from taizhang.domain.registers.actions.effects.checks import require_checks, require_state_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_step
 from taizhang.domain.registers.actions.effects.progress import (
-    follow_steps,
     load_state,
     store_progress,
+    update_progress,
 )
 from taizhang.domain.registers.actions.effects.proposals import has_second_person
 from taizhang.domain.registers.actions.effects.revocations import take_back, undo_last_step
@@ -200,7 +200,7 @@ def _send_back(state: EntryState, taken: StepTaken, because: str, by: Actor) -> 
     require_checks(state.entry.register, [state.entry], by, {taken.step})
     ask_before_undoing(state.entry, taken.step)
     notify_returned(state, taken, by)
-    follow_steps(state.entry, by)
+    update_progress(state.entry, by)
 
 
 def _decline(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
@@ -217,7 +217,7 @@ def _decline(state: EntryState, taken: StepTaken, because: str, by: Actor) -> No
     if definition.if_returned and (definition.membership is None or find_receiver(state, definition)):
         ended = _add_step(state, state.definition.steps[definition.if_returned], by.on, because, by)
         StepTaken.objects.filter(pk=ended.pk).update(confirmed=True, confirmed_for=reviewer_id)
-    follow_steps(state.entry, by)
+    update_progress(state.entry, by)
 
 
 @action
@@ -252,7 +252,7 @@ def lapse_step(*, step: StepTaken, because: str, by: Actor) -> None:
         decide(taken, Move.WITHDRAW, by)
         take_back(state, taken, because, by)
         notify_returned(state, taken, by)
-        follow_steps(state.entry, by)
+        update_progress(state.entry, by)
 
 
 def _lock_step(step: StepTaken, by: Actor) -> tuple[EntryState, StepTaken]:

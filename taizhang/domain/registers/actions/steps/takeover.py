@@ -13,7 +13,7 @@ from taizhang.core.bulk import insert_many
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.actions.effects.checks import require_checks
 from taizhang.domain.registers.actions.effects.events import StepState, report_steps
-from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.actions.effects.progress import update_progress_of_all
 from taizhang.domain.registers.actions.effects.submissions import remove_step
 from taizhang.domain.registers.actions.entries.entries import (
     EntryInput,
@@ -34,7 +34,7 @@ from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.domain.registers.steps.closures import Reviewers
-from taizhang.domain.registers.steps.duty_facts import follow_register_facts
+from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.offices import find_steps_beyond
 from taizhang.domain.registers.steps.progress import find_last_step
@@ -105,7 +105,7 @@ def insert_histories(*, register: Register, entries: Sequence[EntryHistory], by:
     insert_many(StepTaken, steps)
     store_log_rows(_list_changes([(row, history.rows) for row, history in histories.items()]), by)
     complete_entries(register, made, by)
-    follow_register_facts(made, by)
+    update_fact_duties(made, by)
     return made
 
 
@@ -123,7 +123,7 @@ def take_over_progress(*, changes: Mapping[UUID, EntryProgress], by: Actor) -> N
     stepped = list(dict.fromkeys(step.entry for step in made))
     for register, changed in group_by_register(stepped):
         require_checks(register, changed, by, {step.step for step in made})
-    follow_entries(stepped, by)
+    update_progress_of_all(stepped, by)
     _note_steps(entries, made, by)
 
 

@@ -111,7 +111,7 @@ def publish_version(definition: RegisterDefinition, succession: Succession | Non
     if succession:
         refuse_losses(succession)
     register = _create_register(definition, by)
-    follow_rollovers(register, by.on)
+    update_rollovers(register, by.on)
     if definition.sensitive and definition.version > 1:
         replace_sealed_names(by=by)
     details = {"sha256": register.sha256, "entries": count, "follow": succession is not None}
@@ -122,7 +122,7 @@ def publish_version(definition: RegisterDefinition, succession: Succession | Non
     return register
 
 
-def follow_rollovers(register: Register, on: date) -> None:
+def update_rollovers(register: Register, on: date) -> None:
     """Delete the choices at a year's end that the latest version overturns, and bring those ahead up to date."""
     rollovers = Rollover.objects.filter(register_code=register.code)
     ended = Q(outcome=RolloverOutcome.ENDED)

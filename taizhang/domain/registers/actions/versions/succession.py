@@ -5,7 +5,7 @@ from itertools import groupby
 
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.actions.effects.progress import follow_entries
+from taizhang.domain.registers.actions.effects.progress import update_progress_of_all
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Layout, Register, StepTaken
 from taizhang.domain.registers.versions.stored_values import Succession, read_stored_values
@@ -48,7 +48,7 @@ def bring_entries(register: Register, succession: Succession, by: Actor) -> None
     _forget_sizes(register.code, outcome.fields)
     if is_rescheduled:
         entries = Entry.objects.filter(register=register).standing().select_related("register")
-        follow_entries(list(entries), by)
+        update_progress_of_all(list(entries), by)
 
 
 def _refuse_collisions(outcome: Outcome) -> None:

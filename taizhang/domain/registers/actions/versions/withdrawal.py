@@ -11,7 +11,7 @@ from taizhang.domain.imports.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.effects.sealing import replace_sealed_names
-from taizhang.domain.registers.actions.versions.publication import follow_rollovers, is_correction, refuse_losses
+from taizhang.domain.registers.actions.versions.publication import is_correction, refuse_losses, update_rollovers
 from taizhang.domain.registers.actions.versions.succession import bring_entries
 from taizhang.domain.registers.models import Deadline, Entry, Layout, Register, Rollover, StepTaken
 from taizhang.domain.registers.versions.stored_values import Succession
@@ -47,7 +47,7 @@ def withdraw_register(*, code: str, because: str, by: Actor) -> Register | None:
         _return_to(earlier, Succession(earlier.definition, [latest], by.on, is_correction(latest)), by)
         latest.delete()
         replace_sealed_names(by=by)
-        follow_rollovers(earlier, by.on)
+        update_rollovers(earlier, by.on)
         return earlier
     _cancel_imports(code, by)
     Rollover.objects.filter(register_code=code).delete()
