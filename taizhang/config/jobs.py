@@ -34,7 +34,7 @@ from taizhang.domain.points.actions.entries import post_missed_duties
 from taizhang.domain.records.actions.facts import follow_all_facts
 from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.evidence.store import clear_abandoned
-from taizhang.domain.registers.actions.upkeep import update_registers
+from taizhang.domain.registers.actions.upkeep import refresh_registers
 from taizhang.domain.years.actions import announce_year_end
 from taizhang.web.notices.digests import list_digest_sources
 from taizhang.web.ui.clock import now
@@ -71,7 +71,7 @@ def issue_duties(timestamp: int) -> None:
 @scheduled("15 16 * * *", queueing_lock="follow_registers")
 def update_registers(timestamp: int) -> None:
     """Let registers follow the holidays and the floating members, every night."""
-    update_registers(by=system_actor(now(), Channel.JOB))
+    refresh_registers(by=system_actor(now(), Channel.JOB))
 
 
 @scheduled("18 16 * * *", queueing_lock="follow_facts")

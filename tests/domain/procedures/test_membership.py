@@ -14,7 +14,7 @@ from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step, take_step, undo_step
-from taizhang.domain.registers.actions.upkeep import update_registers
+from taizhang.domain.registers.actions.upkeep import refresh_registers
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
@@ -155,14 +155,14 @@ def test_who_floats_by_the_list_of_members_comes_into_the_register():
     register("floating-members")
     update_person(person=away, changes=changes, because="外出务工", by=SEED)
     for _night in range(2):
-        update_registers(by=SEED)
+        refresh_registers(by=SEED)
     found = Entry.objects.get()
     assert (found.person, found.values["where"], found.step_on) == (away, "深圳市", date(2018, 2, 1))
 
     # After a return, the next absence is a new entry.
     step_taken(found, "back")
     update_person(person=Person.objects.get(pk=away.pk), changes={"floating_since": DAY}, because="再次外出", by=SEED)
-    update_registers(by=SEED)
+    refresh_registers(by=SEED)
     assert list(Entry.objects.order_by("serial").values_list("person", "step")) == [
         (away.pk, "back"),
         (away.pk, "left"),

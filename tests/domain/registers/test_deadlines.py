@@ -8,7 +8,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.steps import take_step
-from taizhang.domain.registers.actions.upkeep import update_registers
+from taizhang.domain.registers.actions.upkeep import refresh_registers
 from taizhang.domain.registers.steps.remarks import list_remarks
 from taizhang.domain.reviews.models import Submission
 from tests.domain.refusals import refused
@@ -53,7 +53,7 @@ def test_working_days_count_as_the_holidays_have_them_also_when_these_come_later
     step_taken(problem(), "found", date(2018, 4, 3))
     assert owed() == [("路灯不亮 · 答复", date(2018, 4, 10))]
     seed_calendar(first_year=2018, last_year=2018, by=SEED)  # 5 to 7 April are free, Sunday the 8th is worked
-    update_registers(by=SEED)
+    refresh_registers(by=SEED)
     assert owed() == [("路灯不亮 · 答复", date(2018, 4, 11))]
 
 

@@ -17,7 +17,7 @@ from taizhang.domain.registers.procedure import find_part
 
 
 @action
-def update_registers(*, by: Actor) -> None:
+def refresh_registers(*, by: Actor) -> None:
     """Bring every register up to date; it is safe to repeat."""
     rename_entries(by=by)
     replace_sealed_names(by=by)

@@ -21,7 +21,7 @@ from taizhang.domain.procedures.transfers.actions.letters import accept_member
 from taizhang.domain.registers.actions.effects.submissions import get_submission
 from taizhang.domain.registers.actions.entries.entries import change_entry
 from taizhang.domain.registers.actions.steps.steps import confirm_step, undo_step
-from taizhang.domain.registers.actions.upkeep import update_registers
+from taizhang.domain.registers.actions.upkeep import refresh_registers
 from taizhang.domain.registers.models import Entry, EntryMove, Register
 from taizhang.kernel.ids import uuid7
 from taizhang.packs import REGISTERS
@@ -161,7 +161,7 @@ def test_floating_members_of_the_keepers_get_an_entry_unless_they_have_an_open_o
     away = (branches.of_east, branches.of_west, of_joint)
     Person.objects.filter(pk__in=[member.pk for member in away]).update(floating_since=MAY)
 
-    update_registers(by=SEED)
+    refresh_registers(by=SEED)
 
     assert Entry.objects.get(opened_on=MAY).person == branches.of_east
 
