@@ -13,6 +13,7 @@ from taizhang.kernel.voting.share import Share
 from taizhang.kernel.workdays import Calendar
 
 NEAREST = "nearest"  # the office above, of whatever kind
+OWNER = "owner"  # in the sentence of a step that waits: who is to take it
 WEEK = Calendar.plain()
 
 
@@ -143,6 +144,8 @@ class StepDefinition:
     party: str = ""  # the field that names the organisation which owns it
     again: Repetition | None = None
     task: Wording | None = None  # what its owner is to do, where the label does not say so
+    waiting: Wording | None = None  # its sentence until it is taken, if the derived one does not do
+    done: Wording | None = None  # likewise, once it counts
     condition: Wording | None = None  # `requires` in words
     meeting: MeetingDefinition | None = None
     log: str = ""  # with whose rows it can be recorded

@@ -5,6 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID
 
+from django.utils.functional import cached_property
+
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import REVIEWING, find_last_places, not_standing, reviewers_of
 from taizhang.domain.registers.calculation.states import EntryState
@@ -15,6 +17,7 @@ from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.steps.offices import is_recorded_by_owner
+from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
@@ -165,6 +168,7 @@ class Reviewers:
 
     def __init__(self, states: Collection[EntryState], on: date) -> None:
         self._organizations = {state.entry.organization_id for state in states}
+        self._waiting = [state.waiting.pk for state in states if state.waiting]
         self._on = on
         self._by_kind: dict[str, Mapping[UUID, UUID]] = {}
         self._receivers: dict[str, UUID] = {}
@@ -180,6 +184,15 @@ class Reviewers:
             kinds = REVIEWING if step.review == NEAREST else (step.review,)
             self._by_kind[step.review] = reviewers_of(self._organizations, self._on, kinds)
         return self._by_kind[step.review].get(state.entry.organization_id) or self._find_top(state)
+
+    def find_asked(self, state: EntryState, taken: StepTaken) -> UUID:
+        """Return the office to which a waiting step was submitted."""
+        return self._asked.get(taken.pk) or self.find(state, state.definition.steps[taken.step])
+
+    @cached_property
+    def _asked(self) -> dict[UUID, UUID]:
+        submissions = Submission.objects.waiting().filter(subject_id__in=self._waiting)
+        return dict(submissions.values_list("subject_id", "reviewer_id"))
 
     def _find_top(self, state: EntryState) -> UUID:
         """Return the top of the tree in which an organisation stood last."""

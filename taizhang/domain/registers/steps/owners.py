@@ -92,6 +92,12 @@ class Owners:
             (step for step in steps if step.expected or state.due_on(step)), key=lambda step: not step.holds_up
         )
 
+    def find_awaited_step(self, state: EntryState) -> StepDefinition | None:
+        """Return the first step that somebody owes, unless a waiting time must pass before it."""
+        steps = self.list_expected_steps(state)
+        near = (step for step in steps if (find_end(state, step.earliest) or self._on) - self._on <= PREPARATION)
+        return next(near, None)
+
     def is_within_reach(self, state: EntryState, step: StepDefinition) -> bool:
         """Check whether the organisation of an entry is of a kind that may take it as far as a step."""
         definition = state.definition
@@ -141,9 +147,7 @@ def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool
     owners = Owners(states, on)
     sentences = {state.entry.pk: "" for state in states}
     for state in states:
-        steps = owners.list_expected_steps(state)
-        near = [step for step in steps if (find_end(state, step.earliest) or on) - on <= PREPARATION]
-        for step in near[:1]:
+        if step := owners.find_awaited_step(state):
             owner = owners.find(state, step)
             is_reception = owner.is_party and step.receiver_field
             task = gettext("Receive the member") if is_reception else in_words(step.task or step.label)
@@ -155,6 +159,20 @@ def describe_turns(states: Sequence[EntryState], on: date, *, for_workbook: bool
     return sentences | _describe_confirmations(states, on, review)
 
 
+def find_reviewers(states: Sequence[EntryState], on: date) -> dict[UUID, Owner]:
+    """Return by entry the office to which its waiting step was submitted, whatever the definition says by now."""
+    waiting = [
+        (state, state.waiting) for state in states if state.waiting and state.waiting.step in state.definition.steps
+    ]
+    if not waiting:
+        return {}
+    reviewers = Reviewers([state for state, _taken in waiting], on)
+    offices = {state.entry.pk: reviewers.find_asked(state, taken) for state, taken in waiting}
+    places = Placement.objects.filter(organization__in=offices.values()).order_by("starts_on")
+    owners = {row[0]: Owner(*row) for row in places.values_list("organization", DISTINCT_NAME, "kind")}
+    return {key: owners[office] for key, office in offices.items()}
+
+
 @cached(*TREE_TABLES)
 def _name_places(paths: tuple[str, ...], on: date) -> dict[str, Named]:
     places = Placement.objects.on(on).filter(path__in=paths)
@@ -163,17 +181,12 @@ def _name_places(paths: tuple[str, ...], on: date) -> dict[str, Named]:
 
 
 def _describe_confirmations(states: Sequence[EntryState], on: date, sentence: str) -> dict[UUID, str]:
-    waiting = [
-        (state, step) for state in states if state.waiting and (step := state.definition.steps.get(state.waiting.step))
-    ]
-    reviewers = Reviewers([state for state, _step in waiting], on)
-    offices = [reviewers.find(state, step) for state, step in waiting]
-    places = Placement.objects.filter(organization__in=offices).order_by("starts_on")
-    names = {row[0]: Owner(*row).name for row in places.values_list("organization", DISTINCT_NAME, "kind")}
+    reviewers = find_reviewers(states, on)
     sentences = {}
-    for (state, step), office in zip(waiting, offices, strict=True):
-        words = {"owner": names[office], "step": in_words(step.label)}
-        sentences[state.entry.pk] = sentence % words
+    for state in states:
+        if state.waiting and (reviewer := reviewers.get(state.entry.pk)):
+            step = state.definition.steps[state.waiting.step]
+            sentences[state.entry.pk] = sentence % {"owner": reviewer.name, "step": in_words(step.label)}
     return sentences
 
 

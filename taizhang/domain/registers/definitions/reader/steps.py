@@ -7,12 +7,14 @@ from dataclasses import replace
 from datetime import date
 
 from taizhang.core.rule_files.yaml_cursor import Cursor
+from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.institutions import read_share
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.fillers import ABOVE, Filler, read_filler
+from taizhang.domain.registers.definitions.lights import PLACEHOLDER
 from taizhang.domain.registers.definitions.reader.fields import FormulaNames
 from taizhang.domain.registers.definitions.reader.parts import (
     list_entries,
@@ -24,6 +26,7 @@ from taizhang.domain.registers.definitions.reader.parts import (
 from taizhang.domain.registers.definitions.register import RegisterDefinition, list_round_fields
 from taizhang.domain.registers.definitions.steps import (
     NEAREST,
+    OWNER,
     Change,
     Interval,
     MeetingDefinition,
@@ -40,12 +43,13 @@ MOST_ARTICLES = 999
 MOST_UNITS = 4000
 UNITS = ("months", "days", "working_days")
 STEP_KEYS = (
-    *("task", "condition", "log"),
+    *("task", "waiting", "done", "condition", "log"),
     *("by", "filled_by", "evidence", "needs_papers", "within", "due", "earliest", "latest", "between"),
     *("requires", "rests_on", "review", "if_returned", "closes", "expected", "membership", "since", "fields", "again"),
     *("meeting", "owner", "holds_up", "listed_from", "article", "place_only", "group", "proposes"),
 )
 MEETING_KEYS = ("kinds", "without_committee", "about", "vote", "quorum", "may_fail")
+SPOKEN_TYPES = NUMBERS | {FieldType.TEXT, FieldType.CHOICE, FieldType.DAY}
 
 Fields = Mapping[str, FieldDefinition]
 
@@ -166,8 +170,20 @@ def complete_steps(
             again=read_repetition(place, code, steps, logs),
             group=_read_choice(here.at("group"), _find_codes(fields, FieldType.TEXT)),
             proposes=_read_proposals(here.at("proposes"), fields),
+            waiting=_read_sentence(here.at("waiting"), fields, OWNER),
+            done=_read_sentence(here.at("done"), fields),
         )
     return definitions
+
+
+def _read_sentence(place: Cursor, fields: Fields, *others: str) -> Wording | None:
+    """Read a sentence of a step. It may name fields that hold a short value, and no person or protected number."""
+    sentence = read_optional_label(place, 100)
+    known = [*others, *(code for code, field in fields.items() if field.type in SPOKEN_TYPES)]
+    for name in sorted(set(PLACEHOLDER.findall(sentence.zh + sentence.en)) - set(known)) if sentence else ():
+        rule = N_("A sentence cannot name “{name}”.")
+        place.problem(rule, N_("Available: {known}."), code="sentence", name=name, known=known)
+    return sentence
 
 
 def _read_proposals(place: Cursor, fields: Fields) -> tuple[tuple[str, str], ...]:

@@ -1,0 +1,84 @@
+"""Find the values that the sentence of a step names: its result, its amount, and those that its definition asks for."""
+
+from datetime import date
+from decimal import Decimal
+
+from django.utils.formats import date_format
+
+from taizhang.core.language import in_words
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.calculation.states import EntryState, add_up
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.lights import PLACEHOLDER
+from taizhang.domain.registers.definitions.steps import OWNER, StepDefinition
+from taizhang.domain.registers.steps.phrases import mentions, rewrite
+from taizhang.domain.registers.values.units import Quantity, find_quantity
+
+MYRIAD = 10_000
+
+
+def list_results(state: EntryState, step: StepDefinition) -> list[Wording]:
+    """List the answers of a step's form that are its result, such as a grade."""
+    fields = (state.definition.fields[code] for code in step.fields)
+    results = (_word_result(field, state) for field in fields if mentions("result", field.label.zh))
+    return [result for result in results if result]
+
+
+def find_amount(state: EntryState, step: StepDefinition) -> Wording | None:
+    """Return the money that a step is about: the total of its log, or the one amount that a payment asks for."""
+    definition = state.definition
+    if step.log:
+        codes = [code for code, field in definition.logs[step.log].fields.items() if _is_yuan(field)]
+        name = f"{step.log}.{codes[0]}" if len(codes) == 1 else ""
+        numbers = state.numbers(name) if name and not state.has_misfit(name) else []
+        return _word_yuan(add_up(numbers)) if numbers else None
+    codes = [code for code in step.fields if _is_yuan(definition.fields[code])]
+    is_payment = len(codes) == 1 and mentions("payment", (step.task or step.label).zh)
+    amount = state.value(codes[0]) if is_payment else None
+    return _word_yuan(amount) if isinstance(amount, Decimal) else None
+
+
+def fill(sentence: Wording | None, state: EntryState, owner: str, *, shows_values: bool) -> str:
+    """Fill in a sentence of a definition; "" without one, or if a value that it names is unknown or not to be shown."""
+    text = in_words(sentence) if sentence else ""
+    values = {OWNER: owner}
+    for name in set(PLACEHOLDER.findall(text)) - {OWNER}:
+        field = state.definition.fields.get(name)
+        values[name] = _word_value(field, state) if field and shows_values else ""
+        if not values[name]:
+            return ""
+    return PLACEHOLDER.sub(lambda match: values[match[1]], text)
+
+
+def _word_result(field: FieldDefinition, state: EntryState) -> Wording | None:
+    value = state.value(field.code)
+    if field.type is FieldType.FLAG and isinstance(value, bool):
+        statement = rewrite("affirmed" if value else "denied", field.label.zh)
+        return Wording(statement, f"{field.label.en} {'Yes' if value else 'No'}")
+    return field.options.get(str(value)) if field.type is FieldType.CHOICE else None
+
+
+def _word_value(field: FieldDefinition, state: EntryState) -> str:
+    value = state.value(field.code)
+    if isinstance(value, Decimal):
+        if _is_yuan(field):
+            return in_words(_word_yuan(value))
+        number = f"{round(value, 2).normalize():f}"
+        return f"{number}%" if find_quantity(field) is Quantity.PERCENT else number
+    if isinstance(value, date):
+        return date_format(value)
+    option = field.options.get(str(value))
+    return in_words(option) if option else str(value or "")
+
+
+def _is_yuan(field: FieldDefinition) -> bool:
+    return find_quantity(field) is Quantity.YUAN
+
+
+def _word_yuan(amount: Decimal) -> Wording:
+    """Word an amount exactly; in Chinese a round one is counted in ten thousands."""
+    exact = f"{amount:,.2f}".removesuffix(".00")
+    is_round = abs(amount) >= MYRIAD and amount % 100 == 0
+    chinese = rewrite("myriads", f"{(amount / MYRIAD).normalize():f}") if is_round else rewrite("yuan", exact)
+    return Wording(chinese, f"{exact} yuan")

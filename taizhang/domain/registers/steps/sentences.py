@@ -1,0 +1,206 @@
+"""Say in one sentence that a step waits, or that it was done, and so how an entry stands.
+
+A definition may give the two sentences of a step. Otherwise they are derived from its label, its task and its owner.
+All sentences are in the active language, and have no full stop.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from enum import StrEnum
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words, localized
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.calculation.endings import ENDED_LABEL, GROUNDS
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.catalogue.sealing import is_sealed
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken, Turn, TurnKind
+from taizhang.domain.registers.steps import outcomes
+from taizhang.domain.registers.steps.closures import find_receiver
+from taizhang.domain.registers.steps.owners import Owner, Owners, find_reviewers
+from taizhang.domain.registers.steps.phrases import mentions, rewrite, split_actor
+
+
+class Standing(StrEnum):
+    """What kind of news a sentence is. Only `DONE` may look like a success."""
+
+    WAITING = "waiting"
+    RETURNED = "returned"
+    DONE = "done"
+    STOPPED = "stopped"  # refused, withdrawn, given up, or decided against
+
+
+@dataclass(frozen=True, slots=True)
+class Sentence:
+    """How an entry or a step stands. The text is empty for an entry of which there is nothing to say."""
+
+    text: str
+    standing: Standing
+    step: StepDefinition | None = None
+
+    def __str__(self) -> str:
+        return self.text
+
+    @property
+    def is_setback(self) -> bool:
+        """Whether something was returned, refused or given up."""
+        return self.standing in (Standing.RETURNED, Standing.STOPPED)
+
+
+def describe_states(
+    states: Sequence[EntryState], on: date, *, is_today: bool = True, is_inside: bool = False
+) -> dict[UUID, Sentence]:
+    """Say how each entry stands; the queries do not grow with the entries.
+
+    Only pages whose views of sealed entries are logged may pass `is_inside`, which lets sentences name their values.
+    """
+    owners = Owners(states, on)
+    reviewers = find_reviewers(states, on)
+    returned_logs = _find_returned_logs(states) if is_today else {}
+    return {
+        state.entry.pk: _describe(
+            state, owners, reviewers.get(state.entry.pk), returned_logs.get(state.entry.pk, ""), is_inside=is_inside
+        )
+        for state in states
+    }
+
+
+def describe_state(state: EntryState, *, is_today: bool = True, is_inside: bool = False) -> Sentence:
+    """Say how one entry stands."""
+    return describe_states([state], state.on, is_today=is_today, is_inside=is_inside)[state.entry.pk]
+
+
+def describe_waiting(
+    state: EntryState, step: StepDefinition, owner: Owner | None = None, *, is_inside: bool = False
+) -> Sentence:
+    """Say who is to take a step."""
+    owner = owner or Owners([state], state.on).find(state, step)
+    given = outcomes.fill(step.waiting, state, owner.name, shows_values=_shows_values(state, is_inside=is_inside))
+    if given:
+        return Sentence(given, Standing.WAITING, step)
+    if owner.is_party and step.receiver_field:
+        return _wait_for(owner.name, gettext("Receive the member"), step)
+    if owner.organization_id != state.entry.organization_id:
+        return _wait_for(owner.name, name_task(step), step)
+    return _wait_for(_name_own_actor(step) or owner.name, name_task(step), step)
+
+
+def describe_review(state: EntryState, step: StepDefinition, reviewer: Owner) -> Sentence:
+    """Say who is to review a step that was recorded."""
+    if find_receiver(state, step):
+        return _wait_for(reviewer.name, gettext("Receive the member"), step)
+    words = {"owner": reviewer.name, "step": in_words(step.label)}
+    return Sentence(gettext("Waiting for %(owner)s to review “%(step)s”") % words, Standing.WAITING, step)
+
+
+def describe_returned(state: EntryState, step: StepDefinition, owner: Owner | None = None) -> Sentence:
+    """Say that a step was sent back, and who is to revise it. The reason is left to the caller."""
+    owners = Owners([state], state.on)
+    owner = owner or _find_sender(state, step, owners)
+    return Sentence(_word_return(step.label, owner), Standing.RETURNED, step)
+
+
+def describe_done(state: EntryState, step: StepDefinition, *, is_inside: bool = False) -> Sentence:
+    """Say that a step counts, with its outcome: an approval, a refusal, a grade or an amount."""
+    shows_values = _shows_values(state, is_inside=is_inside)
+    results = outcomes.list_results(state, step) if shows_values else []
+    is_failure = is_stop(state.definition, step) or any(mentions("failure", result.zh) for result in results)
+    standing = Standing.STOPPED if is_failure else Standing.DONE
+    if given := outcomes.fill(step.done, state, "", shows_values=shows_values):
+        return Sentence(given, standing, step)
+    text = name_result(step, has_outcome=bool(results))
+    if results:
+        outcome = gettext(", ").join(map(in_words, results))
+        text = gettext("{done}: {outcome}").format(done=text, outcome=outcome)
+    elif shows_values and (amount := outcomes.find_amount(state, step)):
+        payment = rewrite("payments", f"{(step.task or step.label).zh}|{amount.zh}")
+        plain = gettext("{done}: {outcome}").format(done=text, outcome=in_words(amount))
+        text = localized(zh=payment or plain, en=plain)
+    return Sentence(text, standing, step)
+
+
+def name_task(step: StepDefinition) -> str:
+    """Say what a step's owner is to do, beginning with the verb."""
+    if step.task:
+        return in_words(step.task)
+    return localized(zh=rewrite("tasks", split_actor(step.label.zh)[1]), en=step.label.en)
+
+
+def name_result(step: StepDefinition, *, has_outcome: bool = False) -> str:
+    """Say that a step was done, without anything of an entry."""
+    result = rewrite("results", step.label.zh)
+    if step.review and not has_outcome:
+        result = rewrite("approvals", result) or result
+    return localized(zh=result, en=result if step.label.en == step.label.zh else step.label.en)
+
+
+def is_stop(definition: RegisterDefinition, step: StepDefinition) -> bool:
+    """Check whether a step ends an entry without success."""
+    follows_return = any(other.if_returned == step.code for other in definition.steps.values())
+    return step.closes and (follows_return or mentions("failure", step.label.zh))
+
+
+def _describe(
+    state: EntryState, owners: Owners, reviewer: Owner | None, returned_log: str, *, is_inside: bool
+) -> Sentence:
+    steps = state.definition.steps
+    if state.ending:
+        ground = gettext(GROUNDS[state.ending]) if state.ending in GROUNDS else ""
+        ended = gettext(ENDED_LABEL)
+        has_ground = ground and _shows_values(state, is_inside=is_inside)
+        text = gettext("{done}: {outcome}").format(done=ended, outcome=ground) if has_ground else ended
+        return Sentence(text, Standing.STOPPED)
+    if state.waiting and reviewer:
+        return describe_review(state, steps[state.waiting.step], reviewer)
+    for step in state.next_steps:
+        if find_returned(state, step.code):
+            return describe_returned(state, step, _find_sender(state, step, owners))
+    if log := state.definition.logs.get(returned_log):
+        return Sentence(_word_return(log.label, owners.find(state, log)), Standing.RETURNED)
+    if awaited := owners.find_awaited_step(state):
+        return describe_waiting(state, awaited, owners.find(state, awaited), is_inside=is_inside)
+    if last := _find_last(state):
+        return describe_done(state, steps[last.step], is_inside=is_inside)
+    return Sentence("", Standing.WAITING)
+
+
+def _find_last(state: EntryState) -> StepTaken | None:
+    """Find the step that says most about an entry: the one that closed it, or else the latest."""
+    steps = state.definition.steps
+    rows = [taken for code, taken in state.taken.items() if code in steps]
+    return max(rows, key=lambda taken: (steps[taken.step].closes, taken.on, taken.place), default=None)
+
+
+def _find_sender(state: EntryState, step: StepDefinition, owners: Owners) -> Owner:
+    """Find who revises a returned step. What was recorded for its owner goes back to the entry's organisation."""
+    return owners.find_nearest(state, None) if step.owner or step.membership else owners.find(state, step)
+
+
+def _find_returned_logs(states: Sequence[EntryState]) -> Mapping[UUID, str]:
+    keys = [state.entry.pk for state in states if state.definition.logs]
+    return dict(Turn.objects.filter(kind=TurnKind.RETURNED_ROW, entry__in=keys).values_list("entry", "code"))
+
+
+def _name_own_actor(step: StepDefinition) -> str:
+    """Name who acts within the entry's own organisation, if the step says so."""
+    actor = localized(zh=split_actor(step.label.zh)[0], en="")
+    return actor or (in_words(step.by) if step.by else "")
+
+
+def _wait_for(name: str, task: str, step: StepDefinition) -> Sentence:
+    words = {"owner": localized(zh="" if name in task else name, en=name), "step": task}
+    return Sentence(gettext("Waiting for %(owner)s: %(step)s") % words, Standing.WAITING, step)
+
+
+def _word_return(label: Wording, owner: Owner) -> str:
+    return gettext("“{part}” was sent back, for {owner} to revise").format(part=in_words(label), owner=owner.name)
+
+
+def _shows_values(state: EntryState, *, is_inside: bool) -> bool:
+    return is_inside or not is_sealed(state.entry.register_id)
