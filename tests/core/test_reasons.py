@@ -21,7 +21,7 @@ COLUMNS = {
     "GENERAL_REASON": ("orgs.Placement.because", "inspections.Finding.withdrawn_because"),
     "MARK_REASON": ("assessments.Mark.because", "assessments.Mark.taken_back_because"),
     "OVERRIDE_REASON": ("assessments.Override.because",),
-    "REGISTER_REASON": ("registers.Entry.removed_because", "registers.LogRow.reason"),
+    "REGISTER_REASON": ("registers.Entry.removed_because", "registers.LogRow.reason", "registers.Correction.reason"),
     "REVERSAL_REASON": ("points.Reversal.because",),
     "REVIEW_REASON": ("reviews.Step.because",),
     "WAIVER_REASON": ("duties.Waiver.because",),

@@ -252,6 +252,7 @@
 -- Migration: registers.0014_rounds 0ea14a1adebf
 -- Migration: registers.0015_moves_of_entries fe50a5b21fa8
 -- Migration: registers.0016_people_of_entries c16cf78628a3
+-- Migration: registers.0017_reasons_of_corrections 886faec3394a
 -- Migration: reports.0001_reports a0e3346d2eed
 -- Migration: reports.0001_squashed_0006_policy_documents c8cba4c981f5
 -- Migration: reports.0002_key_items ecc1f1b66eab
@@ -3498,7 +3499,8 @@ CREATE TABLE registers_correction (
     at timestamp with time zone NOT NULL,
     by_person_id uuid,
     by_name character varying(120) NOT NULL,
-    entry_id uuid NOT NULL
+    entry_id uuid NOT NULL,
+    reason character varying(300) DEFAULT ''::character varying NOT NULL
 );
 
 CREATE TABLE registers_deadline (

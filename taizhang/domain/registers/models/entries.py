@@ -148,6 +148,7 @@ class Correction(BaseModel):
     entry = models.ForeignKey(Entry, models.PROTECT, related_name="corrections")
     before = models.JSONField(encoder=DjangoJSONEncoder)
     fields = ArrayField(models.TextField())  # those that were changed
+    reason = models.CharField(max_length=300, blank=True, default="", db_default="")
     at = models.DateTimeField()
     by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)

@@ -146,6 +146,7 @@ class ValuesSent(Sent):
     """Values to correct; the others stay. A new value or null also removes what the field's cell showed."""
 
     values: Values
+    because: str = Field("", description="Why a value that a step has decided is corrected; pages and papers show it")
 
 
 class StepSent(Sent, DatedStep):
@@ -319,7 +320,7 @@ def entry_change(request: PageRequest, key: UUID, body: ValuesSent) -> RegisterE
     with run_once(request, body) as before:
         if not before:
             require_match(request, _describe_entries(request, [get_entry(request, key)])[0])
-            change_entry(entry=stored_entry, values=body.values, by=request.by)
+            change_entry(entry=stored_entry, values=body.values, because=body.because, by=request.by)
     return _tell(request, key)
 
 

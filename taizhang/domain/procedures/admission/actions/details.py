@@ -158,5 +158,5 @@ def _correct_entries(changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> No
     """Record the changes as corrections, also of confirmed values: the roster decides who somebody is."""
     if changes:
         rows = Entry.objects.select_for_update(no_key=True).filter(pk__in=bind_keys(changes.keys())).order_by("pk")
-        corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by)
+        corrections = record_corrections(list(rows.prefetch_related("register")), changes, by, by, "")
         entries_corrected.send(sender=Entry, corrections=corrections, by=by)

@@ -57,7 +57,8 @@ def _clear_values(entry: Entry, by: Actor) -> None:
     corrections = list(entry.corrections.all())
     for correction in corrections:
         correction.before = _keep_countable(correction.before, fields) | heading
-    update_many(Correction, corrections, ["before"])
+        correction.reason = ""
+    update_many(Correction, corrections, ["before", "reason"])
     entry.values = _keep_countable(entry.values, fields) | heading
     entry.person = None
     entry.successors = None

@@ -54,7 +54,7 @@ def propose(entry: Entry, closure: Closure, proposal: Proposal, by: Actor, **col
     return row
 
 
-def propose_values(entry: Entry, closure: Closure, changes: Mapping[str, Any], by: Actor) -> StepTaken:
+def propose_values(entry: Entry, closure: Closure, changes: Mapping[str, Any], because: str, by: Actor) -> StepTaken:
     """Propose changed cells. They replace the author's own waiting correction, whose cells they must include."""
     fields = list(dict.fromkeys(map(field_code, changes)))
     waiting = entry.steps_taken.proposals().filter(proposes=Proposal.CORRECTION).first()
@@ -62,9 +62,12 @@ def propose_values(entry: Entry, closure: Closure, changes: Mapping[str, Any], b
         if all(code in waiting.proposed_fields and is_same(changes, read_changes(waiting), code) for code in fields):
             return waiting
         if waiting.by_person_id == by.person_id:
+            because = because or waiting.note
             withdraw_step(waiting, "", by)
     values = apply_changes({}, changes)
-    return propose(entry, closure, Proposal.CORRECTION, by, proposed_fields=fields, proposed_values=values)
+    return propose(
+        entry, closure, Proposal.CORRECTION, by, note=because, proposed_fields=fields, proposed_values=values
+    )
 
 
 def read_changes(proposal: StepTaken) -> dict[str, Any]:

@@ -239,29 +239,31 @@ def refuse_doubles(register: Register, rows: Sequence[Entry], on: date) -> None:
 
 
 @action
-def change_entry(*, entry: Entry, values: Mapping[str, Any], by: Actor) -> Entry:
+def change_entry(*, entry: Entry, values: Mapping[str, Any], because: str = "", by: Actor) -> Entry:
     """Correct some values, given as written; an empty one also clears the text of a cell that did not fit."""
     found = lock_entry(entry)
     require_keeper([found], by)
     sent = {code: field for code, field in found.register.definition.typed_fields.items() if code in values}
     read = read_values(sent, values, Place(found.organization, by.on, kept=[found.values], days=find_step_days(found)))
     changes = {code: read.get(code) for code in sent}
-    change_entries(changes={found.pk: changes}, by=by)
+    change_entries(changes={found.pk: changes}, because=because, by=by)
     before = found.values
     found.values = apply_changes(before, changes)  # A correction that waits is questioned too.
     _question_values(found, before, by)
     found.refresh_from_db()
-    report_doubts(find_finished_doubts(found, before))
+    if not because.strip():
+        report_doubts(find_finished_doubts(found, before))
     return found
 
 
 @action
-def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> list[StepTaken]:
+def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], because: str = "", by: Actor) -> list[StepTaken]:
     """Correct values that `read_values` or `store_cell` returned, None for an emptied one; all or none.
 
     What a confirmed step rests on is closed for those below its office. The office's own corrections of it wait for a
     second person, as the proposals that are returned.
     """
+    because = require_reason(because, REGISTER_REASON) if because.strip() else ""
     rows = lock_entries(changes)
     names = Names(by.on)
     changes = {row.pk: _complete_changes(row, changes[row.pk], names) for row in rows}
@@ -269,9 +271,9 @@ def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> l
     rows = [row for row in rows if row.pk in changed]
     closures = protect_values(rows, changed, by)
     direct = {key: drop_cells(changes[key], closure.basis) for key, closure in closures.items()}
-    apply_corrections(rows, {**changes, **direct}, by)
+    apply_corrections(rows, {**changes, **direct}, by, because=because)
     held = {key: restore_cells(changes[key], sorted(closure.basis)) for key, closure in closures.items()}
-    return _propose_corrections([row for row in rows if row.pk in held], held, by) if held else []
+    return _propose_corrections([row for row in rows if row.pk in held], held, because, by) if held else []
 
 
 def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: Names) -> Mapping[str, Any]:
@@ -281,27 +283,34 @@ def _complete_changes(entry: Entry, changes: Mapping[str, Any], names: Names) ->
     return _find_rules(entry.register).complete_changes(entry, changes)
 
 
-def _propose_corrections(rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], by: Actor) -> list[StepTaken]:
+def _propose_corrections(
+    rows: Sequence[Entry], changes: dict[UUID, dict[str, Any]], because: str, by: Actor
+) -> list[StepTaken]:
     """Let corrections wait, joined to the author's own that wait already; refuse what could not be confirmed now."""
     for own in StepTaken.objects.proposals().filter(entry__in=rows, by_person_id=by.person_id):
         changes[own.entry_id] = read_changes(own) | changes[own.entry_id]
     closures = protect_values(rows, {row.pk: _find_changed(row, changes[row.pk]) for row in rows}, by)
     with attempt(), log_rows():
         apply_corrections([copy(row) for row in rows], changes, by)
-    proposals = [propose_values(row, closures[row.pk], changes[row.pk], by) for row in rows]
+    proposals = [propose_values(row, closures[row.pk], changes[row.pk], because, by) for row in rows]
     notify_proposed(proposals, by)
     return proposals
 
 
 def apply_corrections(
-    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], by: Actor, proposal: StepTaken | None = None
+    rows: Sequence[Entry],
+    changes: Mapping[UUID, Mapping[str, Any]],
+    by: Actor,
+    proposal: StepTaken | None = None,
+    *,
+    because: str = "",
 ) -> None:
     """Let corrections of locked entries take effect. The author of a `proposal` was asked about its consequences."""
     touched = {row: dict.fromkeys(fields, date.min) for row in rows if (fields := _find_changed(row, changes[row.pk]))}
     _require_kept(list(touched), changes)
     author = replace(by, person_id=proposal.by_person_id, name=proposal.by_name) if proposal else by
     with reopen_unfounded(touched, by, asks=proposal is None):
-        _write_values(list(touched), changes, author, by)
+        _write_values(list(touched), changes, author, by, proposal.note if proposal else because)
 
 
 def _find_changed(entry: Entry, values: Mapping[str, Any]) -> list[str]:
@@ -322,7 +331,7 @@ def _require_kept(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any
 
 
 def record_corrections(
-    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor
+    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor, because: str
 ) -> list[Correction]:
     """Store corrections with the values before them; the trail has these too, personal ones excepted."""
     corrections = []
@@ -331,7 +340,7 @@ def record_corrections(
         fields = _find_changed(row, changes[row.pk])
         row.values = apply_changes(before, changes[row.pk])
         who = {"at": by.at, "by_person_id": author.person_id, "by_name": author.name}
-        corrections.append(Correction(entry=row, before=before, fields=fields, **who))
+        corrections.append(Correction(entry=row, before=before, fields=fields, reason=because, **who))
         earlier = {} if row.register.definition.sensitive else _describe_earlier(before, fields)
         note(Note("registers.change", row, by, details={"fields": fields, "before": earlier}))
     insert_many(Correction, corrections)
@@ -343,9 +352,11 @@ def record_corrections(
     return corrections
 
 
-def _write_values(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor) -> None:
+def _write_values(
+    rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], author: Actor, by: Actor, because: str
+) -> None:
     """Store corrections, check their results, and let people and deadlines follow."""
-    corrections = record_corrections(rows, changes, author, by)
+    corrections = record_corrections(rows, changes, author, by, because)
     touched = {code for correction in corrections for code in correction.fields}
     for register, entries in group_by_register(rows):
         rules = _find_rules(register)
