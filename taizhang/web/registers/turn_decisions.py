@@ -11,6 +11,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.models import StepTaken, TurnKind
 from taizhang.domain.registers.steps.returns import find_last_row_return, find_last_step_return
+from taizhang.domain.registers.steps.sentences import describe_done, describe_state
 from taizhang.domain.registers.turns.filters import REVIEWS
 from taizhang.kernel.errors import Refused
 from taizhang.web.decisions import Act, Decision, Part
@@ -35,6 +36,7 @@ from taizhang.web.ui.onward import MARK
 from taizhang.web.ui.pages import PageRequest
 
 MOST_FACTS = 8  # of the entry, besides those of the step that is judged
+OF_STEPS = (TurnKind.STEP, TurnKind.CONFIRM_STEP, TurnKind.RECEIVE)
 OWN_INPUTS = {"because", CAME_FROM}  # of a decision's form; a step with a field of such a name needs its own page
 
 
@@ -73,7 +75,8 @@ def decide_turn(
         decision = _describe_step(card, show, code)
     if decision is None:
         return None
-    who = " · ".join(filter(None, [in_words(state.definition.title), decision.who]))
+    sentence = describe_state(state, is_inside=True).text if kind in OF_STEPS else ""
+    who = " · ".join(filter(None, [in_words(state.definition.title), decision.who, sentence]))
     facts = [(name, value) for name, value in decision.facts if not title.endswith(f"{gettext(': ')}{value}")]
     return replace(decision, who=who, what=title, url=url, facts=facts, parts=[whole_list] if whole_list else ())
 
@@ -127,6 +130,7 @@ def _show_step(card: StepCard, show: Show, taken: StepTaken) -> Part:
         "steps": card,
         "definition": state.definition,
         "taken": taken,
+        "done": describe_done(state, state.definition.steps[taken.step], is_inside=True) if taken.confirmed else None,
         "returned": returned if returned and card.may_read(returned) else None,
         "lines": [line for stage in list_stages(state) for line in stage.lines],
         "meetings": list_meeting_lines(card.request, state),

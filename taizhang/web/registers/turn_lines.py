@@ -13,6 +13,7 @@ from taizhang.domain.duties.models import HORIZON
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, TurnKind
+from taizhang.domain.registers.steps.sentences import name_task
 from taizhang.domain.registers.turns.filters import LATER, NOW, RETURNS, REVIEWS
 from taizhang.domain.registers.turns.turns import CLOSING_DAYS, PROPOSALS
 from taizhang.kernel.errors import N_
@@ -196,7 +197,7 @@ def _name_verb(task: Task, definition: RegisterDefinition) -> str:
         return gettext(VERBS[task.kind]).format(part=label)
     if log:
         return in_words(log.add_label) if log.add_label else gettext("Fill in “{log}”").format(log=label)
-    return in_words(step.task) if step and step.task else gettext("Record “{step}”").format(step=label)
+    return name_task(step) if step else gettext("Record the step")
 
 
 def _name_button(task: Task, definition: RegisterDefinition) -> str:

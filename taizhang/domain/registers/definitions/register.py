@@ -185,6 +185,7 @@ class RegisterDefinition:
     papers: Mapping[str, PaperDefinition]
     measures: Mapping[str, MeasureDefinition]
     columns: tuple[str, ...]
+    views: tuple[str, ...]  # those that have a tab beside the list
     appended: tuple[str, ...]  # fields, and steps as "step:CODE", whose columns come last in exports
     note: Wording | None
     add_label: Wording | None

@@ -11,17 +11,24 @@ from taizhang.domain.registers.calculation.states import EntryState, add_up
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.lights import PLACEHOLDER
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import OWNER, StepDefinition
 from taizhang.domain.registers.steps.phrases import mentions, rewrite
 from taizhang.domain.registers.values.units import Quantity, find_quantity
 
 MYRIAD = 10_000
+RESULT_TYPES = (FieldType.CHOICE, FieldType.FLAG)
+
+
+def list_result_fields(definition: RegisterDefinition, step: StepDefinition) -> list[FieldDefinition]:
+    """List the questions of a step's form that ask for its result, such as a grade."""
+    fields = (definition.fields[code] for code in step.fields)
+    return [field for field in fields if field.type in RESULT_TYPES and mentions("result", field.label.zh)]
 
 
 def list_results(state: EntryState, step: StepDefinition) -> list[Wording]:
-    """List the answers of a step's form that are its result, such as a grade."""
-    fields = (state.definition.fields[code] for code in step.fields)
-    results = (_word_result(field, state) for field in fields if mentions("result", field.label.zh))
+    """List the answers to these questions."""
+    results = (_word_result(field, state) for field in list_result_fields(state.definition, step))
     return [result for result in results if result]
 
 
@@ -53,10 +60,13 @@ def fill(sentence: Wording | None, state: EntryState, owner: str, *, shows_value
 
 def _word_result(field: FieldDefinition, state: EntryState) -> Wording | None:
     value = state.value(field.code)
-    if field.type is FieldType.FLAG and isinstance(value, bool):
+    if isinstance(value, bool):
         statement = rewrite("affirmed" if value else "denied", field.label.zh)
-        return Wording(statement, f"{field.label.en} {'Yes' if value else 'No'}")
-    return field.options.get(str(value)) if field.type is FieldType.CHOICE else None
+        return Wording(statement, f"{field.label.en.removesuffix('?')}: {'yes' if value else 'no'}")
+    option = field.options.get(str(value))
+    if option is None:
+        return None
+    return Wording(rewrite("answers", f"{field.label.zh}|{option.zh}"), f"{field.label.en}: {option.en}")
 
 
 def _word_value(field: FieldDefinition, state: EntryState) -> str:

@@ -10,7 +10,7 @@ from datetime import date
 from enum import StrEnum
 from uuid import UUID
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import in_words, localized
 from taizhang.domain.duties.packfile.definitions import Wording
@@ -114,14 +114,13 @@ def describe_done(state: EntryState, step: StepDefinition, *, is_inside: bool = 
     standing = Standing.STOPPED if is_failure else Standing.DONE
     if given := outcomes.fill(step.done, state, "", shows_values=shows_values):
         return Sentence(given, standing, step)
-    text = name_result(step, has_outcome=bool(results))
-    if results:
-        outcome = gettext(", ").join(map(in_words, results))
-        text = gettext("{done}: {outcome}").format(done=text, outcome=outcome)
-    elif shows_values and (amount := outcomes.find_amount(state, step)):
-        payment = rewrite("payments", f"{(step.task or step.label).zh}|{amount.zh}")
-        plain = gettext("{done}: {outcome}").format(done=text, outcome=in_words(amount))
-        text = localized(zh=payment or plain, en=plain)
+    text = name_result(step, has_outcome=bool(outcomes.list_result_fields(state.definition, step)))
+    if shows_values and not results and (amount := outcomes.find_amount(state, step)):
+        if payment := localized(zh=rewrite("payments", f"{(step.task or step.label).zh}|{amount.zh}"), en=""):
+            return Sentence(payment, standing, step)
+        results = [amount]
+    for result in results:
+        text = _add_outcome(text, in_words(result))
     return Sentence(text, standing, step)
 
 
@@ -129,11 +128,15 @@ def name_task(step: StepDefinition) -> str:
     """Say what a step's owner is to do, beginning with the verb."""
     if step.task:
         return in_words(step.task)
-    return localized(zh=rewrite("tasks", split_actor(step.label.zh)[1]), en=step.label.en)
+    actor, action = split_actor(step.label.zh)
+    task = step.label.zh if mentions("body", actor) else rewrite("tasks", action)
+    return localized(zh=task, en=gettext("Record “{step}”").format(step=step.label.en))
 
 
 def name_result(step: StepDefinition, *, has_outcome: bool = False) -> str:
     """Say that a step was done, without anything of an entry."""
+    if step.receiver_field:
+        return pgettext("transfer", "Received")
     result = rewrite("results", step.label.zh)
     if step.review and not has_outcome:
         result = rewrite("approvals", result) or result
@@ -154,8 +157,7 @@ def _describe(
         ground = gettext(GROUNDS[state.ending]) if state.ending in GROUNDS else ""
         ended = gettext(ENDED_LABEL)
         has_ground = ground and _shows_values(state, is_inside=is_inside)
-        text = gettext("{done}: {outcome}").format(done=ended, outcome=ground) if has_ground else ended
-        return Sentence(text, Standing.STOPPED)
+        return Sentence(_add_outcome(ended, ground) if has_ground else ended, Standing.STOPPED)
     if state.waiting and reviewer:
         return describe_review(state, steps[state.waiting.step], reviewer)
     for step in state.next_steps:
@@ -196,6 +198,10 @@ def _name_own_actor(step: StepDefinition) -> str:
 def _wait_for(name: str, task: str, step: StepDefinition) -> Sentence:
     words = {"owner": localized(zh="" if name in task else name, en=name), "step": task}
     return Sentence(gettext("Waiting for %(owner)s: %(step)s") % words, Standing.WAITING, step)
+
+
+def _add_outcome(text: str, outcome: str) -> str:
+    return gettext("{done}, {outcome}").format(done=text, outcome=outcome)
 
 
 def _word_return(label: Wording, owner: Owner) -> str:

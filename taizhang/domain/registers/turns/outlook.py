@@ -108,11 +108,3 @@ def rank_entries(states: Iterable[EntryState]) -> Mapping[UUID, Outlook]:
     outlooks = ((state, find_outlook(state)) for state in states)
     ranked = [(outlook.rank(state.on), state.entry.pk, outlook) for state, outlook in outlooks if outlook != Outlook()]
     return {key: outlook for _rank, key, outlook in sorted(ranked, key=lambda row: row[0])}
-
-
-def name_next_step(state: EntryState) -> Wording | None:
-    """Name the next step of the order. What an office does on the side comes last."""
-    steps = () if state.definition.any_order else state.next_steps
-    owed = (step for step in steps if step.expected and not step.between and step.code not in state.taken)
-    first = min(owed, key=lambda step: bool(step.owner) and not step.holds_up, default=None)
-    return first.label if first else None

@@ -6,7 +6,6 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.domain.procedures.admission.outcomes import keep_admitted
-from taizhang.domain.registers.logs.summaries import list_summaries
 from taizhang.domain.registers.models import EntryQuerySet
 from taizhang.web.registers.lists.filters import EntryFilter
 from taizhang.web.registers.lists.selection import EntrySelection
@@ -37,24 +36,16 @@ class AdmissionSelection(EntrySelection):
 def arrange_applicants(table: Table, selection: EntrySelection) -> Table:
     """Return the table for the screen. A row says in words what its light means, so the stage takes its place."""
     sorted_by = selection.filter.sort.removeprefix("-")
-    columns = _arrange_columns(table, selection, sorted_by)
-    state = STAGE_COLUMN if selection.definition.stages else "step"
+    columns = _arrange_columns(table)
+    state = STAGE_COLUMN if selection.definition.stages else ""
     shown = {column.key for column in columns if column.shown == ALWAYS} - {table.head, state}
-    phone = [key for key in dict.fromkeys((sorted_by, "org_short", "due")) if key in shown]
+    phone = [key for key in dict.fromkeys((sorted_by, "step", "org_short")) if key in shown]
     return replace(table, columns=tuple(columns), state=state, phone=tuple(phone[:2]))
 
 
-def _arrange_columns(table: Table, selection: EntrySelection, sorted_by: str) -> list[Column]:
-    """Put first where an applicant stands and what comes next. The light and the logs are only offered."""
-    definition = selection.definition
+def _arrange_columns(table: Table) -> list[Column]:
+    """Put first where an applicant stands. The light is only offered."""
     columns = {column.key: column for column in table.columns}
-    columns["due"] = replace(columns["due"], label=gettext("Next step"))
-
-    leading_keys = (table.head, "org_short", STAGE_COLUMN, "step", "due")
+    leading_keys = (table.head, "org_short", STAGE_COLUMN, "step")
     leading = [replace(columns.pop(key), shown=ALWAYS) for key in leading_keys if key in columns]
-
-    offered_keys = ["light"] if definition.lights else []
-    for summaries in list_summaries(definition):
-        offered_keys += [summary.key for summary in summaries if summary.key in columns]
-    offered = [replace(columns.pop(key), shown=ALWAYS if key == sorted_by else FILE) for key in offered_keys]
-    return [*leading, *columns.values(), *offered]
+    return [*leading, *(replace(column, shown=FILE) if key == "light" else column for key, column in columns.items())]

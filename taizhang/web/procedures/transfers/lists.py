@@ -27,7 +27,7 @@ from taizhang.web.registers.lookups import VIEW
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import condition, match_number
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
-from taizhang.web.ui.lists.views import Listing
+from taizhang.web.ui.lists.views import FILE_FORMATS, Listing
 from taizhang.web.ui.pages import PageRequest
 
 SIDE = "side"
@@ -88,7 +88,8 @@ class TransferSelection(EntrySelection):
 
 def arrange_transfers(listing: Listing, request: PageRequest, shape: TransferShape) -> Listing:
     """Return a list of transfers that begins with the member, and can be narrowed to one side."""
-    columns = _list_leading_columns(listing.table, Viewpoint(request, shape), shape)
+    is_exported = request.GET.get("format") in FILE_FORMATS
+    columns = _list_leading_columns(listing.table, Viewpoint(request, shape), shape, is_exported=is_exported)
     if request.GET.get("format") == "xlsx":
         return replace(listing, table=_extend_workbook(listing.table, columns, (shape.member, shape.origin)))
     keys = {column.key for column in columns}
@@ -98,15 +99,18 @@ def arrange_transfers(listing: Listing, request: PageRequest, shape: TransferSha
     return replace(listing, table=table, chips=(*build_chips(SIDE, SIDES.items()), *listing.chips))
 
 
-def _list_leading_columns(table: Table, viewpoint: Viewpoint, shape: TransferShape) -> list[Column]:
+def _list_leading_columns(
+    table: Table, viewpoint: Viewpoint, shape: TransferShape, *, is_exported: bool
+) -> list[Column]:
     columns = {column.key: column for column in table.columns}
+    describe = _describe_on_paper if is_exported else _describe_state
     head = columns[table.head]
     return [
         replace(head, label=gettext("Name of the member"), value=partial(_name_member, shape), by=()),
         Column(SIDE, pgettext("transfer", "Direction"), lambda row: str(SIDES[viewpoint.find_side(row)])),
         Column("org_short", pgettext("transfer", "From"), partial(_name_origin, shape)),
         Column(shape.destination or "receiver", pgettext("transfer", "To"), partial(_name_destination, shape)),
-        replace(columns["step"], value=partial(_describe_state, viewpoint, shape, columns["step"])),
+        replace(columns["step"], value=partial(describe, viewpoint, shape, columns["step"])),
         Column("moved-on", gettext("Day"), partial(_find_day, shape)),
         replace(head, key="letter-number", by=(), is_kept=False),
     ]
@@ -141,14 +145,21 @@ def _name_destination(shape: TransferShape, row: Any) -> str:
 
 
 def _describe_state(viewpoint: Viewpoint, shape: TransferShape, step: Column, row: Any) -> str:
-    if row.state.ending:
-        return gettext(GROUNDS[row.state.ending])
-    if any(taken.found_in_roster for taken in row.state.steps):
+    """Return the sentence of the entry, unless it was written for the sender or the roster had the move first."""
+    if not row.state.ending and any(taken.found_in_roster for taken in row.state.steps):
         return pgettext("transfer", "Entered on the roster")
     if shape.refused in row.state.taken and viewpoint.find_side(row) is Direction.IN:
         return gettext("Reception refused")
+    return str(step.of(row))
+
+
+def _describe_on_paper(viewpoint: Viewpoint, shape: TransferShape, step: Column, row: Any) -> str:
+    if row.state.ending:
+        return gettext(GROUNDS[row.state.ending])
     is_received = not row.state.taken.keys().isdisjoint((shape.receipt.code, shape.arrived))
-    return pgettext("transfer", "Received") if is_received else str(step.of(row))
+    if is_received and not any(taken.found_in_roster for taken in row.state.steps):
+        return pgettext("transfer", "Received")
+    return _describe_state(viewpoint, shape, step, row)
 
 
 def _find_day(shape: TransferShape, row: Any) -> date | None:

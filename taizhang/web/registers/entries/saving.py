@@ -1,12 +1,15 @@
 """Say what was saved in an entry. The reader may already see the next matter, so the message names the entry."""
 
+from collections.abc import Sequence
+
 from django.contrib import messages
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.catalogue.sealing import is_sealed, name_openly
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.steps.sentences import Standing, describe_done, describe_state
 from taizhang.domain.registers.turns.lights import list_alerts
 from taizhang.web.registers.entries.decisions import conceal_decisions
 from taizhang.web.ui.http import show_message
@@ -30,6 +33,22 @@ class Saving:
             messages.warning(self._request, join_sentences(message, _describe_light(entry, reasons)))
         else:
             show_message(self._request, message)
+
+
+def describe_outcome(request: PageRequest, entry: Entry, steps: Sequence[StepTaken]) -> str:
+    """Say which of some steps count now, and then how the entry stands, unless that is the same."""
+    entry = Entry.objects.select_related("register").get(pk=entry.pk)
+    [state] = conceal_decisions(request, load_states([entry], request.today))
+    done = [describe_done(state, state.definition.steps[taken.step]) for taken in steps if taken.step in state.taken]
+    present = describe_state(state)
+    is_news = not done or present.standing in (Standing.WAITING, Standing.RETURNED)
+    texts = [sentence.text for sentence in (*done, *([present] if is_news else [])) if sentence.text]
+    return gettext("{sentences}.").format(sentences=gettext("; ").join(texts)) if texts else gettext("Saved.")
+
+
+def announce_outcome(request: PageRequest, entry: Entry, steps: Sequence[StepTaken]) -> None:
+    """Show the same after the name of the entry."""
+    show_message(request, name_openly(entry) + gettext(": ") + describe_outcome(request, entry, steps))
 
 
 def _list_red_reasons(request: PageRequest, entry: Entry) -> list[str]:

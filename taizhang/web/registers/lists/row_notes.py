@@ -1,4 +1,4 @@
-"""What a list says in words about each entry: whose turn it is, whether it was returned, and why its light warns."""
+"""What a list says in words about each entry: how it stands, and why its light warns."""
 
 from collections import Counter
 from collections.abc import Collection, Sequence
@@ -16,6 +16,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.steps.owners import describe_turns
+from taizhang.domain.registers.steps.sentences import Sentence, describe_states
 from taizhang.domain.registers.turns.filters import is_returned
 from taizhang.domain.registers.turns.lights import describe_delay, list_alerts
 from taizhang.domain.registers.values.queries import label_organizations
@@ -27,33 +28,36 @@ from taizhang.web.ui.pages import PageRequest
 class RowNotes:
     """The sentences of one entry; each may be empty."""
 
-    turn: str
-    is_returned: bool
+    sentence: Sentence
     alerts: str
     other_alerts: str  # without the one that only repeats the missed deadline
     namesake: str = ""  # what tells the entry from another of the same name
 
-    @property
-    def progress(self) -> str:
-        """The return and the turn in one cell."""
-        return " · ".join(filter(None, (gettext("Sent back") if self.is_returned else "", self.turn)))
-
 
 def describe_rows(request: PageRequest, states: Sequence[EntryState]) -> dict[UUID, RowNotes]:
     """Return the notes by entry; the queries do not grow with the entries."""
-    turns = describe_turns(states, request.on, for_workbook=request.GET.get("format") == "xlsx")
-    returned = _find_returned(request, states)
+    sentences = describe_states(states, request.on, is_today=request.on == request.today, is_inside=True)
     name_counts = Counter(state.entry.name for state in states)
     notes = {}
     for state in states:
         key = state.entry.pk
-        sentences = [alert.sentence for alert in list_alerts(state)]
-        alerts = gettext("; ").join(map(in_words, sentences))
-        others = gettext("; ").join(in_words(sentence) for sentence in sentences if sentence != describe_delay(state))
+        reasons = [alert.sentence for alert in list_alerts(state)]
+        alerts = gettext("; ").join(map(in_words, reasons))
+        others = gettext("; ").join(in_words(reason) for reason in reasons if reason != describe_delay(state))
         has_namesake = name_counts[state.entry.name] > 1
         namesake = find_pages(state.definition).describe_namesake(state) if has_namesake else ""
-        notes[key] = RowNotes(turns[key], key in returned, alerts, others, namesake)
+        notes[key] = RowNotes(sentences[key], alerts, others, namesake)
     return notes
+
+
+def describe_exported_turns(request: PageRequest, states: Sequence[EntryState]) -> dict[UUID, str]:
+    """Return the cells that say in an export whose turn it is. Programs read them, so they keep their words."""
+    turns = describe_turns(states, request.on, for_workbook=request.GET.get("format") == "xlsx")
+    returned = _find_returned(request, states)
+    return {
+        key: " · ".join(filter(None, (gettext("Sent back") if key in returned else "", turn)))
+        for key, turn in turns.items()
+    }
 
 
 def name_keepers(definition: RegisterDefinition, entries: Collection[Any], on: date) -> None:

@@ -18,7 +18,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.tables.exports import ALERTS, STAGE, TURN
 from taizhang.domain.registers.logs.summaries import LogSummary, SummaryKind, is_repeated, list_summaries
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched, name_next_step
+from taizhang.domain.registers.turns.outlook import WARNINGS, find_outlook, has_deadlines, is_watched
 from taizhang.domain.registers.values.queries import find_names
 from taizhang.domain.registers.values.units import (
     Quantity,
@@ -39,7 +39,7 @@ from taizhang.web.registers.lists.filters import (
     list_turns,
     name_stages,
 )
-from taizhang.web.registers.lists.row_notes import describe_rows, name_keepers
+from taizhang.web.registers.lists.row_notes import describe_exported_turns, describe_rows, name_keepers
 from taizhang.web.registers.lists.selection import BY_NUMBER, EntrySelection
 from taizhang.web.registers.lists.sorting import SORT_VALUE, SORTED_TYPES, EntrySorting
 from taizhang.web.registers.logs.tables import list_log_sheets, write_row_day
@@ -50,7 +50,7 @@ from taizhang.web.ui.lists.tables import ALWAYS, ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS, Listing
 
 MOST_CHIPS = 6  # for the steps of a register, or the options of a field
-MOST_COLUMNS = 8  # on the screen, beyond which further summaries of logs are only offered
+MOST_COLUMNS = 8  # on paper, beyond which further summaries of logs are only offered
 STAGE_COLUMN = "present-stage"
 TURN_COLUMN = "whose-turn"
 OWN_COLUMNS = frozenset({"number", "org_short", "step", "due", "light"})
@@ -68,7 +68,7 @@ def build_listing(
     sorting = _find_sorting(selection)
     rows = selection.candidates
     rows, order = (rows, BY_NUMBER) if sorting or output_format == "xlsx" else selection.rank(rows)
-    table = replace(_build_table(selection, order, output_format), load=partial(_load, selection, shown))
+    table = replace(_build_table(selection, order, output_format), load=partial(_load, selection, shown, output_format))
     listing = Listing(
         in_words(selection.definition.title),
         table,
@@ -82,18 +82,19 @@ def build_listing(
     return listing, sorting.annotate(rows) if sorting and output_format else rows
 
 
-def _load(selection: EntrySelection, shown: list[Entry], rows: Sequence[Any]) -> None:
+def _load(selection: EntrySelection, shown: list[Entry], output_format: str, rows: Sequence[Any]) -> None:
     on = selection.request.on
     states = selection.load_states(rows)
     names = find_names(selection.definition.fields.values(), [state.entry.values for state in states], on)
     name_keepers(selection.definition, rows, on)
     notes = describe_rows(selection.request, states)
+    turns = describe_exported_turns(selection.request, states) if output_format else {}
     for row, state in zip(rows, states, strict=True):
         row.state = state
         row.names = names
         row.notes = notes[row.pk]
         row.outlook = find_outlook(state)
-        row.next_step = name_next_step(state)
+        row.turn = turns.get(row.pk, row.notes.sentence.text)
         row.has_misfit = bool(list_misfits(state.entry.values))
     sealed = find_sealed_versions()
     shown.extend(row for row in rows if row.register_id in sealed)
@@ -113,7 +114,7 @@ def _find_sorting(selection: EntrySelection) -> EntrySorting | None:
 def _build_table(selection: EntrySelection, order: tuple[str, ...], output_format: str) -> Table:
     """Build the table. The column by which it is sorted is shown, on a phone too.
 
-    The screen says below the name whose turn it is, so it has that column only if the address asks for it.
+    The state on the screen says whose turn it is, so the screen has that column only if the address asks for it.
     """
     definition = selection.definition
     has_turn = bool(output_format) or TURN_COLUMN in selection.filter.columns.split(",")
@@ -124,9 +125,9 @@ def _build_table(selection: EntrySelection, order: tuple[str, ...], output_forma
         if has_turn or column.key != TURN_COLUMN
     )
     head = name_column(definition.key, definition)
-    state = "light" if definition.lights else "step" if definition.steps else ""
+    state = "light" if definition.lights else ""
     keys = [column.key for column in columns if column.shown == ALWAYS and column.key not in (head, state)]
-    phone = sorted(keys, key=lambda key: (key != sorted_by, key not in ("due", "step")))[:2]
+    phone = sorted(keys, key=lambda key: (key != sorted_by, key != "step"))[:2]
     sheets = partial(list_log_sheets, definition, selection.request.on)
     return Table(columns, order=order, head=head, phone=tuple(phone), state=state, sheets=sheets)
 
@@ -152,24 +153,26 @@ def _list_columns(definition: RegisterDefinition, output_format: str) -> list[Co
 
 
 def _list_standing(definition: RegisterDefinition, output_format: str) -> Iterator[Column]:
-    if definition.steps:
+    """Yield the one column of the state, and the light. An export has the last step and the next deadline instead."""
+    if definition.steps and output_format:
         names = {code: in_words(step.label) for code, step in definition.steps.items()} | {ENDED: gettext(ENDED_LABEL)}
         shown = ALWAYS if has_deadlines(definition) else FILE
         yield Column("step", gettext("Step"), lambda row: names.get(row.step_then, ""), by=("step_then",))
-        yield Column(
-            "due", gettext("Next deadline"), "outlook.due_on" if output_format else "outlook.next_on", shown=shown
-        )
+        yield Column("due", gettext("Next deadline"), "outlook.due_on", shown=shown)
+    elif definition.steps:
+        yield Column("step", gettext("State"), "notes.sentence.text", by=("step_then",))
+        yield Column("due", gettext("Next deadline"), "outlook.due_on", shown=FILE)
     if definition.lights:
         colours = {code: str(label) for code, label in COLOURS}
         yield Column("light", gettext("Light"), lambda row: colours.get(row.state.light, ""))
 
 
 def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[Column]:
-    """Yield as columns what the screen says below the name."""
+    """Yield as columns what the screen says in the state and below the name."""
     if definition.lights:
         yield Column("light-reason", gettext(ALERTS), "notes.alerts", shown=shown)
     if definition.steps:
-        yield Column(TURN_COLUMN, gettext(TURN), "notes.progress", shown=shown)
+        yield Column(TURN_COLUMN, gettext(TURN), "turn", shown=shown)
     if stages := name_stages(definition):
         stages[FINISHED] = pgettext("workbook", "Concluded")
         names = {step: stages[code] for step, code in map_stages(definition).items()}
@@ -177,7 +180,7 @@ def _list_note_columns(definition: RegisterDefinition, shown: str) -> Iterator[C
 
 
 def _list_log_columns(definition: RegisterDefinition, room: int, output_format: str) -> list[Column]:
-    """Return the summaries of the logs. The screen has one or two, and more as far as there is room."""
+    """Return the summaries of the logs. The screen only offers them; paper has one or two, or more if there is room."""
     logs = list_summaries(definition)
     if not logs:
         return []
@@ -191,7 +194,7 @@ def _list_log_columns(definition: RegisterDefinition, room: int, output_format: 
         replace(
             column,
             label=f"{in_words(summary.log.label)} · {column.label}" if labels[column.label] > 1 else column.label,
-            shown=ALWAYS if column.key in shown else FILE,
+            shown=ALWAYS if output_format and column.key in shown else FILE,
             by=(SORT_VALUE,),
         )
         for summary, column in zip(summaries, columns, strict=True)

@@ -23,7 +23,7 @@ from taizhang.domain.registers.values.validation import ValuesRefused
 from taizhang.domain.registers.values.written_texts import list_misfits
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.entries.editing import find_sealed
-from taizhang.web.registers.entries.saving import Saving
+from taizhang.web.registers.entries.saving import Saving, describe_outcome
 from taizhang.web.registers.forms import LogForm, ValuesForm
 from taizhang.web.registers.logs.cards import show_returned_correction
 from taizhang.web.registers.logs.forms import CorrectionForm, find_locks, write_row
@@ -32,7 +32,6 @@ from taizhang.web.registers.logs.row_steps import read_ticked_steps
 from taizhang.web.registers.lookups import WRITE, get_entry, note_look
 from taizhang.web.registers.numbers import write_value
 from taizhang.web.registers.views.entries import render_entry
-from taizhang.web.registers.views.steps import describe_outcome
 from taizhang.web.ui.editing import BASELINE, edits, merge_form
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import add_refusal
@@ -62,7 +61,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
             add_refusal(form, refused)
         else:
             saved = [describe_saved(made)] if made or not taken else []
-            saved += map(describe_outcome, taken)
+            saved += [describe_outcome(request, entry, taken)] if taken else []
             saving.announce(join_sentences(*saved, _describe_row(entry, definition, made)))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, log_forms={log: form})
@@ -166,7 +165,8 @@ def log_row_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     row = get_log_row(request, key)
     taken = confirm_row_with_steps(row=row, steps=read_ticked_steps(request), by=request.by)
     approval = gettext("Approved: {subject}.").format(subject=_name_log(row))
-    return _return_to_entry(request, row, join_sentences(approval, *map(describe_outcome, taken)))
+    outcome = describe_outcome(request, row.entry, taken) if taken else ""
+    return _return_to_entry(request, row, join_sentences(approval, outcome))
 
 
 @page(WRITE, methods=("POST",))

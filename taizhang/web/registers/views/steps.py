@@ -6,7 +6,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words, join_sentences
+from taizhang.core.language import in_words
 from taizhang.domain.records.evidence import served
 from taizhang.domain.registers.actions.steps.days import correct_step_day
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, undo_step
@@ -16,7 +16,7 @@ from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.models import StepTaken
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.entries.decisions import conceal_decisions
-from taizhang.web.registers.entries.saving import Saving
+from taizhang.web.registers.entries.saving import Saving, announce_outcome, describe_outcome
 from taizhang.web.registers.entries.step_card import build_step_form
 from taizhang.web.registers.entries.step_forms import DayForm
 from taizhang.web.registers.entries.step_lookups import get_step_to_return
@@ -52,7 +52,7 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
         except Refused as refused:
             form.show_refusal(refused)
         else:
-            saving.announce(join_sentences(*map(describe_outcome, taken)))
+            saving.announce(describe_outcome(request, entry, taken))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, step_form=form)
 
@@ -104,7 +104,10 @@ def step_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
     """Confirm a step as the office above."""
     step = get_waiting_step(request, key)
     confirm_step(step=step, by=request.by)
-    show_message(request, gettext("Approved: {subject}.").format(subject=_name_step(step)))
+    if step.proposes:
+        show_message(request, gettext("Approved: {subject}.").format(subject=_name_step(step)))
+    else:
+        announce_outcome(request, step.entry, [step])
     return see_other(reverse("registers:entry", args=[step.entry_id]))
 
 
@@ -113,14 +116,11 @@ def step_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Send a step back."""
     step = get_step_to_return(request, key)
     return_step(step=step, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("Sent back: {subject}.").format(subject=_name_step(step)))
+    if step.proposes:
+        show_message(request, gettext("Sent back: {subject}.").format(subject=_name_step(step)))
+    else:
+        announce_outcome(request, step.entry, [])
     return see_other(reverse("registers:entry", args=[step.entry_id]))
-
-
-def describe_outcome(taken: StepTaken) -> str:
-    """Say whether a step that was just recorded counts or waits."""
-    text = gettext("“%(step)s” is done.") if taken.confirmed else gettext("“%(step)s” is waiting for review.")
-    return text % {"step": in_words(taken.entry.register.definition.steps[taken.step].label)}
 
 
 def _name_step(taken: StepTaken) -> str:

@@ -75,8 +75,10 @@ OPTIONAL = (
     "papers",
     "measures",
     "columns",
+    "views",
     "appended",
 )
+VIEWS = ("board", "timeline", "chart")
 
 
 class RegisterFileRefused(FileRefused):
@@ -189,6 +191,7 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         papers={},
         measures={read_code_of(place): _read_measure(place, known) for place in list_entries(root.at("measures"))},
         columns=root.at("columns").choices(fields) if root.at("columns").given else tuple(fields)[:6],
+        views=root.at("views").choices(VIEWS) if root.at("views").given else (),
         appended=tuple(place.text(60) for place in root.at("appended").items()),
         text=text,
         sha256=sha256(text.encode()).hexdigest(),
