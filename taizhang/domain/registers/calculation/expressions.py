@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Case, Count, Exists, F, JSONField, OuterRef, Q, QuerySet, Subquery, Sum, Value, When
 from django.db.models.fields.json import KeyTextTransform, KeyTransform
-from django.db.models.functions import Cast, Coalesce, Least, NullIf, Round
+from django.db.models.functions import Cast, Coalesce, Greatest, Least, NullIf, Round, TruncDate
 from django.db.models.lookups import GreaterThanOrEqual, In, IsNull, LessThan, Regex
 from django.utils.functional import cached_property
 
@@ -25,7 +25,7 @@ from taizhang.domain.registers.calculation.operators import (
     limit_result,
 )
 from taizhang.domain.registers.calculation.past_values import select_values
-from taizhang.domain.registers.calculation.step_order import can_be_returned
+from taizhang.domain.registers.calculation.step_order import can_be_returned, is_handed_over
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.people import is_due_out_of_turn
@@ -236,18 +236,36 @@ def _is_owed(entry: EntryExpressions, step: StepDefinition) -> Q:
 
 def _is_due(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
     """Return whether a step was due before a day: by the day in its field, else by the end of its time."""
-    limit = step.within
     due = entry.value(step.due) if step.due else None
-    if limit is not None and (limit.working_days or limit.extended_by):
-        raise OnlyOneByOne
-    begun = (
-        entry.find_taken(limit.after).filter(day_unknown=False, on__gte=limit.since, on__lt=_find_start(limit, day))
-        if limit
-        else None
-    )
-    ended = Value(False) if begun is None else Exists(begun)
+    ended = Value(False) if step.within is None else _has_time_ended(entry, step, step.within, day)
     is_due = Q(ended if due is None else Coalesce(LessThan(due, day), ended))
     return is_due & ~_is_being_corrected(entry, step, day) if can_be_returned(entry.definition, step) else is_due
+
+
+def _has_time_ended(entry: EntryExpressions, step: StepDefinition, limit: Interval, day: date) -> Exists:
+    """Return whether the time `within` which a step is due had ended before a day, as `find_due_day` says it."""
+    begun = _select_starts(entry, limit, day)
+    if is_handed_over(entry.definition, step):
+        has_ended = Q(LessThan(_select_arrival_day(), _find_start(limit, day)))
+        if step.latest:
+            is_too_late = _select_starts(entry, step.latest, day, OuterRef("entry"))
+            has_ended |= Exists(is_too_late)
+        begun = begun.filter(has_ended)
+    return Exists(begun)
+
+
+def _select_starts(entry: EntryExpressions, limit: Interval, day: date, of: OuterRef | None = None) -> QuerySet[Any]:
+    """Select the step from which a time counts, if that time has ended before a day. `of` refers to its entry."""
+    if limit.working_days or limit.extended_by:
+        raise OnlyOneByOne
+    steps = StepTaken.objects.standing(entry.on).filter(entry=of or OuterRef("pk"), confirmed=True, step=limit.after)
+    return steps.filter(day_unknown=False, on__gte=limit.since, on__lt=_find_start(limit, day))
+
+
+def _select_arrival_day() -> Case:
+    """Select of a step what `find_arrival_day` returns."""
+    entered_on = TruncDate(Coalesce("since", "at"))
+    return Case(When(before_start=True, then=F("on")), default=Greatest("on", entered_on))
 
 
 def _is_being_corrected(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
@@ -255,7 +273,11 @@ def _is_being_corrected(entry: EntryExpressions, step: StepDefinition, day: date
     days = [entry.value(step.due)] if step.due else []
     if limit := step.within:
         end = f"({{}} + interval '{limit.months:d} months {limit.days:d} days')::date"
-        days.append(build_sql(end, DAY, entry.day(limit.after)))
+        start = entry.day(limit.after)
+        if is_handed_over(entry.definition, step):
+            dated = entry.find_taken(limit.after).filter(day_unknown=False)
+            start = Subquery(dated.values(arrived_on=_select_arrival_day())[:1])
+        days.append(build_sql(end, DAY, start))
     due = Coalesce(*days) if len(days) > 1 else days[0]
     return Q(Coalesce(GreaterThanOrEqual(due, _select_submission_day(step.code, entry.on, day)), Value(False)))
 
@@ -264,7 +286,7 @@ def _select_submission_day(step: str, on: date, until: date) -> Subquery:
     """Select the day that must have been in time for an entry's returned step to have time `until` a day."""
     returns: QuerySet[Any] = StepTaken.objects.returned(on).filter(step=step, proposes="")
     same = returns.filter(entry=OuterRef("entry"))
-    decisive = select_decisive_day(same.filter(at__lte=OuterRef("at")), same, "returned_at")
+    decisive = select_decisive_day(same.filter(at__lte=OuterRef("at")), same, "returned_at", first_day="on")
     recent = returns.alias(end=select_correction_end("returned_at")).filter(entry=OuterRef("pk"), end__gte=until)
     return Subquery(recent.order_by("returned_at").values(submitted_on=decisive)[:1])
 

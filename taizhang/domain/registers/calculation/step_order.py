@@ -112,15 +112,51 @@ def _is_between(state: Progress, step: StepDefinition) -> bool:
 
 
 def find_due_day(state: Progress, step: StepDefinition) -> date | None:
-    """Return by when a step is due: the day in its field, else the end of its time, or later after a return."""
+    """Return by when a step is due: the day in its field, else the end of its time, or later after a return.
+
+    `expressions.py` calculates the same in the database.
+    """
     if step.again and step.again.after in state.taken:  # Nobody owes a new round by the day of the last.
         return None
     day = state.value(step.due) if step.due else None
-    due_on = day if isinstance(day, date) else find_end(state, step.within)
-    for taken in state.returned:
-        if due_on and taken.step == step.code and not taken.proposes and can_be_returned(state.definition, step):
-            due_on = find_correction_deadline(due_on, localdate(taken.at), localdate(taken.returned_at))
+    due_on = day if isinstance(day, date) else _find_end_for_owner(state, step)
+    if due_on is None or not state.returned or not can_be_returned(state.definition, step):
+        return due_on
+    returned = [taken for taken in state.returned if taken.step == step.code and not taken.proposes]
+    for taken in returned:
+        # The step itself is punctual by its own day, however late it was entered. A correction must arrive in time.
+        submitted_on = taken.on if taken is returned[0] else localdate(taken.at)
+        due_on = find_correction_deadline(due_on, submitted_on, localdate(taken.returned_at))
     return due_on
+
+
+def _find_end_for_owner(state: Progress, step: StepDefinition) -> date | None:
+    """Return the end of a step's time. If it counts from another side's step, it begins when that was entered."""
+    end = find_end(state, step.within)
+    if end is None or step.within is None or not is_handed_over(state.definition, step):
+        return end
+    arrived_on = find_arrival_day(state.taken[step.within.after])
+    own = state.taken.get(step.code)
+    if own and own.on < arrived_on:  # Its owner had acted already, so the matter had arrived on paper.
+        return end
+    from_arrival = step.within.end(arrived_on, state.calendar, _find_extension(state, step.within))
+    last_possible = find_end(state, step.latest) or date.max
+    return max(end, min(from_arrival, last_possible))
+
+
+def is_handed_over(definition: RegisterDefinition, step: StepDefinition) -> bool:
+    """Check whether the time of a step counts from a step that belongs to another side."""
+    before = definition.steps.get(step.within.after) if step.within else None
+    if before is None:
+        return False
+    return (find_filler(definition, before), before.party) != (find_filler(definition, step), step.party)
+
+
+def find_arrival_day(taken: StepTaken) -> date:
+    """Return the day from which the other side could see that a step counts. One from an old book has its own day."""
+    if taken.before_start:
+        return taken.on
+    return max(taken.on, localdate(taken.since or taken.at))
 
 
 def find_filler(definition: RegisterDefinition, step: StepDefinition) -> Filler | None:

@@ -18,7 +18,7 @@ from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING, Named, find_last_places
 from taizhang.domain.registers.calculation.states import EntryState
-from taizhang.domain.registers.calculation.step_order import find_end, find_filler, find_steps_ahead
+from taizhang.domain.registers.calculation.step_order import find_arrival_day, find_end, find_filler, find_steps_ahead
 from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
@@ -117,7 +117,9 @@ class Owners:
         foreign = {other.code for other in holding if self.find(state, other).organization_id != owner_id}
         if any(other.code in foreign for other in find_steps_ahead(state)):
             return None
-        arrived_on = max((taken.on for code, taken in state.taken.items() if code in foreign), default=date.min)
+        arrived_on = max(
+            (find_arrival_day(state.taken[code]) for code in foreign & state.taken.keys()), default=date.min
+        )
         return arrived_on + AFTER_LATE_ARRIVAL if arrived_on > due_on else due_on
 
     def find_path(self, state: EntryState) -> str:
