@@ -8,14 +8,21 @@ import pytest
 
 from taizhang.core.actions import attempt
 from taizhang.core.doubts import collect_doubts
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.entries.entries import EntryInput, add_entries, change_entry, remove_entry
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps.steps import return_step, take_step, undo_step
+from taizhang.domain.registers.actions.versions.publication import publish_register
+from taizhang.domain.registers.calculation.filters import keep
+from taizhang.domain.registers.calculation.states import load_states
+from taizhang.domain.registers.models import Entry, Turn
+from taizhang.domain.registers.turns.filters import is_turn_of
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.helpers import read_notices, state
 from tests.domain.registers.offices import acting, standing
 from tests.support.factories import access, orgs
+from tests.support.factories.definitions import define
 from tests.support.factories.orgs import DAY, SEED
 from tests.support.factories.registers import entry, register
 
@@ -125,3 +132,75 @@ def test_only_the_district_corrects_what_it_accepted_and_a_broken_condition_reop
         report(task, 90, district)
     assert [[label.zh for label in doubt.values["steps"]] for doubt in doubts] == [["完成", "验收"]]
     assert (state(task).entry.step, state(task).returned) == ("planned", [])
+
+
+RELAY = """
+steps:
+  applied: {label: {zh: 申请}}
+  examined: {label: {zh: 核实}, within: {after: applied, days: 15}}
+  studied:
+    label: {zh: 研究}
+    filled_by: district
+    within: {after: examined, days: 15}
+    latest: {after: applied, days: 50}
+lights:
+  red: {if: late(days=0)}
+"""
+
+
+def list_late(of, on):
+    """List the late entries, which the database and the states must agree on."""
+    late = set(keep(Entry.objects.all(), of.definition, of.definition.lights["red"], on))
+    assert late == {each.entry for each in load_states(list(Entry.objects.all()), on) if each.light == "red"}
+    return {each.name for each in late}
+
+
+def test_the_time_of_a_receiver_begins_when_the_step_before_is_entered(cast):
+    relay = publish_register(definition=define(rest=RELAY), by=SEED)
+    studied, examined = (relay.definition.steps[code] for code in ("studied", "examined"))
+    street, district = acting(cast.street_officer), acting(cast.district_officer)
+
+    def hand_over(name, applied_on, by=street):
+        case = entry(relay, cast.street, applied_on, name=name)
+        take_step(entry=case, step="applied", on=applied_on, by=by)
+        take_step(entry=case, step="examined", on=date(2018, 5, 10), by=by)
+        return case
+
+    late = hand_over("entered on 31 May", date(2018, 5, 2))
+    prompt = hand_over("entered on its day", date(2018, 5, 2), acting(cast.street_officer, date(2018, 5, 10)))
+    limited = hand_over("possible until 9 June", date(2018, 4, 20))
+    due = [state(case).due_on(studied) for case in (late, prompt, limited)]
+    assert due == [date(2018, 6, 15), date(2018, 5, 25), date(2018, 6, 9)]
+    assert Turn.objects.get(entry=late).due_on == date(2018, 6, 15)
+    assert list_late(relay, DAY) == {prompt.name}
+    assert list_late(relay, date(2018, 6, 10)) == {prompt.name, limited.name}
+    assert late.name in list_late(relay, date(2018, 6, 16))
+
+    # The street's step was punctual by its own day, so a return gives it the usual week.
+    return_step(step=standing(late, "examined"), because="材料不全", by=district)
+    assert state(late).due_on(examined) == date(2018, 6, 7)
+    assert late.name not in list_late(relay, date(2018, 6, 7))
+    assert late.name in list_late(relay, date(2018, 6, 8))
+
+
+def test_the_office_above_stands_in_while_nobody_can_take_a_reserved_step(cast):
+    rest = "steps:\n  posted: {label: {zh: 公示}, filled_by: {level: own, post: secretary}}\n"
+    notice = entry(publish_register(definition=define(rest=rest), by=SEED), cast.first, name="活动室")
+    post = partial(take_step, entry=notice, step="posted", on=DAY, by=acting(cast.street_officer))
+
+    def list_asked():
+        accounts = (cast.secretary, cast.street_officer, cast.district_officer)
+        return [each for each in accounts if Entry.objects.filter(is_turn_of(each, DAY)).exists()]
+
+    assert list_asked() == [cast.secretary]
+    with pytest.raises(Refused, match="is filled in by"):
+        post()
+
+    # The branch still has a recorder, for whom the step is not meant.
+    Account.objects.filter(pk=cast.secretary.pk).update(is_active=False)
+    assert list_asked()[-1:] == [cast.street_officer]
+    with attempt():
+        assert post().confirmed
+
+    Account.objects.filter(pk=cast.street_officer.pk).update(is_active=False)
+    assert list_asked()[-1:] == [cast.district_officer]

@@ -44,7 +44,10 @@ LOG = LogDefinition(
 
 def build_rights(*posts: tuple[Role, UUID], reach: Reach = Reach.SUBTREE) -> Rights:
     """Build the rights of a person with roles at organisations."""
-    return Rights(False, tuple(Held.of(role, key, "", PLACES[key][0], reach) for role, key in posts), PLACES)
+    grants = tuple(Held.of(role, key, "", PLACES[key][0], reach) for role, key in posts)
+    roles = {"district": {Role.DISTRICT_OFFICE}, "street": {Role.OFFICE}}
+    staff = {path: (kind, roles.get(kind, {Role.SECRETARY, Role.RECORDER})) for path, kind in PLACES.values()}
+    return Rights(False, grants, PLACES, staff=staff)
 
 
 PEOPLE = {
@@ -92,7 +95,7 @@ def may_enter(row: Row, rights: Rights) -> bool:
         (Filler(("district",)), "district"),
         (Filler(("street", "district")), "street district both"),
         (Filler(posts=(Role.SECRETARY,)), "secretary"),
-        (Filler(("own",), (Role.OFFICE,)), ""),
+        (Filler(("own",), (Role.OFFICE,)), "street district both"),  # Nobody fits, so the offices stand in.
     ],
 )
 def test_a_field_is_filled_in_by_a_post_that_has_both_the_level_and_the_role(filler, names):

@@ -249,7 +249,7 @@ def _has_time_ended(entry: EntryExpressions, step: StepDefinition, limit: Interv
         has_ended = Q(LessThan(_select_arrival_day(), _find_start(limit, day)))
         if step.latest:
             is_too_late = _select_starts(entry, step.latest, day, OuterRef("entry"))
-            has_ended |= Exists(is_too_late)
+            has_ended |= Q(Exists(is_too_late))
         begun = begun.filter(has_ended)
     return Exists(begun)
 

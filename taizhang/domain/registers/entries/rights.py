@@ -7,15 +7,20 @@ from dataclasses import dataclass, field
 from datetime import date
 from uuid import UUID
 
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef
+
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
-from taizhang.domain.access.models import Account
+from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.rights import ROLES
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.registers.definitions.fields import FieldDefinition
-from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
+from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, POSTS, Filler
 from taizhang.domain.registers.definitions.register import LogDefinition, RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.entries.parties import (
@@ -27,8 +32,10 @@ from taizhang.domain.registers.entries.parties import (
     locate_parties,
 )
 from taizhang.domain.registers.models import Entry
+from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused, Word
 
+OFFICE_ROLES = (Role.OFFICE, Role.DISTRICT_OFFICE)
 LEVELS = {OWN: N_("the organisation itself"), ABOVE: N_("an office above")}
 
 
@@ -41,6 +48,8 @@ class Rights:
     places: Mapping[UUID, tuple[str, str]] = field(default_factory=dict)  # path and kind, by organisation
     on: date = date.min
     parties: dict[str, PartyPlace] = field(default_factory=dict)  # by code; loaded when the first one is asked for
+    # By the path of an organisation: its kind, and the roles of its active accounts. It is loaded like `parties`.
+    staff: dict[str, tuple[str, set[Role]]] = field(default_factory=dict)
 
     @classmethod
     def of(cls, by: Actor, organizations: Iterable[UUID], account: Account | None = None) -> Rights:
@@ -55,11 +64,32 @@ class Rights:
         return cls(False, grants, {key: (place.path, place.kind) for key, place in places.items()}, by.on)
 
     def may_fill(self, filler: Filler | None, organization_id: UUID) -> bool:
-        """Whether the person is among those who fill something in for an organisation."""
-        if self.operator or filler is None:
+        """Whether the person is among those who fill something in for an organisation, or stands in for them."""
+        if filler is None or self._is_filler(filler, organization_id):
             return True
         path = self._find_place(organization_id)[0]
-        return any(grant.part.covers(path) and self._is_among(grant, filler, organization_id) for grant in self.grants)
+        offices = [grant for grant in self.grants if grant.role in OFFICE_ROLES and grant.part.covers(path)]
+        is_above = any(grant.organization_id != organization_id for grant in offices)
+        return is_above and self._is_vacant(filler, path)
+
+    def _is_filler(self, filler: Filler, organization_id: UUID) -> bool:
+        path = self._find_place(organization_id)[0]
+        grants = (grant for grant in self.grants if grant.part.covers(path))
+        return self.operator or any(self._is_among(grant, filler, organization_id) for grant in grants)
+
+    def _is_vacant(self, filler: Filler, path: str) -> bool:
+        """Whether nobody who fills something in for the organisation at a path has an account."""
+        if Kind.DISTRICT in filler.levels or Role.DISTRICT_OFFICE in filler.posts:
+            return False  # No office is above the district.
+        if not self.staff:
+            self.staff.update(_load_staff((own for own, _kind in self.places.values()), self.on))
+        for place in (path, *trees.above(path)):
+            kind, roles = self.staff.get(place, ("", set()))
+            levels = {kind, OWN if place == path else ABOVE}
+            is_at_level = not filler.levels or not levels.isdisjoint(filler.levels)
+            if is_at_level and roles.intersection(filler.posts or roles):
+                return False
+        return True
 
     def keeps(self, entry: Entry) -> bool:
         """Whether the person has a post at the organisation of an entry, or above it."""
@@ -85,8 +115,12 @@ class Rights:
     def may_report(self, entry: Entry, log: LogDefinition, column: FieldDefinition | None = None) -> bool:
         """Whether the person fills in a log, or a column of it; one with fillers of its own is closed to a party."""
         if column and column.filled_by:
-            return self.may_edit(entry, column.filled_by)
-        return self.may_edit(entry, log.filled_by) or self._represents(find_party(entry, log))
+            return self.may_fill_log(entry, column.filled_by)
+        return self.may_fill_log(entry, log.filled_by) or self._represents(find_party(entry, log))
+
+    def may_fill_log(self, entry: Entry, filler: Filler | None) -> bool:
+        """Whether the person is among the fillers of a log. No office stands in, as they confirm each other's rows."""
+        return self._is_filler(filler, entry.organization_id) if filler else self.may_edit(entry)
 
     def find_own_party(self, entry: Entry) -> UUID | None:
         """Return the party of an entry, or the office above it, at which the person acts; None for its keepers."""
@@ -136,6 +170,16 @@ class Rights:
         """Refuse whoever does not fill something in."""
         if filler is not None and not self.may_fill(filler, organization_id):
             raise not_yours(what, filler)
+
+
+def _load_staff(paths: Iterable[str], on: date) -> dict[str, tuple[str, set[Role]]]:
+    """Load the kind and the roles that can write of some organisations and those above them, with one query."""
+    wanted = {place for path in paths for place in (path, *trees.above(path))}
+    places = Placement.objects.on(on).filter(path__in=wanted)
+    grants = Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True)
+    roles = ArraySubquery(grants.filter(organization=OuterRef("organization")).values("role"))
+    rows = places.annotate(roles=roles).values_list("path", "kind", "roles")
+    return {path: (kind, set(map(Role, held))) for path, kind, held in rows}
 
 
 def require_keeper(entries: Iterable[Entry], by: Actor) -> None:

@@ -33,7 +33,7 @@ def require_filler(row: LogRow, rights: Rights) -> None:
 
 def may_confirm(row: LogRow, rights: Rights, person_id: UUID | None) -> bool:
     """Whether a person could have entered a waiting row, and did not. A party reports, and confirms nothing."""
-    fills = all(rights.may_edit(row.entry, (column or find_log(row)).filled_by) for column in _list_columns(row))
+    fills = all(rights.may_fill_log(row.entry, (column or find_log(row)).filled_by) for column in _list_columns(row))
     if row.reviewer_id is not None and not rights.acts_for(row.reviewer_id):
         return False
     return fills and (rights.operator or person_id != row.by_person_id)

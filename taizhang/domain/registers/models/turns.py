@@ -53,7 +53,8 @@ class Turn(BaseModel):
     starts_on = models.DateField(null=True)
     due_on = models.DateField(null=True)
     is_handed_over = models.BooleanField(default=False)  # somebody else acted last
-    subject_id = models.UUIDField(null=True)  # the step or the log row that waits, or was returned
+    # The step or log row that waits or was returned, or else the organisation for which an office may stand in.
+    subject_id = models.UUIDField(null=True)
     author_id = models.UUIDField(null=True)  # the person who entered that, or else the entry
     remark_zh = models.TextField(blank=True)  # the sentence of a light, or the reason for a return
     remark_en = models.TextField(blank=True)

@@ -4,12 +4,15 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import BooleanField, Exists, F, Func, IntegerField, OuterRef, Q, QuerySet, TextField
+from django.db.models.functions import Cast
+from django.db.models.lookups import IsNull
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.models import HORIZON
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.fillers import POSTS
 from taizhang.domain.registers.models import Turn, TurnKind
 
@@ -26,6 +29,7 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
 
     Returned work is also the turn of the person who entered it, and nobody confirms their own. What an organisation
     without accounts owes goes to the person who added the entry, and a review without a second person to the district.
+    A step that is reserved for such an organisation goes to the nearest office above that has an account.
     """
     is_returned = Q(kind__in=RETURNS)
     is_author = Q(author_id=person_id)
@@ -33,12 +37,16 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
     is_unstaffed = Q(~Exists(staff.filter(organization=OuterRef("owner_id"))), kind__in=OWED)
     reviewers = staff.filter(organization=OuterRef("owner_id"), role=Role.OFFICE).exclude(person=OuterRef("author_id"))
     lacks_reviewer = Q(~Exists(reviewers), kind__in=REVIEWS, author_id__isnull=False)
+    is_stranded = Q(~Exists(_select_takers(staff)), kind=TurnKind.STEP, subject_id__isnull=False)
     is_own = Q(pk=None)
     for grant in grants:
         is_reached = grant.part.condition()
         is_owner = Q(owner_id=grant.organization_id) & (is_reached | Q(is_party=True))
         if grant.role is Role.DISTRICT_OFFICE:
             is_owner |= is_reached & lacks_reviewer
+            is_own |= is_reached & is_stranded & Q(~Exists(_select_offices_above(staff, on)))
+        elif grant.role is Role.OFFICE:
+            is_own |= is_reached & is_stranded
         is_own |= Q(roles__contains=[grant.role.value]) & (
             is_owner | (is_author & is_reached & (is_returned | is_unstaffed))
         )
@@ -46,6 +54,20 @@ def find_turns(grants: Iterable[policy.Held], person_id: UUID, on: date) -> Quer
     receivers = staff.filter(role=Role.SECRETARY, organization=OuterRef("subject_id"))
     turns = turns.exclude(Exists(receivers), kind=TurnKind.RECEIVE)  # An office answers only for want of these.
     return turns.filter(is_own, Q(kind__in=(*RETURNS, *OWED)) | ~is_author, Q(starts_on=None) | Q(starts_on__lte=on))
+
+
+def _select_takers(staff: QuerySet[Grant]) -> QuerySet[Grant]:
+    """Select, for the turn of an outer query, the grants of its owner that have one of its roles."""
+    position = Func(
+        OuterRef("roles"), Cast("role", TextField()), function="array_position", output_field=IntegerField()
+    )
+    return staff.filter(IsNull(position, False), organization=OuterRef("owner_id"))
+
+
+def _select_offices_above(staff: QuerySet[Grant], on: date) -> QuerySet[Placement]:
+    """Select, for the turn of an outer query, the streets and units above its entry in which a clerk has an account."""
+    offices = Placement.objects.on(on).filter(organization__in=staff.filter(role=Role.OFFICE).values("organization"))
+    return offices.filter(Func(OuterRef("path"), F("path"), function="starts_with", output_field=BooleanField()))
 
 
 def is_due(on: date) -> Q:

@@ -137,7 +137,10 @@ def _ask_for_step(matter: _Matter, step: StepDefinition) -> Turn:
         details = {"subject_id": returned.pk, "author_id": returned.by_person_id, "remark_zh": returned.removed_because}
         return matter.address(owner, TurnKind.RETURNED_STEP, step.code, due_on=due_on, is_handed_over=True, **details)
     days = {"starts_on": _find_first_day(state, step, due_on), "due_on": due_on}
-    return matter.address(owner, TurnKind.STEP, step.code, is_handed_over=_is_handed_over(matter, owner), **days)
+    turn = matter.address(owner, TurnKind.STEP, step.code, is_handed_over=_is_handed_over(matter, owner), **days)
+    if find_filler(state.definition, step) and not owner.is_party:
+        turn.subject_id = owner.organization_id  # `find_turns` passes it upwards while nobody there can take it.
+    return turn
 
 
 def _find_last_day(matter: _Matter, step: StepDefinition) -> date | None:
