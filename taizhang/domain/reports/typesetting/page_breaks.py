@@ -1,7 +1,7 @@
 """Say what stays together on one page, for Word and PDF alike: short tables, lines to sign on, and the signature."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from math import ceil
 
@@ -25,12 +25,18 @@ def has_closing(document: Document) -> bool:
 
 def is_short(table: Table) -> bool:
     """Check whether a table moves to the next page rather than break."""
+    return len(table.rows) <= SHORT_TABLE and sum(_count_lines(table)) <= SHORT_TABLE
+
+
+def list_whole_rows(table: Table) -> list[bool]:
+    """Tell for each row whether it moves to the next page rather than break. Word cuts off one that fits no page."""
+    return [lines <= SHORT_TABLE for lines in _count_lines(table)]
+
+
+def _count_lines(table: Table) -> Iterator[int]:
     rooms = [max(room, 1) for room in measure_cells(table.widths)]
-    lines = (
-        max(1, *(ceil(text_width(plain_text(cell)) / room) for cell, room in zip(row, rooms, strict=True)))
-        for row in table.rows
-    )
-    return len(table.rows) <= SHORT_TABLE and sum(lines) <= SHORT_TABLE
+    for row in table.rows:
+        yield max(1, *(ceil(text_width(plain_text(cell)) / room) for cell, room in zip(row, rooms, strict=True)))
 
 
 def begins_page(document: Document, place: int) -> bool:

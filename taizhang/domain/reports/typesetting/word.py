@@ -37,6 +37,7 @@ from taizhang.domain.reports.typesetting.page_breaks import (
     is_short,
     is_signed,
     list_kept,
+    list_whole_rows,
 )
 from taizhang.domain.reports.typesetting.word_styles import (
     FOOTER_DISTANCE,
@@ -301,8 +302,7 @@ def _table(word: Word, table: Table, *, is_kept: bool, may_break: bool) -> None:
             line.alignment = ALIGN.RIGHT
         line.add_run(" ")
     fill_table(word_table, [[plain_text(content) for content in row] for row in table.rows])
-    if is_short(table):
-        keep_rows_whole(word_table)
+    keep_rows_whole(word_table, [True, *list_whole_rows(table)])
     *rows, last = word_table.rows
     for row in (rows if is_short(table) and not may_break else rows[:1]) + ([last] if is_kept else []):
         keep_row_with_next(row)

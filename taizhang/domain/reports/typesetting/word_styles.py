@@ -7,6 +7,7 @@ from copy import deepcopy
 from datetime import UTC, datetime
 from functools import cache
 from io import BytesIO
+from itertools import compress
 from typing import TYPE_CHECKING, Any
 from xml.sax.saxutils import escape
 from zipfile import ZipFile
@@ -313,9 +314,9 @@ def fill_table(table: Table, rows: Sequence[Sequence[str]]) -> None:
     pattern.getparent().remove(pattern)
 
 
-def keep_rows_whole(table: Table) -> None:
-    """Keep the lines of each row on one page."""
-    for row in _element(table).tr_lst:
+def keep_rows_whole(table: Table, chosen: Sequence[bool]) -> None:
+    """Keep the lines of each chosen row on one page."""
+    for row in compress(_element(table).tr_lst, chosen):
         row.get_or_add_trPr().insert(0, OxmlElement("w:cantSplit"))
 
 
