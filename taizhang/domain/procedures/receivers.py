@@ -19,12 +19,12 @@ from taizhang.domain.procedures.roster.actions.entries import (
     relocate_changed_entries,
 )
 from taizhang.domain.procedures.transfers.actions.roster_transfers import reconcile_transfers
+from taizhang.domain.registers.actions.effects.facts import update_fact_duties
 from taizhang.domain.registers.actions.effects.turns import update_changed_turns
 from taizhang.domain.registers.actions.steps.meetings import compare_steps_with_records
 from taizhang.domain.registers.actions.upkeep import update_all_turns, update_turns_for_day, update_turns_for_tree
 from taizhang.domain.registers.imports.kind import get_register_import
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.steps.duty_facts import update_all_fact_duties
 
 # After these, a record may no longer support the step that names it as its meeting.
 RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records.recall")
@@ -34,7 +34,7 @@ RECORD_VERBS = ("records.revise", "records.withdraw", "records.return", "records
 def update_after_action(changes: Changes, notes: list[Note], **_signal: Any) -> None:
     """Bring registers into line with whatever an action has changed, so that no action has to remember them.
 
-    An action that concerns none of the five parts costs no query.
+    An action that concerns none of the six parts costs no query.
     """
     if notes:
         # No part publishes a version or changes the tree, so these are read once for all.
@@ -56,12 +56,10 @@ def update_for_new_day(by: Actor, **_signal: Any) -> None:
     update_turns_for_day(by)
 
 
-@receiver(import_undone, dispatch_uid="taizhang.duties-of-undone-registers")
+@receiver(import_undone, dispatch_uid="taizhang.turns-after-an-undone-import")
 def update_after_undone_import(run: ImportRun, by: Actor, **_signal: Any) -> None:
-    """Reopen the duties that the rows of a register's import had met. Any other import may have changed the tree."""
-    if run.kind == get_register_import().key:
-        update_all_fact_duties(by)
-    else:
+    """Follow an undone import that may have changed the tree, as any but that of a register can."""
+    if run.kind != get_register_import().key:
         pass_entries_to_successors(by)
         update_all_turns(by=by)
 
@@ -78,7 +76,11 @@ def _update_in_order(changes: Changes, notes: list[Note]) -> None:
         reconcile_transfers(changed)
 
     # Turns are calculated from the entries, so they wait until both have added, moved and closed theirs.
-    update_changed_turns(changes, notes)
+    entries = update_changed_turns(changes, notes)
+
+    # The same holds for the duties that steps and log rows meet, and for their points.
+    with consequences(changes, notes):
+        update_fact_duties(entries, changes, notes)
 
     # An application shares its details only with a person of its own branch, so it must have moved already. A reopened
     # one is refused here if the roster has just closed it, or its rival, as a duplicate.

@@ -6,11 +6,17 @@ from taizhang.kernel.errors import N_
 
 ENTRY = ("entry__register_code", "entry__year", "entry__serial")
 OF_ENTRY = ("entry_id",)  # so that turns can follow a row that was deleted
+OF_KEEPER = ("register_code", "organization_id")  # so that duties can follow an entry that was moved or deleted
 OF_APPLICATION = ("person_id", "step", "ended_by_hand")  # to notice that it has another person, or is open again
 
 track(N_("register definition"), models.Register, named_by=("code", "version"))
 track(N_("year end of a register"), models.Rollover, named_by=("register_code", "year"))
-track(N_("register entry"), models.Entry, named_by=("register_code", "year", "serial"), remembered=OF_APPLICATION)
+track(
+    N_("register entry"),
+    models.Entry,
+    named_by=("register_code", "year", "serial"),
+    remembered=(*OF_KEEPER, *OF_APPLICATION),
+)
 track(N_("register entry"), models.EntryMove, named_by=(*ENTRY, "on"))
 track(N_("correction"), models.Correction, named_by=ENTRY, remembered=OF_ENTRY)
 track(N_("step"), models.StepTaken, models.Deadline, named_by=(*ENTRY, "step"), remembered=OF_ENTRY)

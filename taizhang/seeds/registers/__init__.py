@@ -37,6 +37,7 @@ BOOKS: Mapping[str, Callable[[Random], Histories]] = {
 LINKS = {
     targets.CODE: targets.assign_targets,
     admissions.CODE: admissions.complete_cases,
+    transfers.CODE: transfers.confirm_receipts,
     villages.CODE: villages.decide_matters,
     weak_branches.CODE: weak_branches.return_first,
 }

@@ -1,6 +1,6 @@
 """A letter for each member who came, moved or left this year, and three that are on their way."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from itertools import count
 from random import Random
@@ -8,15 +8,17 @@ from typing import NamedTuple, cast
 
 from django.db.models import F
 
+from taizhang.core.actions import Note, action, note
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Ending, Standing
 from taizhang.domain.registers.actions.steps.takeover import EntryHistory
 from taizhang.domain.registers.definitions.reader.files import load_definition
+from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.values.validation import Place, read_values
 from taizhang.packs import REGISTERS
-from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, entry_of, list_places
+from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, entry_of, find_actor, list_places
 from taizhang.seeds.workdays import find_workday
 
 CODE = "transfers"
@@ -49,6 +51,16 @@ def list_letters(random: Random) -> Histories:
         written = letter.values | {"name": number, "member": str(letter.membership.person_id)}
         values = read_values(fields, written, Place(branch, letter.opened_on))
         yield EntryHistory(entry_of(branch, letter.opened_on, **values), letter.steps)
+
+
+@action
+def confirm_receipts(entries: Sequence[Entry]) -> None:
+    """Let a clerk of the district have checked the receipts of the old book, so that they meet their duties."""
+    by = find_actor("lijiayan", minutes=1)
+    received = [entry for entry in entries if entry.step == "received"]
+    StepTaken.objects.filter(entry__in=received, step="received").update(confirmed_by_name=by.name)
+    for entry in received:
+        note(Note("registers.confirm", entry, by, details={"step": "received"}))
 
 
 def _list_completed(random: Random) -> Iterator[Letter]:

@@ -9,7 +9,7 @@ from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.registers.actions.entries.entries import change_entry, remove_entry
 from taizhang.domain.registers.actions.steps.steps import take_step
 from taizhang.domain.registers.actions.upkeep import refresh_registers
-from taizhang.domain.registers.steps.remarks import list_remarks
+from taizhang.domain.registers.steps.remarks import list_cautions, list_remarks
 from taizhang.domain.reviews.models import Submission
 from tests.domain.refusals import refused
 from tests.domain.registers.helpers import at, state
@@ -62,12 +62,12 @@ def test_a_step_is_marked_as_entered_afterwards_only_where_that_matters():
     found = take_step(entry=matter, step="found", on=date(2018, 1, 2), by=at(date(2018, 3, 1)))
     answered = take_step(entry=matter, step="answered", on=date(2018, 1, 5), by=at(date(2018, 3, 1)))
 
-    def is_marked(taken) -> bool:
-        return any("Entered afterwards" in str(remark) for remark in list_remarks(state(matter), taken))
+    def is_marked(taken, read=list_remarks) -> bool:
+        return any("2018年3月1日" in remark for remark in read(state(matter), taken))
 
     assert (is_marked(found), is_marked(answered)) == (False, True)  # Only the answer had a deadline.
     take_step(entry=matter, step="mended", on=date(2018, 3, 1), by=at(date(2018, 3, 1)))
-    assert is_marked(found)  # The entry now awaits a review.
+    assert is_marked(found, list_cautions) and not is_marked(found)  # Only its reviewer is told.
 
 
 def test_the_day_in_the_row_is_a_duty_until_the_step_waits_for_the_office_above():
@@ -79,7 +79,7 @@ def test_the_day_in_the_row_is_a_duty_until_the_step_waits_for_the_office_above(
     # An early day is marked, and a day after the latest is refused.
     step_taken(found, "found", date(2018, 1, 2))
     early = take_step(entry=found, step="answered", on=date(2018, 1, 3), by=at(date(2018, 1, 3)))
-    assert ["January 4, 2018" in str(each) for each in list_remarks(state(found), early)] == [True]
+    assert ["2018年1月4日" in remark for remark in list_remarks(state(found), early)] == [True]
     with refused("registers.late"):
         take_step(entry=found, step="mended", on=date(2018, 7, 3), by=at(date(2018, 7, 3)))
 

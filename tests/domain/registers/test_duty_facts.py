@@ -75,11 +75,16 @@ def test_only_confirmed_facts_of_the_named_steps_and_logs_count_also_for_a_forme
     other_list = store_register(define())
     store_step(store_entry(transfers, cast.first, "issued"), "letter", APRIL)
     store_step(store_entry(transfers, cast.first, "not confirmed"), "received", APRIL, confirmed=False)
-    store_step(store_entry(transfers, cast.first, "removed", removed_at=SEED.at), "received", APRIL)
+    store_step(
+        store_entry(transfers, cast.first, "removed", removed_at=SEED.at), "received", APRIL, confirmed_by_name="梁东"
+    )
     store_row(store_entry(other_list, cast.first, "of another register"), "contacts", APRIL)
+    store_step(store_entry(transfers, cast.first, "imported"), "received", APRIL)
+    mirrored = store_entry(transfers, cast.first, "on the roster", from_roster=True)
+    store_step(mirrored, "received", APRIL, found_in_roster=True, confirmed_for=cast.street)
     assert find_met_duties("contact", [duty], DAY) == {}
 
     passed_on = store_entry(transfers, cast.second, "passed on")
-    store_step(passed_on, "received", MAY)
+    store_step(passed_on, "received", MAY, confirmed_by_name="梁东")
     store_move(passed_on, cast.first, DAY)
     assert find_met_duties("contact", [duty], DAY) == {duty.pk: MAY}

@@ -42,6 +42,7 @@ from tests.web.api.programs import new, program_of
 from tests.web.registers.every_job_helpers import User
 from tests.web.registers.every_job_helpers import only_register_lines as only_register_lines
 from tests.web.registers.helpers import at
+from tests.web.registers.papers_helpers import download
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"
@@ -218,7 +219,9 @@ def test_the_office_is_told_of_a_step_recorded_on_its_behalf_and_returns_it_and_
     taken = take_step(entry=case, step="interviewed", on=DAY, by=acting(town.secretary))
     assert Notice.objects.filter(person=town.street_officer.person_id, about_id=taken.pk).exists()
     office = User(town.street_officer).open(address)
-    assert "支部代录" in office.page.text_content()
+    printed = download(browser_of(town.street_officer), case)
+    for words in ("支部代录", "未登记会议情况"):
+        assert words in office.page.text_content() and words in printed
     office.send(at("return", taken.pk), {"because": "尚未谈话"})
     take_step(entry=case, step="interviewed", on=DAY, by=acting(town.street_officer))
     office.open(address).send(at("return", standing(case, "admitted").pk), {"because": "决议缺少签名"})

@@ -4,22 +4,19 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from uuid import UUID
 
-from taizhang.core.language import in_site_language
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.papers import PaperDefinition
 from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.models import StepTaken
-from taizhang.domain.registers.papers.places import StepOrigin
 from taizhang.domain.registers.papers.rules import PaperRules
 from taizhang.domain.registers.steps.history import is_taken_elsewhere
-from taizhang.kernel.errors import N_
 
 
 class AdmissionPaperRules(PaperRules):
     """A member may have been admitted by another branch than the one that keeps the entry."""
 
-    def find_step_origins(self, states: Sequence[EntryState]) -> Mapping[UUID, StepOrigin]:
+    def find_step_origins(self, states: Sequence[EntryState]) -> Mapping[UUID, UUID | None]:
         """Ask the roster where the steps from before an entry, or from before its member arrived, were taken."""
         continued = [state for state in states if any(taken.before_start for taken in state.steps)]
         people = [state.entry.person_id for state in continued]
@@ -30,8 +27,7 @@ class AdmissionPaperRules(PaperRules):
         origins = {}
         for state in continued:
             for taken in _list_earlier_steps(state):
-                branch = _find_branch(state, taken, memberships[state.entry.person_id])
-                origins[taken.pk] = StepOrigin(branch, _describe_earlier_step(taken))
+                origins[taken.pk] = _find_branch(state, taken, memberships[state.entry.person_id])
         return origins
 
 
@@ -63,10 +59,3 @@ def _find_branch(state: EntryState, taken: StepTaken, memberships: Sequence[Memb
     # The steps before the admission belong to the branch that admitted the member.
     day = max(taken.on, memberships[0].person.joined_on or taken.on)
     return next((membership.organization_id for membership in memberships if membership.holds(day)), None)
-
-
-def _describe_earlier_step(taken: StepTaken) -> str:
-    # Every printout already marks the steps from before the start of its register.
-    if taken.before_start:
-        return ""
-    return in_site_language(N_("Done at the former branch, before the transfer."))

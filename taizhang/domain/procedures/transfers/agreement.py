@@ -13,6 +13,7 @@ from taizhang.domain.procedures.transfers.roster import Departure, History, Move
 from taizhang.domain.procedures.transfers.shapes import TransferShape
 from taizhang.domain.registers.calculation.endings import ELSEWHERE
 from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned
 from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.models import Entry, StepTaken
@@ -87,6 +88,18 @@ class Transfer:
         """Whether it began with a letter from this district."""
         return not self.entry.from_roster and self.move.source_id is not None
 
+    @property
+    def is_under_review(self) -> bool:
+        """Whether its receipt waits for a second party, or was returned by one and can be submitted again."""
+        code = self.shape.receipt.code
+        receipt = next((row for row in self.state.steps if row.step == code), None) or find_returned(self.state, code)
+        return receipt is not None and not receipt.confirmed
+
+    def return_to_letter(self) -> None:
+        """Give the move the day of the letter again."""
+        letter = self.state.taken.get(self.shape.letter)
+        self.move = self.move._replace(on=letter.on if letter else self.entry.opened_on)
+
 
 @dataclass(slots=True)
 class Plan:
@@ -129,6 +142,7 @@ class Comparison:
         self._removed = [row for row in transfers if row.entry.removed_at and row.step and not row.is_letter]
         self._done = [row for row in standing if row.step]
         self._unfinished = [row for row in standing if not (row.state.finished or row.entry.ended_by_hand)]
+        self._abandoned = [row for row in standing if row.state.finished and row.is_under_review]
 
     def run(self, entered: Sequence[Move], *, is_merge: bool) -> None:
         """Plan the changes, given the transfers inside the district that the action entered."""
@@ -139,9 +153,16 @@ class Comparison:
         moves += () if is_merge else self._history.list_new_crossings()
         for transfer in sorted(self._unfinished, key=lambda row: (row.move.on, row.entry.serial), reverse=True):
             self._follow_letter(transfer, moves)
+        moves += filter(None, (self.find_made_move(letter) for letter in self._abandoned))
         self._remove_doubles()
-        unrecorded = (move for move in moves if not self._find_records(move))
+        unrecorded = (move for move in dict.fromkeys(moves) if not self._find_records(move))
         self._plan.added += [move for move in unrecorded if move.source_id != move.target_id]
+
+    def find_made_move(self, letter: Transfer) -> Move | None:
+        """Find the move for which a letter was issued, if the roster has it already."""
+        departure = self._find_departure(letter, ())
+        is_on_roster = departure is not None and departure.move.find_stay(self._history.after) is not None
+        return departure.move if departure and is_on_roster and self._completes(letter, departure) else None
 
     def _follow_correction(self, transfer: Transfer, *, is_merge: bool) -> None:
         """Follow a move that the roster had, and has no longer. It never had those of an old list."""
@@ -159,8 +180,7 @@ class Comparison:
             self._remove(transfer)
 
     def _undo(self, transfer: Transfer) -> None:
-        letter = transfer.state.taken.get(transfer.shape.letter)
-        transfer.move = transfer.move._replace(on=letter.on if letter else transfer.entry.opened_on)
+        transfer.return_to_letter()
         self._done.remove(transfer)
         self._unfinished.append(transfer)
         self._plan.undone.append(transfer)
@@ -194,10 +214,17 @@ class Comparison:
             if is_continued and transfer.step and transfer.step.found_in_roster:
                 self._undo(transfer)
                 return move._replace(source_id=first.source_id)
+        arrival = Move(move.person_id, None, move.source_id, move.on).find_stay(self._history.before)
+        for letter in (row for row in self._unfinished if row.is_under_review and not row.entry.ending):
+            if arrival and self._places.is_meant(arrival.organization_id, letter.move.target_id):
+                return move._replace(source_id=letter.move.source_id)
         return move
 
     def _follow_letter(self, transfer: Transfer, moves: Sequence[Move]) -> None:
-        """Complete a letter whose member went where it says, close any other that is void, or reopen it."""
+        """Complete a letter whose member went where it says, close any other that is void, or reopen it.
+
+        A receipt that is under review stays so. Its letter records the move, and the confirmation completes it.
+        """
         if transfer.entry.from_roster:
             self._plan.removed.append(transfer)
         is_issued = transfer.shape.letter in transfer.state.taken
@@ -208,7 +235,8 @@ class Comparison:
         if departure and self._completes(transfer, departure):
             transfer.move = departure.move
             self._done.append(transfer)
-            self._plan.completed.append(transfer)
+            if not transfer.is_under_review:
+                self._plan.completed.append(transfer)
         elif departure:
             ending = (departure.ground or ELSEWHERE, max(departure.move.on, transfer.move.on))
         if ending != (transfer.entry.ending, transfer.entry.ended_on):

@@ -110,5 +110,11 @@ def load_histories(people: Collection[UUID], changed: ActionChanges) -> dict[UUI
     return histories
 
 
+def load_history(person_id: UUID) -> History:
+    """Load the history of one person whose memberships are not being changed."""
+    stays = list(map(_read_stay, load_memberships([person_id], {})[person_id]))
+    return History(before=stays, after=stays)
+
+
 def _read_stay(row: Membership) -> Stay:
     return Stay(row.pk, row.person_id, row.organization_id, row.starts_on, row.ends_on, row.ending)

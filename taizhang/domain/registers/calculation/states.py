@@ -420,8 +420,8 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     for row in prepare(_select_log_rows, keys, on).fetch():
         logs[row.entry_id][row.log].append(row)
     known = _load_known(entries, on)
-    calendar = load_working_days(map(_find_definition, {entry.register for entry in entries}))
-    recalled = [(entry, _find_definition(entry.register)) for entry in recall_entries(entries, on)]
+    calendar = load_working_days(map(find_readable_definition, {entry.register for entry in entries}))
+    recalled = [(entry, find_readable_definition(entry.register)) for entry in recall_entries(entries, on)]
     sums = load_sums(recalled, on)
     return [
         EntryState(
@@ -449,7 +449,7 @@ def _select_log_rows(keys: Keys, on: date) -> QuerySet[LogRow]:
     return LogRow.objects.standing(on).filter(entry__in=keys)
 
 
-def _find_definition(register: Register) -> RegisterDefinition:
+def find_readable_definition(register: Register) -> RegisterDefinition:
     """Return the definition of a version, or of the latest that can be read."""
     if (definition := register.readable) is not None:
         return definition
@@ -458,7 +458,7 @@ def _find_definition(register: Register) -> RegisterDefinition:
 
 
 def _load_known(entries: Sequence[Entry], on: date) -> Mapping[UUID, Mapping[str, Any]]:
-    definitions = {entry.register_id: _find_definition(entry.register) for entry in entries}.values()
+    definitions = {entry.register_id: find_readable_definition(entry.register) for entry in entries}.values()
     codes = {field.known for definition in definitions for field in definition.fields.values() if field.known}
     return load_known(codes, {entry.organization_id for entry in entries}, on) if codes else {}
 

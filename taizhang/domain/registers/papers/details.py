@@ -8,7 +8,6 @@ from uuid import UUID
 
 from django.conf import settings
 from django.utils.functional import cached_property
-from django.utils.timezone import localdate
 from django.utils.translation import override
 
 from taizhang.core.days import end_of_day
@@ -16,8 +15,9 @@ from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.domain.registers.models.meetings import StepMeeting
-from taizhang.domain.registers.papers.places import Places, StepOrigin
+from taizhang.domain.registers.papers.places import Places
 from taizhang.domain.registers.papers.rules import group_by_rules
+from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.domain.registers.steps.meetings.changes import LinkedMeeting, load_meetings
 from taizhang.domain.registers.steps.meetings.facts import ATTENDANCE, USUAL_VOTES, describe_votes
 from taizhang.domain.reports.typesetting.document import format_day
@@ -64,7 +64,7 @@ class Details:
     @cached_property
     def places(self) -> Places:
         """The organisations that kept the entries, and their offices."""
-        origins: dict[UUID, StepOrigin] = {}
+        origins: dict[UUID, UUID | None] = {}
         for rules, states in group_by_rules(self.states).items():
             origins.update(rules.find_step_origins(states))
         return Places(self.states, origins)
@@ -73,9 +73,8 @@ class Details:
         """List the rows of a log that count, and then those that wait."""
         return [*state.logs.get(log, ()), *self._waiting_rows.get((state.entry.pk, log), ())]
 
-    def read_step(self, taken: StepTaken) -> dict[str, str]:
+    def read_step(self, state: EntryState, taken: StepTaken) -> dict[str, str]:
         """Read the placeholders of a step. The user who entered one from before the start did not take it."""
-        confirmed_on = localdate(taken.since) if taken.since else None
         meeting = self.meetings.get(taken.pk)
         parts = {
             "day": format_day(taken.day) if taken.day else "",
@@ -83,13 +82,13 @@ class Details:
             **dict.fromkeys(("by", "confirmer", "office", "confirmed"), ""),
             **(_read_meeting(meeting.facts) if meeting else {}),
         }
-        if taken.before_start:
-            return parts
-        parts["by"] = taken.by_name
-        parts["confirmer"] = taken.confirmed_by_name
-        if taken.confirmed and taken.confirmed_for_id:
-            parts["office"] = self.places.name(taken.confirmed_for_id, confirmed_on or taken.on)
-            parts["confirmed"] = format_day(confirmed_on) if confirmed_on else ""
+        if not taken.before_start:
+            parts["by"] = taken.by_name
+        if confirmer := find_confirmer(state, taken):
+            parts["confirmer"] = confirmer.name
+            parts["confirmed"] = format_day(confirmer.on) if confirmer.on else ""
+            if confirmer.office_id:
+                parts["office"] = self.places.name(confirmer.office_id, confirmer.on or taken.on)
         return parts
 
 

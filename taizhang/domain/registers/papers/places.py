@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import NamedTuple
 from uuid import UUID
 
 from django.db.models import Q, prefetch_related_objects
@@ -19,19 +18,12 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.kernel import trees
 
 
-class StepOrigin(NamedTuple):
-    """Where a step was taken, or None if that is unknown, and what a printout remarks beside the step."""
-
-    organization_id: UUID | None
-    remark: str
-
-
 @dataclass
 class Places:
     """The places of the organisations that had to do with some entries, loaded for all at once."""
 
     states: Sequence[EntryState]
-    origins: Mapping[UUID, StepOrigin]  # The keys are those of the steps.
+    origins: Mapping[UUID, UUID | None]  # Where steps were taken, by their keys; None if that is unknown.
 
     def name(self, organization_id: UUID, on: date) -> str:
         """Name an organisation as it was called on a day."""
@@ -41,8 +33,7 @@ class Places:
         """Name the keeper and its offices at a recorded step, or else on the day of the state; none if unknown."""
         histories = self._histories
         taken = find_recorded(state, step)
-        origin = self.origins.get(taken.pk) if taken else None
-        keeper = origin.organization_id if origin else find_keeper(state, step)
+        keeper = self.origins[taken.pk] if taken and taken.pk in self.origins else find_keeper(state, step)
         if keeper is None:
             return {}
         day = taken.on if taken else state.on
@@ -63,7 +54,7 @@ class Places:
         keys = {
             *(entry.organization_id for entry in entries),
             *(move.left_id for entry in entries for move in list_moves(entry)),
-            *(origin.organization_id for origin in self.origins.values() if origin.organization_id),
+            *filter(None, self.origins.values()),
             *(taken.confirmed_for_id for state in self.states for taken in state.steps if taken.confirmed_for_id),
         }
         places = defaultdict(list)

@@ -123,7 +123,7 @@ class ValueReader:
         taken = find_recorded(state, own_step) if source.code == own_step else state.taken.get(source.code)
         if taken and source.part == "keeper":
             return self._read_entry(state, Source(ENTRY, "", "office"), source.code)
-        return Value(mask_if_sealed(state, self.details.read_step(taken).get(source.part, "")) if taken else "")
+        return Value(mask_if_sealed(state, self.details.read_step(state, taken).get(source.part, "")) if taken else "")
 
     def _read_field(self, state: EntryState, source: Source) -> Value:
         field = state.definition.fields.get(source.code)

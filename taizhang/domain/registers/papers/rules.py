@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.papers.places import Places, StepOrigin
+from taizhang.domain.registers.papers.places import Places
 from taizhang.domain.registers.papers.values import FieldRow, Value
 from taizhang.domain.registers.procedure import find_part
 
@@ -62,8 +62,8 @@ class PaperRules:
         """Return the rows that are printed in the table of an entry's fields. `rows` has the usual ones by code."""
         return rows
 
-    def find_step_origins(self, states: Sequence[EntryState]) -> Mapping[UUID, StepOrigin]:
-        """Find the steps that another organisation than the entry's keeper may have taken, by their keys."""
+    def find_step_origins(self, states: Sequence[EntryState]) -> Mapping[UUID, UUID | None]:
+        """Find who took the steps that the keeper may not have taken, by their keys; None if that is unknown."""
         return {}
 
 

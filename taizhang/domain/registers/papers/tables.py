@@ -24,6 +24,7 @@ from taizhang.domain.registers.papers.reader import ValueReader
 from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.registers.papers.values import PERCENT_PLACES, FieldRow, mask_if_sealed, print_field
 from taizhang.domain.registers.steps.meetings.facts import describe_numbers
+from taizhang.domain.registers.steps.remarks import label_step, list_remarks
 from taizhang.domain.registers.values.cells import write_number
 from taizhang.domain.registers.values.paired_texts import list_paired_fields
 from taizhang.domain.registers.values.units import (
@@ -162,7 +163,7 @@ def _list_columns(printer: EntryPrinter, log: LogDefinition, rows: list[LogRow])
         cells = [printer.print_stored(field, row.values) for row in rows]
         yield [printer.print_label(field), *cells, total], field.type in NUMBERS
     if log.review or not all(row.confirmed for row in rows):
-        yield [gettext("Person who handled it"), *(row.by_name for row in rows), ""], False
+        yield [gettext("Person who entered it"), *(row.by_name for row in rows), ""], False
         yield [gettext("Person who confirmed it"), *map(_print_row_confirmer, rows), ""], False
 
 
@@ -219,13 +220,12 @@ def _print_formula(state: EntryState, formula: Formula) -> str:
 
 def _build_steps(printer: EntryPrinter) -> Table:
     state = printer.state
-    steps = state.definition.steps
     recorded = _sort_steps(state)
     keepers = _name_new_keepers(printer, recorded)
     ahead = [step for step in find_steps_ahead(state) if step.expected and not find_recorded(state, step.code)]
-    rows = [_print_step(printer, steps[taken.step], taken, keepers.get(taken.step, "")) for taken in recorded]
+    rows = [_print_step(printer, taken, keepers.get(taken.step, "")) for taken in recorded]
     rows += [_print_open_step(state, step) for step in ahead]
-    people = (gettext("Person who handled it"), gettext("Person who confirmed it"))
+    people = (gettext("Person who entered it"), gettext("Person who confirmed it"))
     heads = [gettext("Step"), gettext("Date"), *people, gettext("Remarks")]
     if any(step.review for step in state.definition.steps.values()):
         return _build(heads, rows, (21, 27, 12, 17, 23))
@@ -263,16 +263,14 @@ def _print_open_step(state: EntryState, step: StepDefinition) -> list[str]:
     ]
 
 
-def _print_step(printer: EntryPrinter, step: StepDefinition, taken: StepTaken, keeper: str) -> list[str]:
-    parts = printer.reader.details.read_step(taken)
-    remarks = [keeper, gettext("Done before this register was started") if taken.before_start else ""]
-    if origin := printer.reader.places.origins.get(taken.pk):
-        remarks.append(origin.remark)
+def _print_step(printer: EntryPrinter, taken: StepTaken, keeper: str) -> list[str]:
+    parts = printer.reader.details.read_step(printer.state, taken)
+    remarks = [keeper, *list_remarks(printer.state, taken)]
     if meeting := printer.reader.details.meetings.get(taken.pk):
         remarks += [meeting.facts.title, meeting.facts.question, describe_numbers(meeting.facts)]
     confirmer = _join_lines(parts["office"], parts["confirmer"]) if taken.confirmed else gettext("Not confirmed yet")
     note = mask_if_sealed(printer.state, _join_lines(*remarks, taken.note))
-    return [step.label.zh, parts["day"], parts["by"], confirmer, note]
+    return [label_step(printer.state, taken), parts["day"], parts["by"], confirmer, note]
 
 
 def _build_files(printer: EntryPrinter) -> Table:
@@ -282,7 +280,7 @@ def _build_files(printer: EntryPrinter) -> Table:
         step = printer.state.definition.steps.get(taken.step)
         names = printer.reader.details.file_names.get(taken.pk, [])
         if step and (step.evidence or names):
-            label = step.label.zh if taken.confirmed else _mark_waiting(step.label.zh)
+            label = label_step(printer.state, taken) if taken.confirmed else _mark_waiting(step.label.zh)
             filed = mask_if_sealed(printer.state, _join_lines(*names, taken.note))
             rows.append((label, _join_lines(*(paper.zh for paper in step.evidence)), filed))
     return _build((gettext("Step"), gettext("Papers to file"), gettext("Attachments and remarks")), rows, (3, 4, 4))

@@ -16,6 +16,7 @@ from taizhang.domain.registers.definitions.register import LogDefinition, Regist
 from taizhang.domain.registers.definitions.steps import NEAREST, StepDefinition
 from taizhang.domain.registers.entries.parties import list_party_fields
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.domain.registers.steps.offices import is_recorded_by_owner
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel import trees
@@ -32,6 +33,7 @@ class Closure:
     office_id: UUID
     office_name: str
     office_path: str
+    has_confirmer: bool = False
 
     @property
     def was_confirmed(self) -> bool:
@@ -51,6 +53,9 @@ class Closure:
     def refusal(self, what: object) -> Refused:
         """Return the refusal of a change by somebody below the office."""
         values = {"what": what, "step": self.step.label, "office": self.office_name}
+        if self.was_confirmed and not self.has_confirmer:
+            rule = N_("“{what}” is closed, because a step that counts rests on it.")
+            return Refused(rule, N_("Ask {office} to correct it."), code="registers.closed", **values)
         if self.was_confirmed and self.settled:
             rule = N_("“{what}” is closed: {office} approved “{step}” on this basis.")
             return Refused(rule, N_("They must undo that step first."), code="registers.closed", **values)
@@ -149,7 +154,9 @@ def find_closures(states: Sequence[EntryState], on: date) -> dict[UUID, list[Clo
     closures: dict[UUID, list[Closure]] = {}
     for (state, taken, step), office in zip(reviewed, offices, strict=True):
         place = places[office]
-        closure = Closure(taken, step, find_basis(state.definition, step), office, place.short_name, place.path)
+        basis = find_basis(state.definition, step)
+        has_confirmer = find_confirmer(state, taken) is not None
+        closure = Closure(taken, step, basis, office, place.short_name, place.path, has_confirmer)
         closures.setdefault(state.entry.pk, []).append(closure)
     return {key: sorted(each, key=_rank) for key, each in closures.items()}
 

@@ -2,7 +2,7 @@
 
 import tomllib
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache, partial
@@ -13,15 +13,16 @@ from uuid import UUID
 from django.db.models import Min, Q, QuerySet
 from django.utils.timezone import localdate
 
-from taizhang.core.actor import Actor
+from taizhang.core.statements import bind_keys
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Organization
-from taizhang.domain.records.actions.facts import follow_facts
 from taizhang.domain.records.facts import FactSource, find_last_entries
+from taizhang.domain.registers.calculation.states import EntryState, find_readable_definition
+from taizhang.domain.registers.catalogue.versions import attach_versions
 from taizhang.domain.registers.entries.keepers import list_moves
 from taizhang.domain.registers.models import Entry, EntryMove, LogRow, StepTaken
 from taizhang.domain.registers.models.moves import select_row_keeper
+from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.kernel.errors import N_
 
 TABLE = Path(__file__).with_suffix(".toml")
@@ -50,6 +51,7 @@ class RegisterFacts:
     steps: Sequence[str] = ()
     logs: Sequence[str] = ()
     until: str = ""
+    needs_confirmer: bool = False
 
 
 class Fact(NamedTuple):
@@ -91,26 +93,6 @@ def build_sources() -> list[FactSource]:
     ]
 
 
-def update_fact_duties(entries: Iterable[Entry], by: Actor) -> None:
-    """Meet or reopen the duties that depend on some changed entries."""
-    organizations: dict[str, set[UUID]] = defaultdict(set)
-    evidence_of = {facts.register: facts.evidence for facts in load_table()}
-    for entry in entries:
-        if entry.register_code in evidence_of:
-            organizations[evidence_of[entry.register_code]].update(
-                [entry.organization_id, *(move.left_id for move in list_moves(entry))]
-            )
-    for evidence, keys in organizations.items():
-        follow_facts(evidence=evidence, organizations=keys, by=by)
-
-
-def update_all_fact_duties(by: Actor) -> None:
-    """Meet or reopen duties after entries have changed of which it is no longer known who kept them."""
-    organizations = list(Organization.objects.values_list("pk", flat=True))
-    for evidence in RULES:
-        follow_facts(evidence=evidence, organizations=organizations, by=by)
-
-
 def find_met_duties(evidence: str, duties: Sequence[Duty], on: date) -> dict[UUID, date]:
     """Return the day on which the registers met each duty; leave out those that they have not met."""
     registers = [facts for facts in load_table() if facts.evidence == evidence]
@@ -146,19 +128,34 @@ def _find_day(duty: Duty, facts: Sequence[Fact], watched: Sequence[WatchedEntry]
 def _load_facts(
     registers: Sequence[RegisterFacts], organizations: set[UUID], first: date, last: date
 ) -> dict[UUID, list[Fact]]:
-    """Load the confirmed steps and log rows of some days, by organisation."""
+    """Load the steps and log rows of some days that count, by organisation."""
     steps = logs = Q(pk=None)
     for facts in registers:
         steps |= Q(entry__register_code=facts.register, step__in=facts.steps, day_unknown=False)
         logs |= Q(entry__register_code=facts.register, log__in=facts.logs)
     counted = Q(entry__in=_find_ever_kept(organizations), confirmed=True, on__range=(first, last))
     by_organization: dict[UUID, list[Fact]] = defaultdict(list)
-    columns = (select_row_keeper(), "entry", "on", "at")
+    columns = (select_row_keeper(), "pk", "entry__register_code", "entry", "on", "at")
     step_rows = StepTaken.objects.standing().filter(steps, counted).order_by().values_list(*columns)
     log_rows = LogRow.objects.standing().filter(logs, counted).order_by().values_list(*columns)
-    for key, entry, day, at in step_rows.union(log_rows, all=True):
-        by_organization[key].append(Fact(entry, day, at))
+    rows = list(step_rows.union(log_rows, all=True))
+    strict = {facts.register for facts in registers if facts.needs_confirmer}
+    entries = {entry for _keeper, _key, code, entry, _day, _at in rows if code in strict}
+    unconfirmed = set(_list_unconfirmed(entries, last)) if entries else set()
+    for keeper, key, _code, entry, day, at in rows:
+        if key not in unconfirmed:
+            by_organization[keeper].append(Fact(entry, day, at))
     return by_organization
+
+
+def _list_unconfirmed(entries: set[UUID], on: date) -> Iterator[UUID]:
+    """Yield those steps of some entries that no second party has confirmed by now."""
+    steps = defaultdict[Entry, list[StepTaken]](list)
+    for taken in StepTaken.objects.standing().filter(entry__in=bind_keys(entries)).select_related("entry"):
+        steps[taken.entry].append(taken)
+    for entry in attach_versions(steps):
+        state = EntryState(entry, find_readable_definition(entry.register), on, steps[entry])
+        yield from (taken.pk for taken in state.steps if find_confirmer(state, taken) is None)
 
 
 def _load_watched_entries(

@@ -1,13 +1,16 @@
-"""What a reviewer should know of the day of a step: entered long afterwards, overdue, or early."""
+"""What the page and the papers of an entry remark beside a step, and what its reviewer should look at."""
 
 from datetime import date, timedelta
 
 from django.utils import timezone
+from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.procedure import find_effective_day
+from taizhang.domain.registers.steps.confirmations import find_confirmer, is_written_by_roster
 from taizhang.domain.registers.steps.history import is_taken_elsewhere
 from taizhang.domain.registers.steps.offices import is_recorded_for_owner
 from taizhang.kernel.errors import N_, Refused
@@ -21,23 +24,46 @@ def find_day_of_entry(taken: StepTaken) -> date | None:
     return entered_on if entered_on - taken.on > LONG_PAST else None
 
 
-def list_remarks(state: EntryState, taken: StepTaken) -> list[Refused]:
-    """Return what is unusual about a step and its day, as sentences; none of it blocks."""
+def label_step(state: EntryState, taken: StepTaken) -> str:
+    """Name a recorded step. One that the roster wrote is not called a receipt, because nobody has seen any."""
+    if is_written_by_roster(state, taken):
+        return gettext("Entered on the roster")
+    return in_words(state.definition.steps[taken.step].label)
+
+
+def list_remarks(state: EntryState, taken: StepTaken) -> list[str]:
+    """List the sentences that stand beside a step, on the page and on paper."""
     if taken.before_start:
-        return []
-    if is_taken_elsewhere(state, taken):
-        return [Refused(N_("Done at the former branch, before the transfer."))]
+        return [gettext("Done before it was entered.")]
     step = state.definition.steps[taken.step]
-    refusals = (
-        [Refused(N_("Recorded by the branch on the office's behalf."))] if is_recorded_for_owner(step, taken) else []
-    )
+    remarks = _list_irregularities(state, taken, with_late_entry=False)
+    is_expected = step.review and taken.confirmed and not is_written_by_roster(state, taken)
+    if is_expected and find_confirmer(state, taken) is None:
+        remarks.append(gettext("Entered without a review by a second person."))
+    if step.meeting and not taken.meeting_id:
+        remarks.append(gettext("No meeting is named."))
+    return remarks
+
+
+def list_cautions(state: EntryState, taken: StepTaken) -> list[str]:
+    """List what is unusual about a step and its day, for the reviewer of its entry; none of it blocks."""
+    return [] if taken.before_start else _list_irregularities(state, taken, with_late_entry=state.waiting is not None)
+
+
+def _list_irregularities(state: EntryState, taken: StepTaken, *, with_late_entry: bool) -> list[str]:
+    if is_taken_elsewhere(state, taken):
+        return [gettext("Done at the former branch, before the transfer.")]
+    step = state.definition.steps[taken.step]
+    remarks = []
+    if is_recorded_for_owner(step, taken):
+        remarks.append(Refused(N_("Recorded by the branch on the office's behalf.")))
     due = state.due_on(step)
     entered_on = find_day_of_entry(taken)
-    # The day of entry matters while a step awaits review, and where only the stated day meets the deadline.
-    if entered_on and (state.waiting or (due and taken.on <= due < entered_on)):
-        refusals.append(Refused(N_("Entered afterwards, on {day}."), day=entered_on))
+    # The day of entry always matters where only the stated day meets the deadline.
+    if entered_on and (with_late_entry or (due and taken.on <= due < entered_on)):
+        remarks.append(Refused(N_("Entered afterwards, on {day}."), day=entered_on))
     if due and find_effective_day(state, step, taken.on) > due:
-        refusals.append(Refused(N_("It was due by {day}."), day=due))
+        remarks.append(Refused(N_("It was due by {day}."), day=due))
     if (first := find_end(state, step.earliest)) and taken.on < first:
-        refusals.append(Refused(N_("It was not expected before {day}."), day=first))
-    return refusals
+        remarks.append(Refused(N_("It was not expected before {day}."), day=first))
+    return [remark.sentence(gettext) for remark in remarks]

@@ -259,7 +259,9 @@ def require_undoable(state: EntryState, taken: StepTaken, by: Actor) -> Closure 
         return None
     if not rights.acts_for(closure.office_id):
         raise Refused(
-            N_("{office} approved “{step}”, and only they can undo it."),
+            N_("{office} approved “{step}”, and only they can undo it.")
+            if closure.has_confirmer
+            else N_("Only {office} can undo this step."),
             N_("Ask {office} to correct it."),
             code="registers.confirmed",
             office=closure.office_name,

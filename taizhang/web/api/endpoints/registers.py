@@ -30,7 +30,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, put, read_filter
 from taizhang.web.api.endpoints.register_meetings import MeetingSent, read_meeting
 from taizhang.web.api.endpoints.register_progress import EntryProgressLine, describe_progress
-from taizhang.web.api.endpoints.transfers import record_or_answer
+from taizhang.web.api.endpoints.transfers import TRANSFER_KINDS, keep_transfers, list_stand_ins, record_or_answer
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
 from taizhang.web.api.schemas import Because, Day, OrganizationRef, Sent, Wording, organization_ref
@@ -71,6 +71,7 @@ class RegisterEntryFilter(Filter):
     measure: str = condition(N_("Counted for"), applied_by_view, default="")
     stage: str = condition(N_("Present stage"), applied_by_view, default="")
     turn: str = condition(N_("Whose turn"), applied_by_view, default="", options=TURNS)
+    transfer: str = condition(N_("Kind of transfer"), applied_by_view, default="", options=TRANSFER_KINDS)
 
 
 class RegisterLine(Schema):
@@ -243,6 +244,8 @@ def _filter_entries(request: PageRequest, code: str) -> EntryQuerySet:
                 known=list(definition.measures),
             )
         rows = rows.filter(pk__in=find_counted_entries(code, measure, request.on).values("pk"))
+    if filters.transfer:
+        rows = keep_transfers(rows, definition, filters.transfer)
     if filters.stage:
         rows = keep_stage(rows, definition, filters.stage)
     return keep_turn(request, rows, filters.turn) if filters.turn else rows
@@ -273,7 +276,7 @@ def _entry(state: EntryState, progress: EntryProgressLine) -> RegisterEntryLine:
         name=found.name,
         organization=organization_ref(found.organization.code, found.org_name),
         opened_on=found.opened_on,
-        values=give_out(found.values),
+        values=list_stand_ins(state) | give_out(found.values),
         written=list_written(found.values),
         **dict(progress),
         light=state.light,

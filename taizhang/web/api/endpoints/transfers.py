@@ -4,16 +4,23 @@ from collections.abc import Mapping, Sequence
 from typing import Annotated, Any
 
 from django.conf import settings
+from django.db.models import Q
 from pydantic import Field
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, refuse_arrivals, register_arrival
 from taizhang.domain.procedures.transfers.actions.letters import accept_member, refuse_member
+from taizhang.domain.procedures.transfers.actions.roster_entries import ON_ROSTER, UNKNOWN_PLACE
 from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.actions.steps.submissions import StepInput, record_steps
-from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.values.validation import LONGEST_TEXT, MONTH
+from taizhang.kernel.errors import N_
 from taizhang.web.api.idempotency import refuse_used_identifier
 from taizhang.web.api.schemas import Day, Sent
 from taizhang.web.procedures.transfers.lookups import find_transfer_register, is_receiver
@@ -21,6 +28,11 @@ from taizhang.web.registers.lookups import WRITE, require_keepers, require_revea
 from taizhang.web.ui.pages import PageRequest
 
 Words = Annotated[str, Field(min_length=1, max_length=LONGEST_TEXT)]
+TRANSFER_KINDS = (
+    ("letter", N_("Issued letters")),
+    ("arrival", N_("Letters from outside")),
+    ("roster", ON_ROSTER),
+)
 
 
 class IncomingLetterSent(Sent):
@@ -56,6 +68,26 @@ def record_or_answer(request: PageRequest, entry: Entry, steps: Sequence[StepInp
             refuse_member(entry=entry, because=first.words, by=request.by)
             return
     record_steps(entry=entry, steps=steps, values=values, by=request.by)
+
+
+def keep_transfers(rows: EntryQuerySet, definition: RegisterDefinition, kind: str) -> EntryQuerySet:
+    """Keep the transfers of one of the `TRANSFER_KINDS`; any other register has none."""
+    shape = find_shape(definition)
+    if shape is None:
+        return rows.none()
+    is_arrival = Q(values__has_key=shape.origin)
+    kinds = {"letter": Q(~is_arrival, from_roster=False), "arrival": Q(is_arrival, from_roster=False)}
+    return rows.filter(kinds.get(kind, Q(from_roster=True)))
+
+
+def list_stand_ins(state: EntryState) -> dict[str, str]:
+    """Return words for the required texts that a transfer on the roster lacks, so that it satisfies the schema."""
+    shape = find_shape(state.definition)
+    if shape is None or not state.entry.from_roster:
+        return {}
+    fields = state.definition.typed_fields.values()
+    texts = (field.code for field in fields if field.required and field.type in (FieldType.TEXT, FieldType.LONG_TEXT))
+    return {code: in_site_language(UNKNOWN_PLACE if code == shape.destination else ON_ROSTER) for code in texts}
 
 
 def _is_only_receiver(request: PageRequest, entry: Entry) -> bool:

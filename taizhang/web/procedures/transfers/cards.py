@@ -14,6 +14,7 @@ from taizhang.domain.procedures.transfers.letters import Letter, find_completion
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.remarks import label_step
 from taizhang.web.decisions import Answer, Decision, Part
 from taizhang.web.orgs.people.additions import membership_context
 from taizhang.web.procedures.roster.cards import RosterCard
@@ -103,10 +104,9 @@ class TransferCard(RosterCard):
 
     def name_step(self, step: StepDefinition, taken: StepTaken | None = None) -> str:
         """Name a step. The register words a refusal as the sender sees it."""
-        if taken and taken.found_in_roster and (self.state.entry.from_roster or step.code == self.shape.receipt.code):
-            return gettext("Entered on the roster")
-        is_own_refusal = step.code == self.shape.refused and is_only_receiver(self.request, self.state.entry)
-        return gettext("Reception refused") if is_own_refusal else in_words(step.label)
+        if step.code == self.shape.refused and is_only_receiver(self.request, self.state.entry):
+            return gettext("Reception refused")
+        return label_step(self.state, taken) if taken else in_words(step.label)
 
     def offer_answer(self) -> Decision | None:
         """Offer the receiver to accept the member, or to refuse that."""

@@ -12,8 +12,9 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_returned, find_steps_ahead
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.steps.confirmations import find_confirmer
 from taizhang.domain.registers.steps.owners import Owners
-from taizhang.domain.registers.steps.remarks import list_remarks
+from taizhang.domain.registers.steps.remarks import list_cautions, list_remarks
 
 FEW_LINES = 9  # A longer list folds the steps that are far from the present one.
 NEAR = 3
@@ -28,6 +29,8 @@ class StepLine:
     state: str
     due_on: date | None
     remarks: Sequence[str] = ()
+    cautions: Sequence[str] = ()
+    confirmer: str = ""
 
     @property
     def is_present(self) -> bool:
@@ -111,8 +114,16 @@ def _build_line(
     due_on = state.due_on(step)
     if taken is None:
         return StepLine(step, None, "next" if step.code in expected else "ahead", due_on)
-    remarks = [refusal.sentence(gettext) for refusal in list_remarks(state, taken)]
-    return StepLine(step, taken, "done" if taken.confirmed else "waiting", due_on, remarks)
+    confirmer = find_confirmer(state, taken)
+    return StepLine(
+        step,
+        taken,
+        "done" if taken.confirmed else "waiting",
+        due_on,
+        remarks=list_remarks(state, taken),
+        cautions=list_cautions(state, taken),
+        confirmer=confirmer.name if confirmer else "",
+    )
 
 
 def find_undone(state: EntryState) -> StepTaken | None:

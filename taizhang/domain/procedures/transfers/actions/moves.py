@@ -1,10 +1,11 @@
 """Move a member to another branch, or out of the district, when a step says so."""
 
+from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
 from taizhang.core.actor import Actor
-from taizhang.core.doubts import report_doubts
+from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.people import check_accepts_members
@@ -12,7 +13,11 @@ from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.procedures.roster.members import find_change_day, get_member, require_own_member
+from taizhang.domain.procedures.transfers.actions.roster_entries import correct_reception
+from taizhang.domain.procedures.transfers.agreement import Comparison, Places, Plan, Transfer, read_transfer
 from taizhang.domain.procedures.transfers.destinations import Destinations
+from taizhang.domain.procedures.transfers.roster import load_history
+from taizhang.domain.procedures.transfers.shapes import find_shape
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
 from taizhang.domain.registers.catalogue.sealing import label_openly
@@ -26,6 +31,11 @@ from taizhang.kernel.errors import N_, Refused
 def require_move(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> None:
     """Refuse a step of a day whose move is impossible, and doubt a destination that may lie in the district."""
     _require_reception(state, step, on)
+    if _find_made_transfer(state) is None:
+        _require_possible_move(state, step, change, on)
+
+
+def _require_possible_move(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> None:
     on = _find_day(state, step, change, on)
     person = get_member(state, change)
     require_own_member(state, person, on)
@@ -59,15 +69,48 @@ def _find_day(state: EntryState, step: StepDefinition, change: MembershipChange,
 
 
 def make_move(state: EntryState, step: StepDefinition, change: MembershipChange, by: Actor) -> None:
-    """Move the member of a step that counts from now on."""
-    require_move(state, step, change, state.taken[step.code].on)
-    on = _find_day(state, step, change, state.taken[step.code].on)
+    """Move the member of a step that counts from now on, unless the roster did so while the step waited."""
+    taken = state.taken[step.code]
+    _require_reception(state, step, taken.on)
+    on = _find_day(state, step, change, taken.on)
+    if transfer := _find_made_transfer(state):
+        if transfer.move.on != on:
+            _adopt_day(transfer, taken, on, by)
+        return
+    _require_possible_move(state, step, change, taken.on)
     because = label_openly(state.entry)
     person = get_member(state, change)
     if code := find_receiver(state, step):
         transfer_member(person=person, to=Organization.objects.get(code=code), on=on, because=because, by=by)
     else:
         end_membership(person=person, on=on, ground=Ending.MOVED_OUT, because=because, by=by)
+
+
+def _find_made_transfer(state: EntryState) -> Transfer | None:
+    """Return a letter with its move, if the roster has that move already."""
+    shape = find_shape(state.definition)
+    if not (shape and state.entry.values.get(shape.member)):
+        return None
+    history = load_history(UUID(state.entry.values[shape.member]))
+    if all(stay.ends_on is None for stay in history.after):
+        return None
+    places = Places(state.on)
+    transfer = read_transfer(state, shape, places)
+    transfer.return_to_letter()
+    move = Comparison([], history, places, Plan()).find_made_move(transfer)
+    return replace(transfer, move=move) if move else None
+
+
+def _adopt_day(transfer: Transfer, receipt: StepTaken, stated: date, by: Actor) -> None:
+    """Give a receipt the day that the roster has, since the entry follows every later correction of the roster."""
+    on = transfer.move.on
+    rule = N_("The receipt states {stated}, but the roster has the transfer on {day}.")
+    remedy = N_("The day of the roster counts. If it is wrong, correct it there.")
+    report_doubts([Doubt(rule, remedy, code="registers.reception-differs", stated=stated, day=on)])
+    correct_reception(transfer, on, by)
+    if transfer.shape.received_on not in transfer.entry.values or receipt.on < on:
+        receipt.on = on
+        receipt.save(update_fields=["on"])
 
 
 def undo_move(state: EntryState, taken: StepTaken, change: MembershipChange, by: Actor) -> None:

@@ -19,13 +19,12 @@ from taizhang.domain.procedures.transfers.shapes import TransferShape, find_shap
 from taizhang.domain.registers.actions.effects.events import StepState, report_steps
 from taizhang.domain.registers.actions.effects.progress import update_progress_of_all
 from taizhang.domain.registers.actions.effects.revocations import reopen_duty
-from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_step, withdraw_waiting_steps
+from taizhang.domain.registers.actions.effects.submissions import remove_step, withdraw_waiting_steps
 from taizhang.domain.registers.actions.steps.proposal_reviews import replace_step
 from taizhang.domain.registers.actions.steps.steps import lapse_step
 from taizhang.domain.registers.calculation.endings import is_open
 from taizhang.domain.registers.models import Correction, Entry, Register, StepTaken
 from taizhang.domain.registers.signals import entries_changed
-from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.values.directory import Listing, load_directory
 from taizhang.domain.registers.values.written_texts import apply_changes
 from taizhang.kernel import trees
@@ -34,7 +33,7 @@ from taizhang.kernel.errors import N_
 ON_ROSTER = N_("Entered on the roster")
 CORRECTED = N_("The roster was corrected, or another entry records this transfer.")
 HAS_LEFT = N_("The member has already left this branch.")
-UNKNOWN_ORIGIN = N_("Outside the district (name not recorded)")
+UNKNOWN_PLACE = N_("Outside the district (name not recorded)")
 
 
 @action
@@ -56,7 +55,6 @@ def record_roster_transfers(*, plan: Plan, register: Register | None, places: Pl
         update_progress_of_all([*entries, *added], by)
     elif added:
         # These were stored with the step that closes them, so they have neither deadlines nor receivers to notify.
-        update_fact_duties(added, by)
         entries_changed.send(sender=Entry, entries=added, by=by)
 
 
@@ -65,7 +63,7 @@ def _undo(transfer: Transfer, by: Actor) -> None:
     because = in_site_language(CORRECTED)
     remove_step(taken, because, by)
     reopen_duty(taken, by)
-    _correct_reception(transfer, None, by)
+    correct_reception(transfer, None, by)
     note(Note("registers.unstep", transfer.entry, by, details={"step": taken.step, "because": because}))
     report_steps([taken], StepState.UNDONE, by)
 
@@ -75,7 +73,7 @@ def _redate(transfer: Transfer, by: Actor) -> None:
     taken = cast(StepTaken, transfer.step)
     entry = transfer.entry
     on = transfer.move.on
-    _correct_reception(transfer, on, by)
+    correct_reception(transfer, on, by)
     if transfer.shape.received_on not in entry.values or taken.on < on:
         _announce(entry, replace_step(taken, by, on=on), by)
     if not transfer.is_letter:
@@ -83,7 +81,7 @@ def _redate(transfer: Transfer, by: Actor) -> None:
         entry.save(update_fields=["opened_on"])
 
 
-def _correct_reception(transfer: Transfer, on: date | None, by: Actor) -> None:
+def correct_reception(transfer: Transfer, on: date | None, by: Actor) -> None:
     """Correct the day of reception, if the entry states one."""
     entry = transfer.entry
     code = transfer.shape.received_on
@@ -126,17 +124,12 @@ def _set_endings(endings: Mapping[Transfer, tuple[str, date | None]], by: Actor)
 
 
 def _complete(transfer: Transfer, places: Places, by: Actor) -> None:
-    """Complete a letter. The note and the files of a receipt that was waiting are kept."""
+    """Complete a letter for which no receipt was submitted."""
     entry = transfer.entry
     taken = _build_step(entry, transfer.shape.receipt.code, transfer.move, places, by)
     taken.since = by.at if entry.steps_taken.filter(step=taken.step).exists() else None
-    if waiting := transfer.state.waiting:
-        withdraw_step(waiting, in_site_language(ON_ROSTER), by)
-        taken.note = waiting.note
     taken.save(force_insert=True)
-    if waiting:
-        taken.files.set(waiting.files.all())
-    _correct_reception(transfer, transfer.move.on, by)
+    correct_reception(transfer, transfer.move.on, by)
     _announce(entry, taken, by)
 
 
@@ -186,7 +179,7 @@ def _build_values(shape: TransferShape, move: Move, places: Places, directory: M
         code = places.by_id[move.target_id].code
         values |= {shape.branch: code, shape.destination: directory[code].label}
     if move.source_id is None and shape.takes_arrivals:
-        values[shape.origin] = in_site_language(UNKNOWN_ORIGIN)
+        values[shape.origin] = in_site_language(UNKNOWN_PLACE)
     return {code: value for code, value in values.items() if code}
 
 

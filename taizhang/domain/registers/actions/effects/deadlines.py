@@ -22,7 +22,6 @@ from taizhang.domain.registers.calculation.step_order import find_steps_ahead
 from taizhang.domain.registers.catalogue.sealing import find_sealed_versions, label_openly
 from taizhang.domain.registers.models import Deadline, Entry, StepTaken
 from taizhang.domain.registers.procedure import find_effective_day
-from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.domain.registers.steps.progress import name_step
 
@@ -83,7 +82,6 @@ def update_deadlines(states: Sequence[EntryState], by: Actor) -> None:
     """Bring the duties of entries in line with their steps and values: new, renamed, moved, lapsed or fulfilled."""
     duties = update_duties(states, by)
     _fulfil(states, duties, by)
-    update_fact_duties((state.entry for state in states), by)
 
 
 def update_duties(states: Sequence[EntryState], by: Actor) -> list[Duty]:
@@ -126,7 +124,6 @@ def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
         if sealed := next((entry for entry in entries if entry.register_id in versions), None):
             because = sealed.register.title_zh  # duties are read by people who may not read what was typed here
         drop_decisions(decision_ids=lapsed, because=because, by=by)
-    update_fact_duties(entries, by)
 
 
 def _map_taken(states: Sequence[EntryState]) -> dict[UUID, tuple[EntryState, StepTaken]]:

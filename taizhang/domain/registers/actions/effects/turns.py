@@ -37,8 +37,8 @@ PARTS = (StepTaken, LogRow, Correction)  # the rows below an entry on which its 
 CONTENT = attrgetter(*(field.attname for field in Turn._meta.concrete_fields if field.name not in ("id", "roles")))
 
 
-def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> None:
-    """Update the turns of all entries that an action has touched."""
+def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> set[UUID]:
+    """Update the turns of all entries that an action has touched, and return the keys of these entries."""
     on = notes[-1].by.on
     keys = {str(key) for key in (*_list_written(changes), *_list_readdressed(notes))}
     if Rollover._meta.db_table in changes:
@@ -46,6 +46,7 @@ def update_changed_turns(changes: Changes, notes: Sequence[Note]) -> None:
     known = find_handed_over(changes, *STATE_SOURCES)
     for batch in _split(map(UUID, keys)):
         _store(batch, _load(batch, on, known if isinstance(known, EntryState) else None), on)
+    return set(map(UUID, keys))
 
 
 def hand_over_state(state: EntryState) -> None:

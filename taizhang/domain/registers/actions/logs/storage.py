@@ -22,7 +22,6 @@ from taizhang.domain.registers.entries.magnitudes import find_row_doubts
 from taizhang.domain.registers.logs.changes import RowChange, build_log_rows
 from taizhang.domain.registers.logs.rights import find_confirmers
 from taizhang.domain.registers.models import Entry, LogRow, Participation
-from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.turns.notifications import build_link, describe, notify_recorded, notify_removed
 
 REPLACED = "replaced"  # by a later row of the same period
@@ -76,7 +75,6 @@ def take_effect(rows: Sequence[LogRow], by: Actor) -> None:
         counted.delete()
         update_many(LogRow, replaced, ("removed_at", "removed_because"))
     count_people([row for row in rows if not row.removes])
-    update_fact_duties((row.entry for row in rows), by)
 
 
 @contextmanager

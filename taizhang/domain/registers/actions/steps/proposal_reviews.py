@@ -58,7 +58,10 @@ def _correct(state: EntryState, proposal: StepTaken, by: Actor) -> None:
     entry = state.entry
     require_open_fields(state, proposal.proposed_fields or (), by)
     if columns := read_columns(proposal):
-        replace_step(state.taken[proposal.step], by, confirmed_by_name=by.name, **columns)
+        taken = state.taken[proposal.step]
+        # The author of a step may approve a colleague's correction, but does not become its confirmer by that.
+        is_author = by.person_id is not None and by.person_id == taken.by_person_id
+        replace_step(taken, by, confirmed_by_name=taken.confirmed_by_name if is_author else by.name, **columns)
         require_checks(entry.register, [entry], by, {proposal.step})
     report_step(entry, proposal, StepState.CONFIRMED, by)
     apply_corrections([entry], {entry.pk: read_changes(proposal)}, by, proposal)

@@ -34,7 +34,6 @@ from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.beginnings import list_implied_steps
 from taizhang.domain.registers.steps.closures import Reviewers
-from taizhang.domain.registers.steps.duty_facts import update_fact_duties
 from taizhang.domain.registers.steps.history import HistoryRules
 from taizhang.domain.registers.steps.offices import find_steps_beyond
 from taizhang.domain.registers.steps.progress import find_last_step
@@ -105,7 +104,6 @@ def insert_histories(*, register: Register, entries: Sequence[EntryHistory], by:
     insert_many(StepTaken, steps)
     store_log_rows(_list_changes([(row, history.rows) for row, history in histories.items()]), by)
     complete_entries(register, made, by)
-    update_fact_duties(made, by)
     return made
 
 

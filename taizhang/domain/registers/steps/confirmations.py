@@ -1,0 +1,53 @@
+"""Tell who confirmed a step: a named person on the other side, who acted on what somebody else had entered.
+
+The column `confirmed` says only that a step counts, and `confirmed_for` only which office may undo it. The roster,
+imports and commands set them too. Pages, papers and duties therefore ask `find_confirmer`, and never these columns.
+"""
+
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from django.utils.timezone import localdate
+
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import StepTaken
+
+
+class Confirmer(NamedTuple):
+    """The second party of a step. Early releases stored neither its office nor its day."""
+
+    name: str
+    office_id: UUID | None
+    on: date | None
+
+
+def find_confirmer(state: EntryState, taken: StepTaken) -> Confirmer | None:
+    """Return who confirmed a step, if anybody did."""
+    if not taken.confirmed or taken.before_start or is_written_by_roster(state, taken):
+        return None
+    if taken.confirmed_by_name:
+        return Confirmer(taken.confirmed_by_name, taken.confirmed_for_id, taken.since and localdate(taken.since))
+    step = state.definition.steps.get(taken.step)
+    if step and step.review and _is_answer(taken) and taken.by_person_id not in (None, _find_sender(state, taken)):
+        return Confirmer(taken.by_name, taken.confirmed_for_id, localdate(taken.at))
+    return None
+
+
+def is_written_by_roster(state: EntryState, taken: StepTaken) -> bool:
+    """Check whether a step only mirrors a move that was entered on the roster."""
+    step = state.definition.steps.get(taken.step)
+    moves_member = bool(step and step.membership and step.membership.change is Change.MOVES)
+    return taken.found_in_roster and (state.entry.from_roster or moves_member)
+
+
+def _is_answer(taken: StepTaken) -> bool:
+    """Check whether an office or a receiver recorded a step itself, instead of reviewing a submitted one."""
+    return taken.confirmed_for_id is not None and not taken.confirmed_by_name
+
+
+def _find_sender(state: EntryState, answer: StepTaken) -> UUID | None:
+    """Return who entered what a step answers: the last step before the office's own, or else the entry."""
+    earlier = [taken for taken in state.steps if taken.place < answer.place and not _is_answer(taken)]
+    return earlier[-1].by_person_id if earlier else state.entry.added_by_person_id
