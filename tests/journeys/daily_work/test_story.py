@@ -50,12 +50,12 @@ def hand_on_the_subsidy(hand):
     hand.tap(CENTRE)
     hand.choose(hand.page.get_by_label("街道考评等次"), "B")
     hand.tap(re.compile("^提交"))
-    hand.expect_text("待审核")
+    hand.expect_text("待淮河路街道审核“街道考评”")
 
     go_on(hand, "王辉", "同事审核后上报")
     hand.tap(CENTRE)
     hand.tap("通过")
-    hand.expect_text("已通过：兴华街社区党群服务中心")
+    hand.expect_text("兴华街社区党群服务中心：街道已考评，等次为B")
 
     go_on(hand, "李佳艳", "上级党建办复核定级")
     hand.tap(CENTRE)

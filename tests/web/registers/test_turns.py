@@ -143,21 +143,23 @@ def test_steps_that_were_handed_over_are_decided_one_after_another_and_routine_s
     Turn.objects.filter(entry=distant).update(due_on=date(2018, 7, 2))
     Turn.objects.filter(entry=wells[3]).update(due_on=date(2018, 7, 1))  # the last day that is near enough
     assert [line.split()[0] for line in read_tasks(town.street_officer, LATER)] == [
-        "登记“验收”：远井",
-        "登记“报修”：西井",
+        "验收：远井",
+        "报修：西井",
     ]
     office = User(town.street_officer).open("/")
-    [address] = set(office.page.xpath("//a[.='登记“验收”：机井管护（4项）']/@href"))
+    [address] = set(office.page.xpath("//a[.='验收：机井管护（4项）']/@href"))
     page = office.client.get(address).text
     assert [well for well in (*wells, distant) if str(well.pk) in page] == wells
 
     office.open("/inbox/")
     assert office.page.xpath("//article//a[@href=$address]", address=address)
+    detail = office.page.xpath("string(//article)")
+    assert f"待{town.street.placements.get().short_name}验收" in detail and "已修复" in detail
     assert "“验收”随即完成，下一步是“回访”。" in office.page.text_content()
     office.open(office.send(at("steps", wells[0].pk), {}, "checked"))
-    assert office.page.get_element_by_id("open-matter").text == "登记“验收”：1号井"
+    assert office.page.get_element_by_id("open-matter").text == "验收：1号井"
     office.open(office.send(at("return", wells[1].steps_taken.get(step="repaired").pk), {"because": "仍不出水"}))
-    assert office.page.get_element_by_id("open-matter").text == "登记“验收”：2号井"
+    assert office.page.get_element_by_id("open-matter").text == "验收：2号井"
     assert [Entry.objects.get(pk=well.pk).step for well in wells[:3]] == ["checked", "found", "repaired"]
 
 
@@ -204,7 +206,7 @@ def test_a_step_that_a_module_schedules_is_left_to_its_line(town):
 def test_a_sealed_entry_is_listed_by_its_number_and_only_for_users_who_may_open_it(town):
     well = entry(register(text=f"{WELLS}{STEPS}sensitive: true"), town.first, name="东井")
     [line] = read_tasks(town.secretary, LATER)
-    assert line.startswith("登记“报修”：机井管护 2018-0001") and "东井" not in line
+    assert line.startswith("报修：机井管护 2018-0001") and "东井" not in line
     assert not read_tasks(town.recorder, LATER)
 
     # The to-do page shows its details only to a reader who chooses it, and logs that look.
@@ -227,6 +229,6 @@ def test_the_list_runs_no_further_query_for_each_register(town):
             register(text=WELLS.replace("wells", code).replace("管护}", f"{code}}}") + STEPS), town.street, name="东井"
         )
         with CaptureQueriesContext(connection) as queries:
-            assert browser.get(LATER).text.count('">登记“报修”：东井</a>') == len(counts) + 1
+            assert browser.get(LATER).text.count('">报修：东井</a>') == len(counts) + 1
         counts.append(len(queries))
     assert counts[2] <= counts[1]

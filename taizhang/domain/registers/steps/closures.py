@@ -141,7 +141,7 @@ def find_closures(states: Sequence[EntryState], on: date) -> dict[UUID, list[Clo
     if not reviewed:
         return {}
     reviewers = Reviewers([state for state, _taken, _step in reviewed], on)
-    offices = [taken.confirmed_for_id or reviewers.find(state, step) for state, taken, step in reviewed]
+    offices = [taken.confirmed_for_id or reviewers.find_asked(state, taken) for state, taken, _step in reviewed]
     heirs = {
         at: reviewers.find(state, replace(step, review=step.review or NEAREST))
         for at, (state, _taken, step) in enumerate(reviewed)
@@ -193,7 +193,7 @@ class Reviewers:
         return self._by_kind[step.review].get(state.entry.organization_id) or self._find_top(state)
 
     def find_asked(self, state: EntryState, taken: StepTaken) -> UUID:
-        """Return the office to which a waiting step was submitted."""
+        """Return the office to which a step was submitted while it waits, and otherwise its reviewer by the rules."""
         return self._asked.get(taken.pk) or self.find(state, state.definition.steps[taken.step])
 
     @cached_property

@@ -80,7 +80,8 @@ class StepRevision(AssignmentRevision):
         if earlier and step.label != earlier.label.zh:
             refuse_double(step.label, {key: other for key, other in self._steps.items() if key != code})
         if written.get("label", {}).get("zh") != step.label:
-            written.pop("task", None)
+            for key in ("task", "waiting", "done"):
+                written.pop(key, None)
         set_label(written, "label", step.label)
         put(written, "due", step.due)
         put(written, "closes", step.closes)
