@@ -5,6 +5,7 @@ import re
 from datetime import date
 
 import pytest
+from lxml.html import fromstring
 
 from taizhang.domain.registers.actions.logs.rows import LogInput, add_log_rows
 from taizhang.domain.registers.indicators.measures import measure_register
@@ -104,12 +105,14 @@ def test_board_timeline_list_and_index_put_the_urgent_entries_first(town, bridge
         assert list_names(said(street.get(f"{LIST}?view={view}&q=北"))) == ["北桥"], view
     assert "列入计划 进行中" in text_of(page) and "设计 应完成于 2018年6月9日" in text_of(page) and "今天" in page
     page = said(street.get(f"{LIST}?view=board"))
-    assert page.count("tz-stage-empty") == 2 and "6月9日前：设计" in page
+    assert page.count("tz-stage-empty") == 2 and "设计 6月9日前" in text_of(page)
 
     # The list goes by light and then by deadline, and each of its numbers opens its rows.
     opened = {"": "东南西北中", "due=soon": "西北", "light=red": "东", "on=2018-04-20&due=soon": "南"}
     for query, names in opened.items():
         assert list_names(said(street.get(f"{LIST}?{query}"))) == [f"{name}桥" for name in names], query
+    headings = fromstring(street.get(LIST).text).xpath("//thead//th")
+    assert {"状态", "下一步期限"} & {heading.text_content().strip() for heading in headings} == {"状态"}
     assert "危桥改造5项 · 1项逾期 · 1项亮红灯" in text_of(said(street.get(at("registers"))))
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.registers.models import Turn, TurnKind
 from taizhang.web.registers.lists import selection
-from taizhang.web.registers.lists.row_notes import describe_rows
+from taizhang.web.registers.lists.row_notes import describe_exported_turns
 from tests.support.factories.orgs import DAY, NOW
 from tests.support.factories.registers import as_imported, entry
 from tests.web.registers.helpers import APRIL, MAY, publish
@@ -78,8 +78,8 @@ def test_a_list_is_narrowed_to_the_readers_turns_or_to_what_was_returned(town, w
     assert name_all(select(town.secretary, wells, turn="mine").rows) == {"mine", "returned"}
     assert name_all(select(town.secretary, wells, turn="returned").rows) == {"returned"}
     listed = select(town.secretary, wells)
-    notes = describe_rows(listed.request, listed.load_states(list(listed.rows)))
-    assert [key for key, row in notes.items() if row.is_returned] == [returned.pk]
+    turns = describe_exported_turns(listed.request, listed.load_states(list(listed.rows)))
+    assert [key for key, turn in turns.items() if turn.startswith("已退回")] == [returned.pk]
 
 
 def test_a_list_by_period_offers_the_periods_that_entries_have_and_shows_one_of_them(town):

@@ -33,11 +33,6 @@ class Outlook:
     step: Wording | None = None
     wait: Wait | None = None
 
-    @property
-    def next_on(self) -> date | None:
-        """The deadline, or else the end of the waiting time."""
-        return self.due_on or (self.wait.possible_on if self.wait else None)
-
     def rank(self, on: date) -> tuple[int, date, date]:
         """Return its place in a list: by the light, then by the day. A waiting time follows this month's deadlines."""
         possible_on = self.wait.possible_on if self.wait else date.max
