@@ -3,7 +3,7 @@
 import pytest
 
 from taizhang.domain.registers.entries.magnitudes import find_entry_doubts, find_row_doubts
-from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.models import LogRow, Register
 from tests.domain.registers.stored_rows import store_entry, store_register, store_row
 from tests.support.factories.definitions import define
 
@@ -31,6 +31,8 @@ def test_a_row_is_compared_with_the_earlier_rows_of_its_own_log(cast, projects):
 
     payment = store_row(project, "payments", values=HUGE)
     assert [doubt.code for doubt in find_row_doubts([payment])] == DOUBTED
+    LogRow.objects.filter(pk=payment.pk).update(confirmed=False, removed_at=payment.at, returned_at=payment.at)
+    assert list(find_row_doubts([store_row(project, "payments", values=HUGE)])) == []
     income = store_row(project, "income", values=HUGE)
     assert list(find_row_doubts([income])) == []
 

@@ -1,7 +1,7 @@
 """A step takes its day, attendance and vote from a meeting, and notices when the record changes."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -14,6 +14,7 @@ from taizhang.domain.records.actions.records import revise_record, submit_record
 from taizhang.domain.records.actions.reviews import approve_records, recall_record, send_back_record
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.registers.actions.steps.meetings import correct_meeting
+from taizhang.domain.registers.actions.steps.occasions import find_meeting_doubts
 from taizhang.domain.registers.actions.steps.steps import confirm_step, return_step, take_step
 from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.reader.files import parse_definition
@@ -156,6 +157,30 @@ def test_the_keeper_is_told_as_long_as_the_record_does_not_support_the_step(vill
     with collect_doubts() as doubts:
         confirm_step(step=taken, by=village.officer)
     assert [doubt.code for doubt in doubts] == ["registers.meeting.changed"]
+
+
+def test_each_change_of_a_record_is_questioned_until_somebody_has_approved_the_step_after_it(village):
+    def count_doubts():
+        [state] = load_states([village.matter], DAY)
+        return len(list(find_meeting_doubts(state, *state.steps)))
+
+    taken = village.review()
+    village.revise(yes=6)
+    assert count_doubts() == 1
+    confirm_step(step=taken, by=replace(village.officer, at=village.officer.at + timedelta(minutes=1)))
+    assert count_doubts() == 0
+    village.secretary = replace(village.secretary, at=village.secretary.at + timedelta(minutes=2))
+    village.revise(yes=7)
+    assert count_doubts() == 1
+
+
+def test_a_returned_count_is_questioned_again_only_if_it_has_changed(village):
+    for expected, codes in ((40, ["registers.meeting.voters"]), (40, []), (41, ["registers.meeting.voters"])):
+        count = MeetingCount(expected=expected, present=40, yes=40)
+        with collect_doubts() as doubts:
+            taken = take_step(entry=village.matter, step="reviewed", on=Occasion(DAY, count), by=village.secretary)
+        assert [doubt.code for doubt in doubts] == codes
+        return_step(step=taken, because="请补会议记录", by=village.officer)
 
 
 def test_a_correction_must_fit_the_later_steps_and_waits_if_one_is_confirmed(village):

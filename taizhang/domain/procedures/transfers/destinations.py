@@ -1,5 +1,6 @@
 """Notice a destination that was typed as one outside the district, but names an organisation inside it."""
 
+import re
 from collections.abc import Iterator, Mapping
 from datetime import date
 from difflib import get_close_matches
@@ -11,8 +12,10 @@ from taizhang.core.doubts import Doubt
 from taizhang.domain.imports.cells import WholeTree
 from taizhang.domain.imports.finder.directory import Directory
 from taizhang.domain.imports.finder.finder import Finder, Naming
-from taizhang.domain.imports.finder.names import BRANCH, core_name
+from taizhang.domain.imports.finder.names import BRANCH, core_name, parse_unit_name
 from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.procedures.transfers.place_names import PlacedName
 from taizhang.domain.procedures.transfers.shapes import Direction, find_shape
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.values.directory import Listing, load_directory
@@ -21,6 +24,8 @@ from taizhang.kernel.errors import N_, Refused
 SHORTEST_PART = 4  # characters that one name must share with another that contains it
 LIKENESS = 0.8
 MOST_NAMED = 3
+LEGAL_FORM = re.compile(r"(?:股份)?有限(?:责任)?公司")  # It would make any two enterprises look alike.
+INSTITUTION = re.compile(r"^.{2,}?(?:(?:大学|学院)(?![东南西北中]?[路街])|公司|集团|银行)")
 REMEDY = N_("Choose the receiving branch from the list. If it is outside, write its name with its city or county.")
 
 
@@ -65,20 +70,57 @@ class Destinations:
         named = [listing for listing in same if text in _list_names(listing) and not listing.has_ended]
         return len(named) == 1 and named[0].kind in BRANCHES
 
+    @cached_property
+    def _district(self) -> PlacedName:
+        tops = (listing for listing in load_directory(self._on).values() if listing.kind == Kind.DISTRICT)
+        return PlacedName.read(next((parse_unit_name(top.name) for top in tops), ""))
+
     def _find_alike(self, text: str) -> list[str]:
         essence = _reduce(text)
+        placed = PlacedName.read(essence)
         if essence in self._listings:
-            names = [essence]
+            listings = [*self._find_named(text), *self._listings[essence]]
+        elif placed.lies_outside(self._district, self._listings):
+            listings = []
+        elif placed.places and not placed.names(self._district) and not self._is_own_zone(placed.places[-1]):
+            listings = [*self._find_named(text), *self._find_in_city(essence, placed.rest)]
         else:
-            characters = set(essence)
-            near = [name for name in self._listings if 2 * len(characters.intersection(name)) >= len(set(name))]
-            names = get_close_matches(essence, near, MOST_NAMED, LIKENESS)
-            names += sorted((name for name in self._listings if _overlap(essence, name)), key=len, reverse=True)
-        # A former or short name may be that of a place outside too, so it is doubted and not taken.
-        directory = load_directory(self._on)
-        listings = [directory[known.code] for known in self._finder.find(Naming(text))]
-        listings += [listing for name in names for listing in self._listings[name]]
+            listings = [*self._find_named(text), *self._find_similar(essence)]
         return list(dict.fromkeys(listing.label for listing in listings))[:MOST_NAMED]
+
+    def _is_own_zone(self, place: str) -> bool:
+        return place.endswith("区") and any(place in name for name in self._listings)
+
+    def _find_named(self, text: str) -> list[Listing]:
+        """Find the bearers of a former or short name. A place outside may have it too, so it is doubted, not taken."""
+        directory = load_directory(self._on)
+        return [directory[known.code] for known in self._finder.find(Naming(text))]
+
+    def _find_in_city(self, essence: str, rest: str) -> list[Listing]:
+        """Find what follows the name of a city or province, which may be the district's. Its offices are its own."""
+        names = (
+            name
+            for name in self._listings
+            if len(name) >= SHORTEST_PART and (rest.startswith(name) or essence.startswith(name))
+        )
+        offices = tuple(listing.path for listing in load_directory(self._on).values() if listing.kind == Kind.UNIT)
+        return [
+            listing
+            for name in sorted(names, key=len, reverse=True)
+            for listing in self._listings[name]
+            if essence.startswith(name) or not listing.path.startswith(offices)
+        ]
+
+    def _find_similar(self, essence: str) -> list[Listing]:
+        characters = set(essence)
+        near = (name for name in self._listings if 2 * len(characters.intersection(name)) >= len(set(name)))
+        plain = {LEGAL_FORM.sub("", name): name for name in near}
+        names = [plain[name] for name in get_close_matches(LEGAL_FORM.sub("", essence), plain, MOST_NAMED, LIKENESS)]
+        # The 机关党委 of a university or an enterprise is not the district's.
+        department = INSTITUTION.sub("", essence) if INSTITUTION.match(essence) else ""
+        overlapping = (name for name in self._listings if _overlap(essence, name) and name not in department)
+        names += sorted(overlapping, key=len, reverse=True)
+        return [listing for name in names for listing in self._listings[name]]
 
 
 def _read_outside(definition: RegisterDefinition, values: Mapping[str, Any]) -> str:

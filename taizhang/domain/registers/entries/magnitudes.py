@@ -39,12 +39,10 @@ def find_row_doubts(rows: Sequence[LogRow]) -> Iterator[Doubt]:
         by_entry[key].append(values)
     others = [history[-1] for history in by_entry.values()]
     for row, field in changes:
-        own = _list_sizes(field, by_entry[row.entry_id])
-        if planned := _list_planned(row, field):
-            if _is_far(field, row.values, planned):
-                yield _build_doubt(row.entry, field, row.values, FAR_FROM_PLAN)
-        elif _is_far(field, row.values, own or _list_usual(field, others, {})):
-            yield _build_doubt(row.entry, field, row.values)
+        planned = _list_planned(row, field)
+        neighbours = planned or _list_sizes(field, by_entry[row.entry_id]) or _list_usual(field, others, {})
+        if _is_far(field, row.values, neighbours) and not _repeats_returned_row(row, field):
+            yield _build_doubt(row.entry, field, row.values, FAR_FROM_PLAN if planned else FAR_FROM_EARLIER)
 
 
 def find_entry_doubts(entry: Entry, before: Values) -> Iterator[Doubt]:
@@ -54,6 +52,12 @@ def find_entry_doubts(entry: Entry, before: Values) -> Iterator[Doubt]:
     for field in _list_changed(entry.register.definition.typed_fields, entry.values, before):
         if _is_far(field, entry.values, _list_usual(field, sample, before)):
             yield _build_doubt(entry, field, entry.values)
+
+
+def _repeats_returned_row(row: LogRow, field: FieldDefinition) -> bool:
+    """Check whether a number was questioned already, in a row of the same day that was sent back."""
+    returned = LogRow.objects.filter(entry=row.entry_id, log=row.log, on=row.on, returned_at__isnull=False)
+    return any(values.get(field.code) == row.values[field.code] for values in returned.values_list("values", flat=True))
 
 
 def _list_planned(row: LogRow, field: FieldDefinition) -> list[Decimal]:

@@ -29,7 +29,7 @@ from taizhang.kernel.errors import N_, Refused
 
 
 def require_move(state: EntryState, step: StepDefinition, change: MembershipChange, on: date) -> None:
-    """Refuse a step of a day whose move is impossible, and doubt a destination that may lie in the district."""
+    """Refuse a step of a day whose move is impossible. Its destination was questioned when it was entered."""
     _require_reception(state, step, on)
     if _find_made_transfer(state) is None:
         _require_possible_move(state, step, change, on)
@@ -46,9 +46,7 @@ def _require_possible_move(state: EntryState, step: StepDefinition, change: Memb
             raise Refused(rule, N_("Choose another organisation."), code="orgs.belongs-there", name=person.name)
         check_accepts_members(to, list(Placement.objects.filter(organization=to).order_by("starts_on")), on)
     else:
-        destinations = Destinations(state.on)
-        destinations.require_outside(state.definition, state.entry.values)
-        report_doubts(destinations.find_doubts(state.definition, state.entry.values))
+        Destinations(state.on).require_outside(state.definition, state.entry.values)
 
 
 def _require_reception(state: EntryState, step: StepDefinition, on: date) -> None:

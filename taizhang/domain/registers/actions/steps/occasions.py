@@ -9,6 +9,7 @@ from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.answered_doubts import was_approved_since_change
 from taizhang.domain.registers.steps.meetings.changes import SENTENCES, load_meetings
 from taizhang.domain.registers.steps.meetings.choices import Occasion, read_choice
 from taizhang.kernel.errors import N_, Refused
@@ -25,11 +26,12 @@ def store_occasion(state: EntryState, step: StepDefinition, when: date | Occasio
 
 
 def find_meeting_doubts(state: EntryState, *steps: StepTaken) -> Iterator[Doubt]:
-    """Doubt the confirmation of steps whose records no longer say the same."""
+    """Doubt the confirmation of steps whose records no longer say the same, once for each change."""
     meetings = load_meetings([state], state.on)
     remedy = N_("Compare the step with the record before you approve it.")
     for taken in steps:
-        if (meeting := meetings.get(taken.pk)) and meeting.change:
+        meeting = meetings.get(taken.pk)
+        if meeting and meeting.change and not was_approved_since_change(state, taken, meeting.facts):
             differences = str(meeting.differences)
             yield Doubt(SENTENCES[meeting.change], remedy, code="registers.meeting.changed", differences=differences)
 

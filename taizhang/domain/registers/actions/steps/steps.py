@@ -1,6 +1,7 @@
 """Take the steps of an entry, confirm them, and take them back; deadlines of later steps become duties."""
 
 from collections.abc import Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -8,7 +9,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.doubts import report_doubts
+from taizhang.core.doubts import collect_doubts, report_doubts
 from taizhang.core.inputs import Prose
 from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.access.roles import Permission
@@ -42,6 +43,7 @@ from taizhang.domain.registers.models import Entry, StepTaken
 from taizhang.domain.registers.models.entries import Proposal
 from taizhang.domain.registers.models.meetings import StepMeeting
 from taizhang.domain.registers.procedure import find_procedure
+from taizhang.domain.registers.steps.answered_doubts import repeats_returned_step
 from taizhang.domain.registers.steps.closures import Reviewers, find_receiver
 from taizhang.domain.registers.steps.eligibility import require_eligible
 from taizhang.domain.registers.steps.meetings.choices import Occasion
@@ -85,8 +87,9 @@ def take_step(
     returned = find_returned(state, step)
     earlier_papers = list(returned.files.all()) if returned else []
     require_papers(definition, bool(files or earlier_papers or words.strip() or (meeting and meeting.record_id)))
-    find_procedure(state.definition).check_step(state, definition, day)
-    report_doubts(find_day_doubts(state, definition, day))
+    with collect_doubts() if repeats_returned_step(state, definition, day) else nullcontext():
+        find_procedure(state.definition).check_step(state, definition, day)
+        report_doubts(find_day_doubts(state, definition, day))
     if definition.owner and definition.review:
         refuse_false_meetings(state, *state.steps)
         report_doubts(find_meeting_doubts(state, *state.steps))

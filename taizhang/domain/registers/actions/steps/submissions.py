@@ -21,6 +21,7 @@ from taizhang.domain.registers.calculation.states import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.entries.doubts import find_keeper_doubts
 from taizhang.domain.registers.entries.rights import find_own_party
+from taizhang.domain.registers.entries.rules import EntryRules
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.procedure import find_part
 from taizhang.domain.registers.steps.beginnings import find_needed_days, list_steps_before
@@ -154,4 +155,5 @@ def _take_over(register: Register, entry: EntryInput, start: Start, by: Actor) -
     for step in earlier.values():
         require_values(state, step)
         find_part(register.definition, HistoryRules).check_earlier_step(state, step)
+    report_doubts(find_part(register.definition, EntryRules).find_doubts(added, {}, by.on))
     return added

@@ -22,6 +22,7 @@ from taizhang.domain.registers.entries.keepers import find_keeper
 from taizhang.domain.registers.entries.parties import locate_parties
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.models.meetings import StepMeeting
+from taizhang.domain.registers.steps.answered_doubts import has_named_meeting
 from taizhang.domain.registers.steps.meetings.facts import MeetingCount, find_failure, read_count, read_record
 from taizhang.domain.registers.steps.owners import Owners
 from taizhang.kernel.errors import N_, Refused
@@ -128,7 +129,8 @@ def read_choice(state: EntryState, step: StepDefinition, choice: MeetingChoice, 
     meeting = read_count(rule, choice, on) if isinstance(choice, MeetingCount) else _read_chosen(state, step, choice)
     if not rule.may_fail and (failure := find_failure(rule, meeting)):
         raise failure
-    if rule.about and meeting.question and not is_named(state, meeting.question):
+    is_about_other = rule.about and meeting.question and not is_named(state, meeting.question)
+    if is_about_other and not has_named_meeting(state, record_id=meeting.record_id, question=meeting.question):
         text = N_("The vote “{question}” does not name {name}.")
         remedy = N_("Check that it was about this person.")
         code = "registers.meeting.other"
@@ -162,6 +164,8 @@ def _find_convener(state: EntryState, step: StepDefinition) -> UUID:
 
 def _doubt_voters(state: EntryState, step: StepDefinition, meeting: StepMeeting) -> Iterator[Doubt]:
     """Doubt more voters than members, unless the roster does not reach back to the meeting."""
+    if has_named_meeting(state, record_id=None, held_on=meeting.held_on, expected=meeting.expected, yes__isnull=False):
+        return
     places = Placement.objects.on(meeting.held_on)
     place = places.filter(organization=_find_convener(state, step)).first()
     if place is None:

@@ -1,0 +1,50 @@
+"""Tell which doubts about the steps of an entry were answered before, so that none is raised twice.
+
+No answer is stored. A value is questioned when it is entered, so one that the entry has had was answered then.
+"""
+
+from collections.abc import Iterator
+from datetime import date, datetime
+
+from django.db.models import Max
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.registers.calculation.states import EntryState
+from taizhang.domain.registers.calculation.step_order import find_returned
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.models.meetings import StepMeeting
+
+
+def repeats_returned_step(state: EntryState, step: StepDefinition, on: date) -> bool:
+    """Check whether a step that was sent back comes again with the same day and values."""
+    returned = find_returned(state, step.code)
+    if returned is None or returned.on != on:
+        return False
+    corrections = state.entry.corrections.filter(at__gt=returned.at)
+    return all(set(step.fields).isdisjoint(correction.fields) for correction in corrections)
+
+
+def has_named_meeting(state: EntryState, **facts: object) -> bool:
+    """Check whether a step of an entry, also a returned one, names a meeting with some facts."""
+    keys = [taken.meeting_id for taken in (*state.steps, *state.returned) if taken.meeting_id]
+    return StepMeeting.objects.filter(pk__in=keys, **facts).exists()
+
+
+def was_approved_since_change(state: EntryState, taken: StepTaken, meeting: StepMeeting) -> bool:
+    """Check whether a step was approved, itself or through a later one, after its record had last changed."""
+    approved_at = max(_list_approvals(state, taken), default=None)
+    if approved_at is None or meeting.record_id is None:
+        return False
+    changed_at = AuditEntry.objects.telling(meeting.record_id).aggregate(last=Max("at"))["last"]
+    return changed_at is not None and changed_at < approved_at
+
+
+def _list_approvals(state: EntryState, taken: StepTaken) -> Iterator[datetime]:
+    """Yield the times at which a change of a step's record would have been pointed out."""
+    if taken.confirmed_by_name and taken.since:
+        yield taken.since
+    for later in (*state.steps, *state.returned):
+        step = state.definition.steps.get(later.step)
+        if step and step.owner and step.review and later.at > taken.at and not (later.before_start or later.proposes):
+            yield later.at
