@@ -93,7 +93,7 @@ def test_a_decision_is_an_undated_draft_until_it_counts(town, grant):
     assert "核定通知（草稿）" in draft and "2018年5月9日" not in draft
     confirm_step(step=standing(grant, "granted"), by=acting(town.district_officer))
     files = unpack(officer.get(at("document", grant.pk), {"download": "all"}).content)
-    assert "登记表" in files.pop("使用前请核对.txt").decode()
+    assert "号码不完整" in next(iter(files))
     _printout, notice = map(read, files.values())
     assert notice.split() == [
         "核定通知",

@@ -95,10 +95,10 @@ def list_reveals() -> list[tuple]:
     return sorted((row.subject_id, row.details["what"], row.details["because"]) for row in rows)
 
 
-def test_the_letter_of_transfer_warns_of_masked_numbers_and_has_whole_ones_only_with_a_reason(town, transfer, mover):
+def test_the_letter_of_transfer_has_whole_numbers_only_with_a_logged_reason(town, transfer, mover):
     files = unpack(browser_of(town.secretary).get(at("document", transfer.pk), {"download": "all"}).content)
     [letter] = [name for name in files if "号码不完整" in name]
-    assert "介绍信" in letter and letter in files["使用前请核对.txt"].decode()
+    assert "介绍信" in letter and all(name.endswith(".docx") for name in files)
 
     assert mover.id_masked in read(files[letter]) and MASKED_PHONE in read(files[letter])
     assert list_reveals() == []
@@ -112,10 +112,32 @@ def test_the_letter_of_transfer_warns_of_masked_numbers_and_has_whole_ones_only_
         assert refused.json()["code"] == "registers.sealed"
 
 
-def test_the_former_branch_gets_only_the_name_of_a_member_who_has_moved(town, transfer, mover):
+def test_the_issuer_downloads_a_whole_letter_within_the_daily_limit_until_it_is_void(town, transfer, mover, settings):
+    browser = browser_of(town.secretary)
+    address = at("document", transfer.pk) + "?download=all"
+    reason = "打印组织关系介绍信（组织关系转接 2018-0001）"
+    assert f'method="post" action="{address}"' in browser.get(at("entry", transfer.pk)).text
+    assert f'name="because" value="{reason}"' in browser.get(at("document", transfer.pk)).text
+    settings.REVEALS_A_DAY = 0
+    assert browser.post(address, headers={"Accept": "application/json"}).json()["code"] == "orgs.reveal-daily"
+    assert list_reveals() == []
+
+    settings.REVEALS_A_DAY = 1
+    letter, _printout = map(read, unpack(browser.post(address).content).values())
+    assert NUMBER in letter and PHONE in letter
+    assert list_reveals() == [(mover.pk, "id_number", reason), (mover.pk, "phone", reason)]
+    step_taken(transfer, "withdrawn")
+    letter, _printout = map(read, unpack(browser.post(address).content).values())
+    assert mover.id_masked in letter and len(list_reveals()) == 2
+
+
+def test_the_former_branch_prints_the_letter_as_on_its_day_without_present_details(town, transfer, mover):
+    before = fill(town.secretary, transfer)
+    assert "回族，系中共正式党员" in before
     transfer_member(person=mover, to=town.second, on=SEED.on, because="搬家", by=SEED)
     for query in ("", "?on=2018-05-02"):
-        assert f"何远同志（{BLANK}），{BLANK}岁" in fill(town.secretary, transfer, REASON, query)
+        printed = fill(town.secretary, transfer, REASON, query)
+        assert printed.replace("（已作废）", "") == before.replace(mover.id_masked, BLANK).replace(MASKED_PHONE, BLANK)
     page = said(browser_of(town.secretary).get(at("document", transfer.pk)))
     assert "“转出党员.身份证号码”留空：您无权查看此人" in page and "“转出党员”：此人" in page
     assert list_reveals() == []

@@ -14,6 +14,7 @@ from taizhang.domain.procedures.transfers.letters import find_completion_day
 from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape, find_shape
 from taizhang.domain.registers.calculation.states import EntryState
 from taizhang.domain.registers.calculation.step_order import find_end
+from taizhang.domain.registers.catalogue.sealing import label_openly
 from taizhang.domain.registers.definitions.papers import PaperDefinition, Source
 from taizhang.domain.registers.definitions.placeholders import FIELD
 from taizhang.domain.registers.papers.rules import PaperRules, Reader
@@ -53,6 +54,18 @@ class TransferPaperRules(PaperRules):
             text = _read_letter(state, reader).get(source.part, "")
             values[state.entry.pk] = Value(mask_if_sealed(state, text))
         return values
+
+    def find_roster_day(self, state: EntryState) -> date:
+        """Describe the member as on the day of the letter, whenever it is printed."""
+        issue = state.taken.get(_get_shape(state).letter)
+        return issue.on if issue else state.on
+
+    def find_reveal_reason(self, state: EntryState) -> str:
+        """Name the letter, unless it is void by now."""
+        shape = _get_shape(state)
+        if state.entry.step and state.entry.step in (shape.refused, shape.expired, shape.withdrawn):
+            return ""
+        return in_site_language(N_("Printing the letter of transfer ({entry})")).format(entry=label_openly(state.entry))
 
     def explains_absence(self, state: EntryState, person: Person) -> bool:
         """Check whether the person has left by this very transfer."""

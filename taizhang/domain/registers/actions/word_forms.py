@@ -121,24 +121,15 @@ def write_documents(plan: FormPlan, *, as_archive: bool, because: str, by: Actor
 
 
 def pack_documents(files: Sequence[FilledFile]) -> bytes:
-    """Pack the documents of one entry, numbered, with a warning about those that have masked numbers."""
+    """Pack the documents of one entry, numbered. The name of one with masked numbers says so."""
     packed = []
-    masked = []
     for place, file in enumerate(files, 1):
         mark = gettext("(numbers masked)") if file.is_masked else ""
-        name = file_name(f"{place}. {mark}{file.name}")
-        packed.append((name, file.content))
-        masked += [name] if file.is_masked else []
-    if masked:
-        warning = gettext(
-            "Identity and telephone numbers are masked in these files. "
-            "For whole numbers, choose “Fill a Word form” on the page of the entry, and give a reason."
-        )
-        packed.append(_write_notes([warning, *masked]))
+        packed.append((file_name(f"{place}. {mark}{file.name}"), file.content))
     return pack_archive(packed)
 
 
-def _write_notes(lines: Sequence[Remark | str]) -> tuple[str, bytes]:
+def _write_notes(lines: Sequence[Remark]) -> tuple[str, bytes]:
     return f"{gettext('Check before use')}.txt", "\r\n".join(map(str, lines)).encode("utf-8-sig")
 
 

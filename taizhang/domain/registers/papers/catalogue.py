@@ -115,10 +115,13 @@ def list_forms(code: str, paths: Iterable[str], on: date) -> list[OfferedForm]:
 
 def is_for_entry(form: WordForm | OfferedForm, state: EntryState) -> bool:
     """Check whether a form applies to an entry. A procedure may withhold the supplied form and its replacements."""
+    return not is_supplied(form, state) or find_paper_rules(state).offers_supplied_form(state)
+
+
+def is_supplied(form: WordForm | OfferedForm, state: EntryState) -> bool:
+    """Check whether a form is the one that comes with an entry's register, or an office's version of it."""
     supplied = _read_supplied().get(state.definition.code)
-    if supplied and form.name == supplied["name"]:
-        return find_paper_rules(state).offers_supplied_form(state)
-    return True
+    return supplied is not None and form.name == supplied["name"]
 
 
 def choose_form(forms: Iterable[OfferedForm], key: str) -> OfferedForm:

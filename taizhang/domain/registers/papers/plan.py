@@ -10,11 +10,13 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.calculation.states import EntryState, load_states
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.papers.catalogue import MEGABYTE, BuiltForm, WordForm, is_for_entry
+from taizhang.domain.registers.papers.catalogue import MEGABYTE, BuiltForm, WordForm, is_for_entry, is_supplied
 from taizhang.domain.registers.papers.papers import Paper, Printout, list_papers
 from taizhang.domain.registers.papers.reader import ValueReader
+from taizhang.domain.registers.papers.rules import find_paper_rules
 from taizhang.domain.registers.papers.values import EntryNumber, PersonNumber, Reason, Value
 from taizhang.kernel.errors import N_, Refused
 
@@ -55,6 +57,7 @@ class FormPlan:
     numbers: list[EntryNumber | PersonNumber]
     may_reveal: bool
     built: Mapping[Entry, Paper | Printout]  # of a form without a file
+    reveal_reason: str = ""  # for whole numbers, if the user issues this document and may see them
 
     def list_remarks(self) -> list[Remark]:
         """List what the user must be told."""
@@ -95,7 +98,9 @@ def plan_documents(
         )
     numbers = [value.number for row in values.values() for value in row.values() if value.number]
     numbers += [number for document in built.values() for number in document.list_numbers()]
-    return FormPlan(form, values, list(dict.fromkeys(numbers)), all(map(reader.may_reveal, numbers)), built)
+    may_reveal = all(map(reader.may_reveal, numbers))
+    reason = _find_reveal_reason(form, states, reader) if may_reveal else ""
+    return FormPlan(form, values, list(dict.fromkeys(numbers)), may_reveal, built, reason)
 
 
 def count_most_entries(form: WordForm | BuiltForm) -> int:
@@ -118,6 +123,15 @@ def choose_entries(rows: EntryQuerySet, keys: Collection[str]) -> EntryQuerySet:
             names=unknown,
         )
     return rows.filter(pk__in=[known[key] for key in keys])
+
+
+def _find_reveal_reason(form: WordForm | BuiltForm, states: Sequence[EntryState], reader: ValueReader) -> str:
+    """Find the reason that one entry's supplied form is by itself, for its keeper and the offices above."""
+    state = states[0]
+    is_single = len(states) == 1 and isinstance(form, WordForm) and is_supplied(form, state)
+    if is_single and reader.may(Permission.PEOPLE_REVEAL, state.entry):
+        return find_paper_rules(state).find_reveal_reason(state)
+    return ""
 
 
 def _plan_built(form: BuiltForm, states: Sequence[EntryState], reader: ValueReader) -> Mapping[Entry, Paper | Printout]:

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.access.visibility import Visibility
+from taizhang.domain.access.visibility import PRESENT_DETAILS, Visibility
 from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS, ProtectedField
 from taizhang.domain.orgs.homes import find_home_paths
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -39,6 +39,8 @@ from taizhang.domain.reports.fields.entries import read_person
 from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel import trees
 
+PRESENT_PARTS = frozenset(name.removesuffix("_on") for name in PRESENT_DETAILS)  # as placeholders name them
+
 
 class ValueReader:
     """Reads values of entries for a user, or for the operator if there is no account.
@@ -56,6 +58,9 @@ class ValueReader:
         self._people = {str(person.pk): person for person in Person.objects.filter(pk__in=people)}
         memberships = list(Membership.objects.filter(person__in=people).order_by("starts_on"))
         self._memberships = {row.person_id: row for row in memberships if row.starts_on <= on}
+        self._histories = defaultdict[UUID, list[Membership]](list)
+        for row in memberships:
+            self._histories[row.person_id].append(row)
         self._homes = find_home_paths(people, today)
         organizations = {row.organization_id for row in memberships} | {state.entry.organization_id for state in states}
         self._paths = {key: place.path for key, place in find_last_places(organizations, today).items()}
@@ -141,7 +146,7 @@ class ValueReader:
         return Value(text if field.type in NUMBERS else mask_if_sealed(state, text))
 
     def _read_person(self, state: EntryState, source: Source) -> Value:
-        """Read a person. The entry tells the name; the rest is for those who may see the person today."""
+        """Read a person. The entry tells the name, and a former branch still reads what its roster had."""
         if source.code and source.code not in state.definition.fields:
             return Value(reason=Reason.NO_FIELD)
         person = self._find_person(state, source)
@@ -149,12 +154,24 @@ class ValueReader:
             return Value()
         if source.part == "name":
             return self._name_person(state, person)
+        on = find_paper_rules(state).find_roster_day(state)
         if not self._may(Permission.PEOPLE_VIEW, self._homes.get(person.pk)):
-            return Value(reason=Reason.NO_ACCESS)
-        text = read_person(person, self._memberships.get(person.pk), self._on)[source.part]
+            return self._read_former_member(person, source.part, on)
+        begun = (row for row in reversed(self._histories[person.pk]) if row.starts_on <= on)
+        text = read_person(person, next(begun, self._memberships.get(person.pk)), on)[source.part]
         if source.part in PROTECTED_FIELDS:
             return Value(text, number=PersonNumber(person, cast(ProtectedField, source.part)))
         return Value(text)
+
+    def _read_former_member(self, person: Person, part: str, on: date) -> Value:
+        """Read a person who is out of reach from the last roster that the user may see, without present details."""
+        history = self._histories[person.pk]
+        listed = [row for row in history if self._may(Permission.PEOPLE_VIEW, self._paths.get(row.organization_id))]
+        if part in PRESENT_PARTS or not listed:
+            return Value(reason=Reason.NO_ACCESS)
+        membership = next((row for row in reversed(listed) if row.starts_on <= on), listed[0])
+        listed_on = min(max(on, membership.starts_on), membership.ends_on or date.max)
+        return Value(read_person(person, membership, on if part == "age" else listed_on)[part])
 
     def _find_person(self, state: EntryState, source: Source) -> Person | None:
         key = state.entry.values.get(source.code) if source.code else state.entry.person_id

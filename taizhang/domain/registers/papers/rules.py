@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 from typing import Protocol
 from uuid import UUID
 
@@ -53,6 +54,14 @@ class PaperRules:
         `definitions/placeholders.py` lists the placeholders. An entry that is left out does not have this one.
         """
         return {}
+
+    def find_roster_day(self, state: EntryState) -> date:
+        """Return the day as of which the papers of an entry state a person's age and standing."""
+        return state.on
+
+    def find_reveal_reason(self, state: EntryState) -> str:
+        """Return the reason that is logged if the keeper needs the supplied form with whole numbers; or nothing."""
+        return ""
 
     def explains_absence(self, state: EntryState, person: Person) -> bool:
         """Check whether an entry itself says why a person whom it names is no member, so that no warning is needed."""

@@ -102,7 +102,7 @@ def word_form_file(request: PageRequest, code: str, form: str) -> HttpResponse:
 
 @page(VIEW, methods=("GET", "POST"))
 def entry_document(request: PageRequest, key: UUID) -> HttpResponse:
-    """Fill a form from one entry. With `download`, answer at once with a file whose numbers are masked."""
+    """Fill a form from one entry. With `download`, answer at once with a file."""
     _keep_day(request)
     entry = get_entry(request, key)
     [state] = load_states([entry], request.on)
@@ -128,10 +128,17 @@ def _keep_day(request: PageRequest) -> None:
 
 
 def _download(request: PageRequest, forms: list[OfferedForm], rows: EntryQuerySet, entry: Entry) -> HttpResponse:
-    """Answer with one document of an entry, or with a ZIP file in which several are numbered."""
+    """Answer with one document of an entry, or with a ZIP file in which several are numbered.
+
+    Only a POST reveals the numbers of a document that is its own reason, since a browser may fetch a link unasked.
+    """
     request.no_store = True
     plans = [plan_for_user(request, load_any_form(entry.register_code, form), rows) for form in forms]
-    files = [write_documents(plan, as_archive=False, because="", by=request.by) for plan in plans]
+    is_asked_for = request.method == "POST"
+    files = [
+        write_documents(plan, as_archive=False, because=plan.reveal_reason if is_asked_for else "", by=request.by)
+        for plan in plans
+    ]
     note_look(request, [entry])
     if len(files) == 1:
         return download_response(files[0].content, files[0].name, files[0].media_type)
@@ -161,6 +168,7 @@ def _fill(
             form.add_error(None, context["refusal"])
     else:
         note_look(request, plan.values)
+        form.initial["because"] = plan.reveal_reason
         if form.is_valid():
             with catch_refusal(form):
                 file = write_documents(plan, as_archive=entry is None, **form.cleaned_data, by=request.by)
