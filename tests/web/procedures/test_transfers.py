@@ -11,6 +11,7 @@ from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.placements import merge_organizations, rename_organization
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.procedures.transfers.actions.letters import accept_member
@@ -192,6 +193,25 @@ def test_a_typed_name_of_a_branch_takes_nobody_out_of_the_district_under_a_store
         step_taken(letter, "received")
 
 
+def test_a_destination_is_questioned_once_and_not_at_all_if_it_names_another_place(town, transfers):
+    for name in ("区委组织部", "区直机关工委", "机关党委"):
+        orgs.organization(Kind.UNIT, town.district, name=name, short_name=name)
+    orgs.branch(town.street, name="淮河社区第一支部")
+    elsewhere = (
+        *("开封市鼓楼区委组织部", "金水区委组织部", "县委组织部", "市直机关工委", "河南省直机关工委"),
+        *("郑州市机关党委", "河南大学机关党委", "宇通客车股份有限公司机关党委", "洛阳市涧西区淮河社区第一支部"),
+    )
+    alike = ("二七区委组织部", "郑州市二七区淮河社区第一支部", "郑州市淮河社区第一支部", "郑州淮河社区第一支部")
+    with collect_doubts() as doubts:
+        letter = issue(transfers, town, to=OUTSIDE)
+        for name in (*elsewhere, *alike):
+            change_entry(entry=letter, values={"to": name}, by=SEED)
+        change_entry(entry=letter, values={"received_on": str(DAY)}, by=SEED)
+        confirm_step(step=step_taken(letter, "received"), by=acting(town.street_officer))
+    assert tuple(doubt.values["name"] for doubt in doubts) == alike
+    assert find_branches(town.member.person) == []
+
+
 def test_the_day_of_reception_must_be_within_the_validity_and_ends_the_membership(town, transfers):
     letter = issue(transfers, town, FEBRUARY, to=OUTSIDE)
     browser = browser_of(town.secretary)
@@ -220,8 +240,10 @@ def list_owed(person) -> list[int]:
 def test_one_form_takes_a_probationer_from_outside_with_the_letter(town, transfers):
     browser = browser_of(town.secretary)
     letter = {"origin": OUTSIDE, "number": "临7号", "issued_on": "2018-05-20", "dues_until": "2018-06"}
-    person = {"name": "林知远", "standing": "probationary", "joined_on": "2018-01-10", "registration": "normal"}
+    person = {"name": "林知远", "standing": "probationary", "joined_on": "2018-01-10"}
     form = {"id": new(), "organization": town.first.code, "starts_on": "2018-05-25", **letter, **person}
+    asked = html.fromstring(browser.get(f"{LIST}new/?direction=in").text).xpath("//main//form//*[@name]/@name")
+    assert {*letter, "id_number", "phone"} <= set(asked) and {"joined_on", "registration"}.isdisjoint(asked)
     for wrong in ({"issued_on": "2018-05-26"}, {"id_number": "123"}, {"dues_until": "不详x"}):
         assert browser.post(f"{LIST}new/?direction=in", form | wrong).status_code == 422
     assert not Person.objects.filter(name="林知远").exists()
@@ -229,6 +251,7 @@ def test_one_form_takes_a_probationer_from_outside_with_the_letter(town, transfe
     assert first.url == second.url and "paper-receipt" in browser.get(first.url).text
     stay = Membership.objects.get(person__name="林知远")
     assert (stay.organization, stay.standing, stay.starts_on) == (town.first, "probationary", date(2018, 5, 25))
+    assert stay.person.joined_on == date(2018, 1, 10)
     arrival = Entry.objects.get()
     for text in (browser.get(first.url).text, download(browser, arrival)):
         assert "转出党员" not in text and "接收日期" in text

@@ -59,8 +59,8 @@ class ApplicantForm(NewEntryForm):
         return replace(section, fields=[field for field in section.fields if field.code not in self._details])
 
     def list_folded(self) -> list[str]:
-        """Keep the details of the person in sight."""
-        return [name for name in super().list_folded() if name not in self._details]
+        """Keep the identity number in sight, which replaces the date of birth."""
+        return [name for name in super().list_folded() if name != NUMBER]
 
     def clean(self) -> None:
         """Ask who is meant if the branch has namesakes, until that is answered."""

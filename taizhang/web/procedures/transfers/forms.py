@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from django_stubs_ext import StrOrPromise
 
 from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.procedures.transfers.actions.arrivals import IncomingLetter, refuse_arrivals
 from taizhang.domain.procedures.transfers.letters import names_other_year, propose_number
 from taizhang.domain.procedures.transfers.shapes import Direction, TransferShape
@@ -19,7 +20,7 @@ from taizhang.domain.registers.values.links import read_uuids
 from taizhang.domain.registers.values.mentions import PersonMention
 from taizhang.domain.registers.values.names import Names
 from taizhang.kernel.ids import uuid7
-from taizhang.web.orgs.people.forms import GROUPS, RegistrationForm
+from taizhang.web.orgs.people.forms import RegistrationForm
 from taizhang.web.orgs.people.locked_days import CONSENT
 from taizhang.web.procedures.transfers.lookups import get_shape
 from taizhang.web.registers.entries.forms import ChangeForm, NewEntryForm
@@ -29,6 +30,7 @@ from taizhang.web.ui.pages import PageRequest
 
 DIRECTION = "direction"  # the parameter that chooses the form
 PROPOSED = "proposed-number"  # the hidden input with a number that the user has yet to check
+STATED = ("id", "name", "id_number", "sex", "ethnicity", "standing", "phone")  # what a letter says of its member
 Keepers = Sequence[tuple[str, str]]
 
 
@@ -132,7 +134,7 @@ def _find_stay(request: PageRequest, keepers: Keepers) -> Membership | None:
 
 
 class ArrivalForm(RegistrationForm):
-    """The roster's form for a new member, after the letter."""
+    """What a letter says of its member. The roster's other details are taken if they are sent, but not asked for."""
 
     def __init__(self, request: PageRequest, definition: RegisterDefinition, keepers: Keepers) -> None:
         shape = get_shape(definition)
@@ -148,11 +150,24 @@ class ArrivalForm(RegistrationForm):
         if shape.issued_on:
             self.fields["issued_on"] = DayField(label=self.fields["issued_on"].label)
         self.fields["starts_on"] = DayField(label=gettext("Received on"))
+        self.fields["registration"].required = False
+        self.fields["id_number"].help_text = ""
+        if shape.dues_until:
+            dues = self.fields["dues_until"]
+            dues.widget.attrs["placeholder"] = dues.help_text
+            dues.help_text = ""
+        if len(keepers) == 1 and self["organization"].value() == branch:
+            self.fields["organization"].widget = forms.HiddenInput()
+
+    def clean_registration(self) -> str:
+        """Take a member who brings a letter as one in good standing."""
+        return str(self.cleaned_data["registration"] or Registration.NORMAL.value)
 
     def list_groups(self) -> list[tuple[StrOrPromise, Sequence[str]]]:
-        """List the legends with the names of their inputs."""
-        others = [(legend, (*names, CONSENT) if "starts_on" in names else names) for legend, names in GROUPS]
-        return [(gettext("Letter"), self._of_letter), *others]
+        """List the names of the inputs, as one group without a legend."""
+        asked = [*self._of_letter, *STATED, "organization", "starts_on", CONSENT]
+        sent = [name for name in self.fields if name not in asked and self.data.get(name)]
+        return [("", [*asked, *sent])]
 
     def read_letter(self) -> IncomingLetter:
         """Return the letter."""

@@ -45,7 +45,6 @@ from taizhang.web.ui.pages import PageRequest
 
 ROW = "row-"  # in the name of an input for the log of a step
 NOT_YET = "not-yet"
-FEW_OPTIONAL = 4  # More optional fields than these are folded away.
 
 
 class Beginning:
@@ -154,11 +153,9 @@ class NewEntryForm(SectionsForm):
 
     def list_folded(self) -> list[str]:
         """List the optional inputs that stay out of sight; a register without steps is only its fields."""
-        optional = [
-            field.code for field in self.general if not (self[field.code].field.required or self[field.code].is_hidden)
-        ]
-        is_cluttered = self.definition.steps and len(optional) > FEW_OPTIONAL
-        return [*(optional if is_cluttered else ()), "opened_on"]
+        inputs = (self[field.code] for field in self.general if field.code not in self.wanted)
+        optional = [bound.name for bound in inputs if not (bound.field.required or bound.is_hidden)]
+        return [*(optional if self.definition.steps else ()), "opened_on"]
 
     def is_dated(self, section: Section) -> bool:
         """Check whether a step is to be recorded."""
